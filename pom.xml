@@ -48,28 +48,41 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Replaced by tools that instrument tests; Surefire reads it late. -->
     <argLine/>
-    <!-- A plain build runs the quick tests; the profile "slow" runs others, and "all" both. CONTRIBUTING.md describes the tags. -->
+    <!--
+      A plain build runs the quick tests; the profile "slow" runs others, and "all" both. CONTRIBUTING.md describes the
+      tags.
+    -->
     <tests.included/>
     <tests.excluded>slow,nightly</tests.excluded>
     <skipITs>true</skipITs>
-    <!-- Runs with slow tests write elsewhere: a class can be in two runs, and .ci/report looks here for slow tests without the tag. -->
+    <!--
+      Runs with slow tests write elsewhere: a class can be in two runs, and .ci/report looks here for slow tests without
+      the tag.
+    -->
     <tests.reports>surefire-reports</tests.reports>
     <!-- Seeds for each simulation. If empty, each test chooses its own number. -->
     <tests.seeds>1</tests.seeds>
     <!-- Several times what the slowest test takes on a busy machine. A test past it fails with a thread dump. -->
     <tests.timeout>5m</tests.timeout>
     <integration-tests.timeout>15m</integration-tests.timeout>
-    <!-- Seconds for all unit tests of a module. It ends what JUnit cannot: jqwik properties, constructors and fuzzers. -->
+    <!--
+      Seconds for all unit tests of a module. It ends what JUnit cannot: jqwik properties, constructors and fuzzers.
+    -->
     <tests.jvm.timeout>1800</tests.jvm.timeout>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
-    <!-- Simulations run long enough for the optimizing compiler, if it inlines less and starts later: with its defaults, compiling costs more than it saves. -->
+    <!--
+      Simulations run long enough for the optimizing compiler, if it inlines less and starts later: with its defaults,
+      compiling costs more than it saves.
+    -->
     <simulations.jit>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -XX:Tier3InvocationThreshold=1000 -XX:Tier4InvocationThreshold=15000</simulations.jit>
     <!-- With C1 alone the default is 48 MB, and the JVM collects garbage again and again to unload code. -->
     <code.cache>-XX:ReservedCodeCacheSize=256m</code.cache>
     <!-- A release publishes the libraries, and a bill of materials for each program. -->
     <library.skip>false</library.skip>
     <program.skip>true</program.skip>
+    <!-- The formatter wraps Java, its comments and the manual's prose at this column. -->
+    <line.width>120</line.width>
 
     <accp.version>2.5.0</accp.version>
     <archunit.version>1.4.2</archunit.version>
@@ -540,9 +553,30 @@
             <googleJavaFormat>
               <version>${googlejavaformat.version}</version>
               <style>AOSP</style>
-              <formatJavadoc>false</formatJavadoc>
+              <formatJavadoc>true</formatJavadoc>
+              <maxLineLength>${line.width}</maxLineLength>
             </googleJavaFormat>
           </java>
+          <formats>
+            <format>
+              <includes>
+                <include>*.md</include>
+                <include>docs/**/*.md</include>
+                <include>.ci/kind/*.md</include>
+                <include>e2e/*.md</include>
+                <include>e2e/cluster/*.md</include>
+                <include>node-image/*.md</include>
+                <include>operator/*.md</include>
+              </includes>
+              <nativeCmd>
+                <name>wrap-prose</name>
+                <pathToExe>${maven.multiModuleProjectDirectory}/.ci/wrap-prose</pathToExe>
+                <arguments>
+                  <argument>${line.width}</argument>
+                </arguments>
+              </nativeCmd>
+            </format>
+          </formats>
         </configuration>
         <executions>
           <execution>
@@ -657,7 +691,10 @@
       </build>
     </profile>
     <profile>
-      <!-- For .ci/mutants, beside "nightly", which writes the class path: PIT runs one module's tests against another's classes. -->
+      <!--
+        For .ci/mutants, beside "nightly", which writes the class path: PIT runs one module's tests against another's
+        classes.
+      -->
       <id>mutants</id>
       <dependencies>
         <dependency>

@@ -1,5 +1,6 @@
-# Tests each query of the dashboard on a healthy and a broken network in one Prometheus. Run it with .ci/alerts, which replaces
-# <NETWORK/PANEL TITLE/QUERY ID> with that query, rounded to three decimals, and fails if a query lacks one of its two tests.
+# Tests each query of the dashboard on a healthy and a broken network in one Prometheus. Run it with .ci/alerts, which
+# replaces <NETWORK/PANEL TITLE/QUERY ID> with that query, rounded to three decimals, and fails if a query lacks one of
+# its two tests.
 tests:
   - interval: 1m
     input_series:

@@ -26,7 +26,8 @@ jobs:
         with: {go-version: stable, cache: false}
       # .ci/run installs an API server, kind and Helm with it.
       - uses: mamba-org/setup-micromamba@v3
-      # Root, because a skipped test fails the run: some tests boot hosts or mount a small disk. A release needs every test.
+      # Root, because a skipped test fails the run: some tests boot hosts or mount a small disk. A release needs every
+      # test.
       - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run ${SCOPE:+"$SCOPE"}
         env:
           SCOPE: ${{ startsWith(github.ref, 'refs/tags/v') && '--all' || '' }}

@@ -90,7 +90,9 @@
           <systemPropertyVariables>
             <timenet.home>${maven.multiModuleProjectDirectory}</timenet.home>
             <builds.testnet>${builds.testnet}</builds.testnet>
-            <!-- A test that times out must remove its networks before this JVM exits. Each of its waits has a timeout too. -->
+            <!--
+              A test that times out must remove its networks before this JVM exits. Each of its waits has a timeout too.
+            -->
             <junit.jupiter.execution.timeout.thread.mode.default>SAME_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
           </systemPropertyVariables>
           <!-- Ryuk would have to be pulled; the tests remove their own containers. -->

@@ -31,7 +31,8 @@ priorityClassName: ""
 podAnnotations: {}
 podLabels: {}
 
-# Alerts, a PodMonitor of the operator and a dashboard, for clusters with the Prometheus operator and Grafana's dashboard sidecar.
+# Alerts, a PodMonitor of the operator and a dashboard, for clusters with the Prometheus operator and Grafana's
+# dashboard sidecar.
 monitoring: false
 # Labels for the alerts and the PodMonitor that your Prometheus selects by, such as release.
 monitoringLabels: {}

@@ -8,7 +8,8 @@ spec:
     - name: time-masternodes
       rules:
         - alert: TimeSlotsMissed
-          # Ignored for 15 minutes after all nodes have started, because hibernation and a restart of all nodes miss slots.
+          # Ignored for 15 minutes after all nodes have started, because hibernation and a restart of all nodes miss
+          # slots.
           expr: >-
             sum by (namespace, job) (increase(time_node_slots_missed_total[10m])) > 0
             unless time() - min by (namespace, job) (time_node_start_timestamp_seconds) < 900
@@ -19,9 +20,9 @@ spec:
             action: Search the logs for "round started" to find the leader that timed out, and check time_node_store_write_seconds for a slow disk.
             runbook: docs/watch.md#logs
         - alert: TimeNoBlocks
-          # Counts from the newest block. If all nodes started after it, as after hibernation, it counts from the first start,
-          # and if no node has seen a block, from the last. The limit is at least two minutes, to allow for restarts, and
-          # 30 minutes for nodes that do not report their block interval.
+          # Counts from the newest block. If all nodes started after it, as after hibernation, it counts from the first
+          # start, and if no node has seen a block, from the last. The limit is at least two minutes, to allow for
+          # restarts, and 30 minutes for nodes that do not report their block interval.
           expr: >-
             time() - (min by (namespace, job) (time_node_start_timestamp_seconds)
             > max by (namespace, job) (time_node_last_block_timestamp_seconds > 0)
@@ -242,7 +243,8 @@ spec:
             action: Run timenet promote, or revert the spec.
             runbook: docs/rollouts.md#hold-at-the-canary
         - alert: TimeOperatorAbsent
-          # The other alerts of this group go silent with the operator. The PodMonitor names the job NAMESPACE/time-operator.
+          # The other alerts of this group go silent with the operator. The PodMonitor names the job
+          # NAMESPACE/time-operator.
           expr: absent(up{job=~"(.+/)?time-operator"} == 1)
           for: 5m
           labels: {severity: critical}

@@ -1,4 +1,5 @@
-# The network of testnet.yaml with the settings for nodes that take hundreds of payments a second: see docs/production.md.
+# The network of testnet.yaml with the settings for nodes that take hundreds of payments a second: see
+# docs/production.md.
 apiVersion: time-coin.io/v1alpha1
 kind: TimeNetwork
 metadata:

@@ -1,4 +1,5 @@
-# Six masternodes in mixed tiers: the quorum is 4, so two can restart in parallel. After the canary, the waves have 2, 2 and 1.
+# Six masternodes in mixed tiers: the quorum is 4, so two can restart in parallel. After the canary, the waves have 2, 2
+# and 1.
 apiVersion: time-coin.io/v1alpha1
 kind: TimeNetwork
 metadata:

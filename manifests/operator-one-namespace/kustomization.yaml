@@ -1,4 +1,5 @@
-# Confines the operator to its own namespace, with no permission outside it. Name the registry of its image first: docs/install.md
+# Confines the operator to its own namespace, with no permission outside it. Name the registry of its image first:
+# docs/install.md
 # Its permissions in the namespace are those of manifests/operator.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

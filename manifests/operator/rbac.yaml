@@ -35,8 +35,8 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, list, watch, create, patch, delete]
-  # Keys and tokens, which the operator never deletes. patch sets their owner reference (storage.reclaim), and records how a
-  # masternode joined or left.
+  # Keys and tokens, which the operator never deletes. patch sets their owner reference (storage.reclaim), and records
+  # how a masternode joined or left.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch]
@@ -87,8 +87,8 @@ rules:
     resources: [servicemonitors]
     verbs: [get, create, patch, delete]
 ---
-# Optional read access to cluster-scoped resources. Without it, the operator plans waves without zones, claims volumes as
-# ReadWriteOnce, and detects a missing storage class only from pending Pods.
+# Optional read access to cluster-scoped resources. Without it, the operator plans waves without zones, claims volumes
+# as ReadWriteOnce, and detects a missing storage class only from pending Pods.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

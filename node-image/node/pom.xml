@@ -106,7 +106,9 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <!-- Whole nodes wait for slots and polls. Their tests share loggers, so they need processes, not threads. -->
+              <!--
+                Whole nodes wait for slots and polls. Their tests share loggers, so they need processes, not threads.
+              -->
               <forkCount>2</forkCount>
               <excludedGroups>fuzz,${tests.excluded}</excludedGroups>
             </configuration>

@@ -74,7 +74,10 @@
 
   <build>
     <plugins>
-      <!-- Tests wait for child processes. They replace System.out and hold one port block, so they need processes, not threads. -->
+      <!--
+        Tests wait for child processes. They replace System.out and hold one port block, so they need processes, not
+        threads.
+      -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

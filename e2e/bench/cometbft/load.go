@@ -42,8 +42,8 @@ func (o owners) pay(number, outputs int) ([]byte, error) {
 	return signPayment(o.key(number), firstOutpoint(number), coins[:outputs])
 }
 
-// signLoad returns a payment for each coin, with one output like those of bench money. None depends on another, so a full mempool
-// may refuse any of them.
+// signLoad returns a payment for each coin, with one output like those of bench money. None depends on another, so a
+// full mempool may refuse any of them.
 func signLoad(coins int) (payments [][]byte, err error) {
 	keys := newOwners()
 	payments = make([][]byte, coins)

@@ -1,7 +1,8 @@
-// This program is the baseline of timenet bench money: four CometBFT validators that do a masternode's work for each payment.
+// This program is the baseline of timenet bench money: four CometBFT validators that do a masternode's work for each
+// payment.
 //
-// Without arguments it starts them on loopback, measures them, and prints one line of JSON. It starts each validator as itself, with
-// the arguments "validator HOME INDEX".
+// Without arguments it starts them on loopback, measures them, and prints one line of JSON. It starts each validator as
+// itself, with the arguments "validator HOME INDEX".
 package main
 
 import (

@@ -98,7 +98,8 @@ func startValidator(ctx context.Context, home string, index int, log *os.File) (
 	return validator, validator.Start()
 }
 
-// withNetwork runs work while the validators run, and then removes them and their files. After a failure, it keeps their log.
+// withNetwork runs work while the validators run, and then removes them and their files. After a failure, it keeps
+// their log.
 func withNetwork(ctx context.Context, work func(pids []int) error) (failure error) {
 	home, err := os.MkdirTemp("", "cometbft-")
 	if err != nil {

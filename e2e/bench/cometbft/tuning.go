@@ -11,7 +11,8 @@ import (
 
 // This file has every setting that departs from CometBFT's defaults and bears on speed. docs/benchmarks.md lists them.
 const (
-	// defaultTimeoutCommit is the pause after each block, which adds directly to the latency. CometBFT's own default is 1 s.
+	// defaultTimeoutCommit is the pause after each block, which adds directly to the latency. CometBFT's own default
+	// is 1 s.
 	defaultTimeoutCommit = 100 * time.Millisecond
 
 	// Both trade memory for time: fewer garbage collections, and fewer compactions.

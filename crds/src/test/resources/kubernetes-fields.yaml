@@ -1,5 +1,5 @@
-# Short descriptions of the Kubernetes types that the CRD embeds. A name such as `type` or `value` means something else in
-# each type, so `within` names the fields whose value is that type.
+# Short descriptions of the Kubernetes types that the CRD embeds. A name such as `type` or `value` means something else
+# in each type, so `within` names the fields whose value is that type.
 - within: [affinity]
   fields:
     nodeAffinity: Node affinity rules.

@@ -21,8 +21,7 @@ class CrdContentTest {
 
     @BeforeEach
     void read() throws IOException {
-        JsonNode crd =
-                new YAMLMapper().readTree(Path.of("timenetworks.time-coin.io.yaml").toFile());
+        JsonNode crd = new YAMLMapper().readTree(Path.of("timenetworks.time-coin.io.yaml").toFile());
         version = crd.at("/spec/versions/0");
         names = crd.at("/spec/names");
     }
@@ -63,9 +62,7 @@ class CrdContentTest {
 
     @Test
     void everyRuleHasAMessage() {
-        assertThat(
-                        version.findValues("x-kubernetes-validations").stream()
-                                .flatMap(JsonNode::valueStream))
+        assertThat(version.findValues("x-kubernetes-validations").stream().flatMap(JsonNode::valueStream))
                 .allSatisfy(rule -> assertThat(rule.path("message").asText()).isNotBlank());
     }
 
@@ -73,8 +70,7 @@ class CrdContentTest {
     @ValueSource(strings = {"spec", "status"})
     void everyFieldIsDescribed(String block) {
         List<String> undescribed = new ArrayList<>();
-        collectUndescribed(
-                version.at("/schema/openAPIV3Schema/properties/" + block), block, undescribed);
+        collectUndescribed(version.at("/schema/openAPIV3Schema/properties/" + block), block, undescribed);
 
         assertThat(undescribed).isEmpty();
     }
@@ -86,11 +82,9 @@ class CrdContentTest {
         JsonNode items = schema.path("items");
         schema.path("properties")
                 .properties()
-                .forEach(f ->
-                        collectUndescribed(f.getValue(), path + "." + f.getKey(), undescribed));
+                .forEach(f -> collectUndescribed(f.getValue(), path + "." + f.getKey(), undescribed));
         items.path("properties")
                 .properties()
-                .forEach(f ->
-                        collectUndescribed(f.getValue(), path + "[]." + f.getKey(), undescribed));
+                .forEach(f -> collectUndescribed(f.getValue(), path + "[]." + f.getKey(), undescribed));
     }
 }

@@ -63,23 +63,21 @@ final class CrdGeneration {
         private static void finish(CustomResourceDefinitionVersion version) {
             version.getAdditionalPrinterColumns()
                     .sort(
-                            Comparator.comparingInt((CustomResourceColumnDefinition column) ->
-                                    COLUMNS.indexOf(column.getName())));
+                            Comparator.comparingInt(
+                                    (CustomResourceColumnDefinition column) -> COLUMNS.indexOf(column.getName())));
             // The API server omits a priority of 0, which Argo CD then shows as a difference.
             version.getAdditionalPrinterColumns().stream()
                     .filter(column -> Integer.valueOf(0).equals(column.getPriority()))
                     .forEach(column -> column.setPriority(null));
             JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
-            root.setDescription(
-                    "A network of TIME Coin masternodes: what it should be, and what was seen of it.");
+            root.setDescription("A network of TIME Coin masternodes: what it should be, and what was seen of it.");
             describe(root, "spec", "What the network should be.");
             describe(root, "status", "What was seen of the network.");
             root.setRequired(List.of("spec"));
             // Without this default, kstatus reports a network as Current before any operator has
             // reconciled it.
             requireNonNull(root.getProperties().get("status"))
-                    .setDefault(
-                            JsonNodeFactory.instance.objectNode().put("observedGeneration", -1));
+                    .setDefault(JsonNodeFactory.instance.objectNode().put("observedGeneration", -1));
             JSONSchemaProps spec = requireNonNull(root.getProperties().get("spec"));
             // The released default stays as it is; the API server adds the defaults of newer
             // fields.
@@ -113,7 +111,10 @@ final class CrdGeneration {
             list.setXKubernetesListMapKeys(List.of("name"));
         }
 
-        /** Leaves the schema open, because each Kubernetes version adds fields. The API server validates them when the Pods are created. */
+        /**
+         * Leaves the schema open, because each Kubernetes version adds fields. The API server validates them when the
+         * Pods are created.
+         */
         private static void leaveToTheCluster(JSONSchemaProps part) {
             part.setProperties(
                     Map.of(

@@ -38,9 +38,7 @@ class FieldsPageTest {
         }
 
         assertThat(page)
-                .as(
-                        "%s is out of date; renew it: mvn -pl crds test -Dtest=FieldsPageTest -Ddocs.update=true",
-                        PAGE)
+                .as("%s is out of date; renew it: mvn -pl crds test -Dtest=FieldsPageTest -Ddocs.update=true", PAGE)
                 .isEqualTo(head + fields);
     }
 

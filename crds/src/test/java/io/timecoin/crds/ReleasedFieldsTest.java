@@ -19,20 +19,14 @@ class ReleasedFieldsTest {
 
     @Test
     void everyReleasedFieldIsThereWithItsTypeValuesAndDefault() throws IOException {
-        JsonNode spec =
-                new YAMLMapper()
-                        .readTree(Path.of("timenetworks.time-coin.io.yaml").toFile())
-                        .path("spec");
+        JsonNode spec = new YAMLMapper().readTree(Path.of("timenetworks.time-coin.io.yaml").toFile()).path("spec");
         for (JsonNode version : spec.path("versions")) {
             String name = version.path("name").asText();
             addFields(name, version.at("/schema/openAPIV3Schema"));
             for (JsonNode column : version.path("additionalPrinterColumns")) {
                 today.add(
                         "column %s shows %s%s"
-                                .formatted(
-                                        column.path("name").asText(),
-                                        name,
-                                        column.path("jsonPath").asText()));
+                                .formatted(column.path("name").asText(), name, column.path("jsonPath").asText()));
             }
         }
         if (Boolean.getBoolean("released.update")) {
@@ -52,8 +46,7 @@ class ReleasedFieldsTest {
                 .properties()
                 .forEach(field -> {
                     String place = path + "." + field.getKey();
-                    if (required.valueStream()
-                            .noneMatch(name -> name.asText().equals(field.getKey()))) {
+                    if (required.valueStream().noneMatch(name -> name.asText().equals(field.getKey()))) {
                         today.add(place + " may be left out");
                     }
                     add(place, field.getValue());

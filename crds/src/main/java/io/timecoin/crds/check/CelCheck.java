@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks the CEL rules of the CRD. A rule that reads {@code oldSelf} is checked only where there is an old value, and never
- * within lists, whose items an API server cannot match either.
+ * Checks the CEL rules of the CRD. A rule that reads {@code oldSelf} is checked only where there is an old value, and
+ * never within lists, whose items an API server cannot match either.
  */
 final class CelCheck {
 
@@ -38,8 +38,7 @@ final class CelCheck {
 
     private static Rules compile(Cel cel, JsonNode schema) {
         List<CelRule> here = new ArrayList<>();
-        schema.path("x-kubernetes-validations")
-                .forEach(rule -> here.add(CelRule.compile(cel, rule)));
+        schema.path("x-kubernetes-validations").forEach(rule -> here.add(CelRule.compile(cel, rule)));
         Map<String, Rules> ofFields = new LinkedHashMap<>();
         schema.path("properties")
                 .properties()
@@ -57,8 +56,7 @@ final class CelCheck {
         return new Rules(here, ofFields, ofItems);
     }
 
-    private static void check(
-            Rules rules, JsonNode value, JsonNode old, String path, List<Problem> problems) {
+    private static void check(Rules rules, JsonNode value, JsonNode old, String path, List<Problem> problems) {
         for (CelRule rule : rules.here()) {
             if (!rule.holds(value, old)) {
                 problems.add(new Problem(FieldPath.within(path, rule.fieldPath()), rule.message()));
@@ -67,23 +65,13 @@ final class CelCheck {
         rules.ofFields()
                 .forEach((name, ofField) -> {
                     if (value.has(name)) {
-                        check(
-                                ofField,
-                                value.get(name),
-                                old.path(name),
-                                FieldPath.field(path, name),
-                                problems);
+                        check(ofField, value.get(name), old.path(name), FieldPath.field(path, name), problems);
                     }
                 });
         rules.ofItems()
                 .ifPresent(ofItem -> {
                     for (int i = 0; i < value.size(); i++) {
-                        check(
-                                ofItem,
-                                value.get(i),
-                                MissingNode.getInstance(),
-                                FieldPath.item(path, i),
-                                problems);
+                        check(ofItem, value.get(i), MissingNode.getInstance(), FieldPath.item(path, i), problems);
                     }
                 });
     }

@@ -69,8 +69,7 @@ record CelRule(Program program, String message, String fieldPath, boolean aboutC
             case STRING -> value.textValue();
             case NULL -> NullValue.NULL_VALUE;
             case BINARY, MISSING, POJO ->
-                    throw new IllegalStateException(
-                            "a checked document holds " + value.getNodeType());
+                    throw new IllegalStateException("a checked document holds " + value.getNodeType());
         };
     }
 

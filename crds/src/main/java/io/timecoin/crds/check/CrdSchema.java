@@ -46,9 +46,7 @@ final class CrdSchema {
         // The status default is meant for API server clients; it must not be added to a manifest.
         schema.withObject("/properties/status").remove("default");
         ObjectNode properties = JsonNodeFactory.instance.objectNode();
-        properties.set(
-                "apiVersion",
-                constant(crd.at("/spec/group").asText() + "/" + version.path("name").asText()));
+        properties.set("apiVersion", constant(crd.at("/spec/group").asText() + "/" + version.path("name").asText()));
         properties.set("kind", constant(crd.at("/spec/names/kind").asText()));
         properties.set("metadata", metadata());
         properties.setAll(schema.withObject("/properties"));
@@ -95,11 +93,7 @@ final class CrdSchema {
     private static ObjectNode metadata() {
         ObjectNode schema = JsonNodeFactory.instance.objectNode().put("type", "object");
         ObjectNode properties = schema.putObject("properties");
-        properties
-                .putObject("name")
-                .put("type", "string")
-                .put("minLength", 1)
-                .put("maxLength", 253);
+        properties.putObject("name").put("type", "string").put("minLength", 1).put("maxLength", 253);
         METADATA.forEach(properties::putObject);
         schema.putArray("required").add("name");
         return schema.put("additionalProperties", false);

@@ -19,8 +19,7 @@ final class EmptyItems {
         for (int i = 0; value.isArray() && i < value.size(); i++) {
             String item = FieldPath.item(path, i);
             if (Defaulting.isEmpty(value.get(i))) {
-                problems.add(
-                        new Problem(item, "is empty: give it a value, or remove it from the list"));
+                problems.add(new Problem(item, "is empty: give it a value, or remove it from the list"));
             }
             collect(value.get(i), item, problems);
         }

@@ -29,9 +29,7 @@ final class KubernetesFunctions {
                 .addVar("oldSelf", SimpleType.DYN)
                 .addFunctionDeclarations(
                         CelFunctionDecl.newFunctionDeclaration(
-                                "sum",
-                                CelOverloadDecl.newMemberOverload(
-                                        "list_sum", SimpleType.INT, LIST)),
+                                "sum", CelOverloadDecl.newMemberOverload("list_sum", SimpleType.INT, LIST)),
                         CelFunctionDecl.newFunctionDeclaration(
                                 "replace",
                                 CelOverloadDecl.newMemberOverload(
@@ -42,8 +40,7 @@ final class KubernetesFunctions {
                                         SimpleType.STRING)),
                         CelFunctionDecl.newFunctionDeclaration(
                                 "quantity",
-                                CelOverloadDecl.newGlobalOverload(
-                                        "string_to_quantity", QUANTITY, SimpleType.STRING)),
+                                CelOverloadDecl.newGlobalOverload("string_to_quantity", QUANTITY, SimpleType.STRING)),
                         CelFunctionDecl.newFunctionDeclaration(
                                 "compareTo",
                                 CelOverloadDecl.newMemberOverload(
@@ -53,9 +50,7 @@ final class KubernetesFunctions {
                         CelFunctionBinding.from(
                                 "string_replace",
                                 List.of(String.class, String.class, String.class),
-                                texts ->
-                                        ((String) texts[0])
-                                                .replace((String) texts[1], (String) texts[2])),
+                                texts -> ((String) texts[0]).replace((String) texts[1], (String) texts[2])),
                         CelFunctionBinding.from(
                                 "string_to_quantity",
                                 String.class,

@@ -23,19 +23,13 @@ final class SchemaCheck {
                         .regularExpressionFactory(SchemaCheck::regularExpression)
                         .build();
         schema =
-                SchemaRegistry.withDialect(
-                                Dialects.getOpenApi30(),
-                                builder -> builder.schemaRegistryConfig(config))
+                SchemaRegistry.withDialect(Dialects.getOpenApi30(), builder -> builder.schemaRegistryConfig(config))
                         .getSchema(definition);
     }
 
     /** In Go, which the API server uses, {@code $} matches only at the end; in Java, a line break may follow. */
     private static RegularExpression regularExpression(String regex) {
-        Pattern pattern =
-                Pattern.compile(
-                        regex.endsWith("$")
-                                ? regex.substring(0, regex.length() - 1) + "\\z"
-                                : regex);
+        Pattern pattern = Pattern.compile(regex.endsWith("$") ? regex.substring(0, regex.length() - 1) + "\\z" : regex);
         return text -> pattern.matcher(text).find();
     }
 

@@ -34,21 +34,16 @@ final class SchemaMessages {
             case "enum" -> abbreviate(value) + " is not allowed: it must be " + allowed(schema);
             case "pattern" -> malformed(value, schema);
             case "format" -> abbreviate(value) + " is not a " + schema.path("format").asText();
-            case "minimum", "maximum" ->
-                    abbreviate(value) + " is not allowed: it must be " + range(schema);
+            case "minimum", "maximum" -> abbreviate(value) + " is not allowed: it must be " + range(schema);
             case "minLength", "maxLength" ->
                     abbreviate(value)
                             + " has "
                             + value.asText().length()
                             + " characters: "
                             + bounds(schema, "minLength", "maxLength");
-            case "minItems", "maxItems" ->
-                    "has " + value.size() + " items: " + bounds(schema, "minItems", "maxItems");
+            case "minItems", "maxItems" -> "has " + value.size() + " items: " + bounds(schema, "minItems", "maxItems");
             case "minProperties", "maxProperties" ->
-                    "has "
-                            + value.size()
-                            + " entries: "
-                            + bounds(schema, "minProperties", "maxProperties");
+                    "has " + value.size() + " entries: " + bounds(schema, "minProperties", "maxProperties");
             default -> error.getMessage();
         };
     }
@@ -77,10 +72,7 @@ final class SchemaMessages {
 
     /** Corrects a space, as in {@code 10 Gi}, and a number of seconds or percent without its unit. */
     private static Optional<String> validForm(String written, String pattern) {
-        Stream<String> withUnit =
-                written.matches("[0-9.]+")
-                        ? Stream.of(written + "s", written + "%")
-                        : Stream.empty();
+        Stream<String> withUnit = written.matches("[0-9.]+") ? Stream.of(written + "s", written + "%") : Stream.empty();
         return Stream.concat(Stream.of(written.replace(" ", "")), withUnit)
                 .filter(corrected -> corrected.matches(pattern))
                 .findFirst();

@@ -43,8 +43,7 @@ public final class TimeNetworkChecker {
         try {
             return check(YamlReader.read(text), old);
         } catch (YamlReader.UnreadableException e) {
-            return new CheckResult.Refused(
-                    List.of(new Problem(FieldPath.ROOT, String.valueOf(e.getMessage()))));
+            return new CheckResult.Refused(List.of(new Problem(FieldPath.ROOT, String.valueOf(e.getMessage()))));
         }
     }
 

@@ -27,10 +27,7 @@ final class YamlReader {
     }
 
     private static final YAMLMapper MAPPER =
-            new YAMLMapper(
-                    YAMLFactory.builder()
-                            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                            .build());
+            new YAMLMapper(YAMLFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
 
     private YamlReader() {}
 
@@ -46,16 +43,14 @@ final class YamlReader {
     }
 
     private static List<JsonNode> documents(String text) throws IOException {
-        try (MappingIterator<JsonNode> documents =
-                MAPPER.readerFor(JsonNode.class).readValues(text)) {
+        try (MappingIterator<JsonNode> documents = MAPPER.readerFor(JsonNode.class).readValues(text)) {
             return documents.readAll().stream().filter(d -> !d.isNull()).toList();
         }
     }
 
     private static JsonNode only(List<JsonNode> documents) throws UnreadableException {
         return switch (documents.size()) {
-            case 0 ->
-                    throw new UnreadableException("the file is empty: it must hold a TimeNetwork");
+            case 0 -> throw new UnreadableException("the file is empty: it must hold a TimeNetwork");
             case 1 -> documents.getFirst();
             default ->
                     throw new UnreadableException(
@@ -80,16 +75,11 @@ final class YamlReader {
 
     /** Returns the parser's message without its source excerpt. */
     private static String reason(JsonProcessingException e) {
-        return e.getOriginalMessage()
-                .lines()
-                .filter(line -> !line.startsWith(" "))
-                .collect(Collectors.joining(", "));
+        return e.getOriginalMessage().lines().filter(line -> !line.startsWith(" ")).collect(Collectors.joining(", "));
     }
 
     /** Formats a position as a message prefix. Errors about exceeded limits have none. */
     private static String position(@Nullable JsonLocation location) {
-        return location == null
-                ? ""
-                : "line " + location.getLineNr() + ", column " + location.getColumnNr() + ": ";
+        return location == null ? "" : "line " + location.getLineNr() + ", column " + location.getColumnNr() + ": ";
     }
 }

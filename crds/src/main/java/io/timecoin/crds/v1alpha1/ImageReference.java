@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
  * An image as {@code name:tag}, {@code name:tag@digest} or {@code name@digest}.
  *
  * @param name repository, with its registry where one is written
- * @param tag the tag; for an image without one its digest, {@code sha256:...}, which registries accept in place of a tag
+ * @param tag the tag; for an image without one its digest, {@code sha256:...}, which registries accept in place of a
+ *     tag
  */
 public record ImageReference(String name, String tag) {
 

@@ -20,8 +20,7 @@ public sealed interface MaxUnavailable {
     record Count(@JsonValue int masternodes) implements MaxUnavailable {
         public Count {
             if (masternodes < 1) {
-                throw new IllegalArgumentException(
-                        "maxUnavailable must be at least 1: " + masternodes);
+                throw new IllegalArgumentException("maxUnavailable must be at least 1: " + masternodes);
             }
         }
 

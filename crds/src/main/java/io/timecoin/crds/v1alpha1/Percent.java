@@ -28,8 +28,7 @@ public record Percent(int value) {
     public static Percent parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a percentage: write 0% to 100%");
+            throw new IllegalArgumentException("\"" + text + "\" is not a percentage: write 0% to 100%");
         }
         return new Percent(Integer.parseInt(matcher.group(1)));
     }

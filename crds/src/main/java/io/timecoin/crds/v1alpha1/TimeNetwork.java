@@ -15,14 +15,8 @@ import java.io.Serial;
 @Group("time-coin.io")
 @Version("v1alpha1")
 @ShortNames("tnet")
-@AdditionalPrinterColumn(
-        name = "PHASE",
-        jsonPath = ".status.phase",
-        type = AdditionalPrinterColumn.Type.STRING)
-@AdditionalPrinterColumn(
-        name = "VERSION",
-        jsonPath = ".status.version",
-        type = AdditionalPrinterColumn.Type.STRING)
+@AdditionalPrinterColumn(name = "PHASE", jsonPath = ".status.phase", type = AdditionalPrinterColumn.Type.STRING)
+@AdditionalPrinterColumn(name = "VERSION", jsonPath = ".status.version", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
         name = "NODES",
         jsonPath = ".status.masternodes.summary",
@@ -71,8 +65,7 @@ import java.io.Serial;
                 "self.spec.masternodes.all(p, size(self.metadata.name) + size(p.name) + size(string(p.replicas)) + 2 <= 52)",
         message =
                 "<metadata.name>-<pool>-<number> names a StatefulSet and may have 52 characters at most: shorten metadata.name or the pool's name")
-public class TimeNetwork extends CustomResource<TimeNetworkSpec, TimeNetworkStatus>
-        implements Namespaced {
+public class TimeNetwork extends CustomResource<TimeNetworkSpec, TimeNetworkStatus> implements Namespaced {
 
     @Serial private static final long serialVersionUID = 1L;
 }

@@ -41,15 +41,9 @@ public record TimeSpan(Duration duration) {
     public static TimeSpan parse(String text) {
         if (!FORM.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "\""
-                            + text
-                            + "\" is not a duration: write numbers and ms, s, m or h, such as 10m or 1m30s");
+                    "\"" + text + "\" is not a duration: write numbers and ms, s, m or h, such as 10m or 1m30s");
         }
-        return new TimeSpan(
-                PART.matcher(text)
-                        .results()
-                        .map(TimeSpan::part)
-                        .reduce(Duration.ZERO, Duration::plus));
+        return new TimeSpan(PART.matcher(text).results().map(TimeSpan::part).reduce(Duration.ZERO, Duration::plus));
     }
 
     private static Duration part(MatchResult part) {
@@ -60,8 +54,7 @@ public record TimeSpan(Duration duration) {
                     case "m" -> 60_000;
                     default -> 3_600_000;
                 };
-        return Duration.ofMillis(
-                new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)).longValue());
+        return Duration.ofMillis(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)).longValue());
     }
 
     public static TimeSpan ofSeconds(long seconds) {

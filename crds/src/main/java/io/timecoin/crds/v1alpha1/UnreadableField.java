@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A value that the schema admits but the Java types cannot hold. The schema leaves volumes and init containers open, and its
- * integers have 64 bits.
+ * A value that the schema admits but the Java types cannot hold. The schema leaves volumes and init containers open,
+ * and its integers have 64 bits.
  *
  * @param steps from the root of the document to the value
  * @param message what is wrong with the value
@@ -47,8 +47,7 @@ public record UnreadableField(List<JsonMappingException.Reference> steps, String
         if (failure.getCause() instanceof InputCoercionException overflow) {
             return "must be " + expected(overflow.getTargetType());
         }
-        if (failure instanceof MismatchedInputException mismatch
-                && mismatch.getTargetType() != null) {
+        if (failure instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
             return "must be " + expected(mismatch.getTargetType());
         }
         return Optional.ofNullable(failure.getCause())

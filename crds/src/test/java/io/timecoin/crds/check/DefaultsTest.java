@@ -33,8 +33,7 @@ class DefaultsTest {
 
     @Test
     void aNullCountsAsAbsent() {
-        JsonNode completed =
-                Defaulting.apply(Documents.with("/spec/rollout/gates/samples", "null"), DEFINITION);
+        JsonNode completed = Defaulting.apply(Documents.with("/spec/rollout/gates/samples", "null"), DEFINITION);
 
         assertThat(completed.at("/spec/rollout/gates/samples").asInt()).isEqualTo(3);
     }

@@ -34,7 +34,9 @@ final class Documents {
         return (ObjectNode) yaml(VALID);
     }
 
-    /** Returns the valid manifest with the field at a JSON pointer, such as {@code /spec/image}, set to a YAML value. */
+    /**
+     * Returns the valid manifest with the field at a JSON pointer, such as {@code /spec/image}, set to a YAML value.
+     */
     static ObjectNode with(String pointer, String value) {
         return set(valid(), pointer, value);
     }
@@ -69,8 +71,7 @@ final class Documents {
     static List<String> problems(CheckResult result) {
         return switch (result) {
             case CheckResult.Accepted _ -> List.of();
-            case CheckResult.Refused(List<Problem> problems) ->
-                    problems.stream().map(Problem::toString).toList();
+            case CheckResult.Refused(List<Problem> problems) -> problems.stream().map(Problem::toString).toList();
         };
     }
 }

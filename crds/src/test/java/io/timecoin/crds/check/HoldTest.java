@@ -11,23 +11,13 @@ class HoldTest {
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{canary: 1, soak: 30m, promotion: Manual}",
-                "{canary: 2, soak: 1h 30m}",
-                "{soak: 0m}"
-            })
+    @ValueSource(strings = {"{canary: 1, soak: 30m, promotion: Manual}", "{canary: 2, soak: 1h 30m}", "{soak: 0m}"})
     void accepts(String rollout) {
         assertThat(problems(CHECKER.check(Documents.with("/spec/rollout", rollout)))).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{soak: 30m}",
-                "{promotion: Manual}",
-                "{canary: 1, soak: 1s, strategy: AllAtOnce}"
-            })
+    @ValueSource(strings = {"{soak: 30m}", "{promotion: Manual}", "{canary: 1, soak: 1s, strategy: AllAtOnce}"})
     void refuses(String rollout) {
         assertThat(problems(CHECKER.check(Documents.with("/spec/rollout", rollout))))
                 .singleElement()

@@ -52,8 +52,7 @@ class JoinTest {
     void aChainOfOnesOwnMayHaveNodesOfTierNoneBesideThreeMasternodes() {
         String pools = "[{name: gold, tier: Gold, replicas: %d}, {name: rpc, tier: None}]";
 
-        assertThat(problems(CHECKER.check(Documents.with("/spec/masternodes", pools.formatted(3)))))
-                .isEmpty();
+        assertThat(problems(CHECKER.check(Documents.with("/spec/masternodes", pools.formatted(3))))).isEmpty();
         assertThat(problems(CHECKER.check(Documents.with("/spec/masternodes", pools.formatted(2)))))
                 .containsExactly(
                         "spec.masternodes: a network needs 3 masternodes or more in all pools together, not counting tier None");
@@ -62,19 +61,11 @@ class JoinTest {
     @Test
     void onlyTheTrustedBlockMayChange() {
         TimeNetwork old = accepted(CHECKER.check(joined("/spec/image", "time-node:1.1.0")));
-        String change =
-                "the chain of a network cannot change: create another network to join another chain";
+        String change = "the chain of a network cannot change: create another network to join another chain";
 
         assertThat(problems(CHECKER.checkUpdate(old, TimeNetworkCodec.toYaml(old)))).isEmpty();
-        assertThat(
-                        problems(
-                                CHECKER.checkUpdate(
-                                        old, joined("/spec/chain/join/trusted/height", "7"))))
-                .isEmpty();
-        assertThat(
-                        problems(
-                                CHECKER.checkUpdate(
-                                        old, joined("/spec/chain/join/genesisHash", OTHER_HASH))))
+        assertThat(problems(CHECKER.checkUpdate(old, joined("/spec/chain/join/trusted/height", "7")))).isEmpty();
+        assertThat(problems(CHECKER.checkUpdate(old, joined("/spec/chain/join/genesisHash", OTHER_HASH))))
                 .containsExactly("spec.chain.join: " + change);
         assertThat(
                         problems(

@@ -20,12 +20,10 @@ class ManualFragmentsTest {
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();
 
     /** An indented code block that begins with the spec or its rollout. */
-    private static final Pattern BLOCK =
-            Pattern.compile("(?m)(?<=\n\n) {4}(?:spec|rollout):.*\n(?: {5,}.*\n)*");
+    private static final Pattern BLOCK = Pattern.compile("(?m)(?<=\n\n) {4}(?:spec|rollout):.*\n(?: {5,}.*\n)*");
 
     /** Inline code that sets one field by its path, or the {@code env} of a pool. */
-    private static final Pattern INLINE =
-            Pattern.compile("`((?:spec|rollout|storage)(?:\\.\\w+)+|env): ([^`]+)`");
+    private static final Pattern INLINE = Pattern.compile("`((?:spec|rollout|storage)(?:\\.\\w+)+|env): ([^`]+)`");
 
     private static final Pattern SHORT_HASH = Pattern.compile("\\p{XDigit}+…");
 
@@ -35,9 +33,7 @@ class ManualFragmentsTest {
             for (Path page : pages.filter(file -> file.toString().endsWith(".md")).toList()) {
                 String text = Files.readString(page);
                 BLOCK.matcher(text).results().forEach(found -> fragments.add(found.group()));
-                INLINE.matcher(text)
-                        .results()
-                        .forEach(found -> fragments.add(nested(found.group(1), found.group(2))));
+                INLINE.matcher(text).results().forEach(found -> fragments.add(nested(found.group(1), found.group(2))));
             }
         }
         assertThat(fragments).hasSizeGreaterThan(10);

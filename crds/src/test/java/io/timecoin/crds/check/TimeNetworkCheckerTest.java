@@ -53,9 +53,7 @@ class TimeNetworkCheckerTest {
 
     @Test
     void theMainnetExampleHasBackupsAndKeepsRewardsOffSigningKeys() throws IOException {
-        TimeNetwork mainnet =
-                TimeNetworkCodec.parse(
-                        Files.readString(Path.of("../manifests/networks/mainnet.yaml")));
+        TimeNetwork mainnet = TimeNetworkCodec.parse(Files.readString(Path.of("../manifests/networks/mainnet.yaml")));
 
         assertThat(mainnet.getSpec().backup()).isNotNull();
         assertThat(mainnet.getSpec().masternodes()).allMatch(pool -> pool.rewardAddress() != null);

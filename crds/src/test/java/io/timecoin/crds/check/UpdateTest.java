@@ -51,8 +51,7 @@ class UpdateTest {
                 "/spec/masternodes/0/storage ~ {size: 10Gi} ~ spec.masternodes: storageClassName of a pool cannot change: add a pool with the new class and shrink this one"
             })
     void refuses(String field, String value, String problem) {
-        assertThat(problems(CHECKER.checkUpdate(old(), with(field, value))))
-                .containsExactly(problem);
+        assertThat(problems(CHECKER.checkUpdate(old(), with(field, value)))).containsExactly(problem);
     }
 
     /** The rules cannot see whether the claims have grown. */
@@ -83,8 +82,7 @@ class UpdateTest {
         for (CheckResult result :
                 List.of(
                         CHECKER.checkUpdate(old(), cold),
-                        CHECKER.checkUpdate(
-                                stored, with(field, "TIME0222222222222222222222222222222222")),
+                        CHECKER.checkUpdate(stored, with(field, "TIME0222222222222222222222222222222222")),
                         CHECKER.checkUpdate(stored, valid()))) {
             assertThat(problems(result))
                     .singleElement()
@@ -106,10 +104,8 @@ class UpdateTest {
     void acceptsWhatWasWrittenBackByTheCodec() {
         TimeNetwork network = accepted(CHECKER.check(with("/spec/chain/blockInterval", "60s")));
 
-        assertThat(problems(CHECKER.checkUpdate(network, TimeNetworkCodec.toYaml(network))))
-                .isEmpty();
-        assertThat(problems(CHECKER.checkUpdate(network, with("/spec/chain/blockInterval", "60s"))))
-                .isEmpty();
+        assertThat(problems(CHECKER.checkUpdate(network, TimeNetworkCodec.toYaml(network)))).isEmpty();
+        assertThat(problems(CHECKER.checkUpdate(network, with("/spec/chain/blockInterval", "60s")))).isEmpty();
     }
 
     private static TimeNetwork old() {

@@ -19,8 +19,7 @@ class WindowTest {
                 "{start: '05:30', duration: 1h30m, timeZone: America/Argentina/Buenos_Aires}"
             })
     void accepts(String window) {
-        assertThat(problems(CHECKER.check(Documents.with("/spec/rollout/window", window))))
-                .isEmpty();
+        assertThat(problems(CHECKER.check(Documents.with("/spec/rollout/window", window)))).isEmpty();
     }
 
     @ParameterizedTest

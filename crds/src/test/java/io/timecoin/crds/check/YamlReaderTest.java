@@ -15,8 +15,7 @@ class YamlReaderTest {
         assertThat(problems(CHECKER.check("kind: TimeNetwork\nspec: {image: [\n")))
                 .singleElement()
                 .asString()
-                .startsWith(
-                        "line 2, column 16: while parsing a flow node, expected the node content");
+                .startsWith("line 2, column 16: while parsing a flow node, expected the node content");
     }
 
     @Test
@@ -31,8 +30,7 @@ class YamlReaderTest {
     @Test
     void severalDocumentsAreRefused() {
         assertThat(problems(CHECKER.check("kind: TimeNetwork\n---\nkind: TimeNetwork\n")))
-                .containsExactly(
-                        "the file holds 2 documents: it must hold one TimeNetwork and nothing else");
+                .containsExactly("the file holds 2 documents: it must hold one TimeNetwork and nothing else");
     }
 
     @Test

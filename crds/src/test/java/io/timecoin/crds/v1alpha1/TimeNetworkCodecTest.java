@@ -39,18 +39,11 @@ class TimeNetworkCodecTest {
         TimeNetwork network = TimeNetworkCodec.parse(WRITTEN);
 
         assertThat(network.getSpec().chain().blockInterval()).isEqualTo(TimeSpan.parse("10m"));
-        assertThat(network.getSpec().rollout().maxUnavailable())
-                .isEqualTo(new MaxUnavailable.Count(2));
-        assertThat(network.getSpec().rollout().gates().handshakes().minSuccess())
-                .isEqualTo(new Percent(100));
+        assertThat(network.getSpec().rollout().maxUnavailable()).isEqualTo(new MaxUnavailable.Count(2));
+        assertThat(network.getSpec().rollout().gates().handshakes().minSuccess()).isEqualTo(new Percent(100));
         assertThat(network.getSpec().networkPolicy().enabled()).isTrue();
         assertThat(network.getSpec().peers()).isEmpty();
-        assertThat(
-                        network.getSpec()
-                                .masternodes()
-                                .getFirst()
-                                .storage()
-                                .reclaimOn(network.getSpec().chain().network()))
+        assertThat(network.getSpec().masternodes().getFirst().storage().reclaimOn(network.getSpec().chain().network()))
                 .isEqualTo(ReclaimPolicy.RETAIN);
     }
 
@@ -94,8 +87,7 @@ class TimeNetworkCodecTest {
         ObjectNode tree = (ObjectNode) TimeNetworkCodec.toTree(TimeNetworkCodec.parse(WRITTEN));
         tree.set("status", JsonNodeFactory.instance.objectNode());
 
-        assertThat(TimeNetworkCodec.fromTree(tree).getStatus())
-                .isEqualTo(TimeNetworkStatus.builder().build());
+        assertThat(TimeNetworkCodec.fromTree(tree).getStatus()).isEqualTo(TimeNetworkStatus.builder().build());
     }
 
     private static TimeNetwork withStatus() {
@@ -111,7 +103,6 @@ class TimeNetworkCodecTest {
     }
 
     private static RolloutStatus.Builder rollout() {
-        return RolloutStatus.builder("6f", "time-node:1.0.1", RolloutStep.UPGRADING, NOON)
-                .upgrading(List.of("gold-1"));
+        return RolloutStatus.builder("6f", "time-node:1.0.1", RolloutStep.UPGRADING, NOON).upgrading(List.of("gold-1"));
     }
 }

@@ -88,8 +88,7 @@ class ValueTypesTest {
     @Test
     void aWaveIsBoundedByANumber() {
         assertThat(MaxUnavailable.parse(IntNode.valueOf(3)).limit(100)).isEqualTo(3);
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> MaxUnavailable.parse(IntNode.valueOf(0)));
+        assertThatIllegalArgumentException().isThrownBy(() -> MaxUnavailable.parse(IntNode.valueOf(0)));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MaxUnavailable.parse(TextNode.valueOf("all")))
                 .withMessageContaining("Quorum, a number of masternodes, a percentage");

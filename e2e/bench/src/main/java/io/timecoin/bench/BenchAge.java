@@ -36,8 +36,7 @@ final class BenchAge extends Benchmark {
 
     @Option(
             names = "--blocks",
-            description =
-                    "Blocks of the longer chain, each with four reward coins. Default: ${DEFAULT-VALUE}.")
+            description = "Blocks of the longer chain, each with four reward coins. Default: ${DEFAULT-VALUE}.")
     private int blocks = 100_000;
 
     @Option(
@@ -57,8 +56,7 @@ final class BenchAge extends Benchmark {
     @Override
     void measure(BenchSandbox sandbox) throws Exception {
         if (blocks < MIN_BLOCKS || blocks > MAX_BLOCKS) {
-            throw CommandException.badInput(
-                    "--blocks must be from %d to %d".formatted(MIN_BLOCKS, MAX_BLOCKS));
+            throw CommandException.badInput("--blocks must be from %d to %d".formatted(MIN_BLOCKS, MAX_BLOCKS));
         }
         Image image = sandbox.image(IMAGE);
         new AgedChain(sandbox, image, blocks / FRACTION, steps, small).measure();

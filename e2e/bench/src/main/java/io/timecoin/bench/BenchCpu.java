@@ -73,8 +73,7 @@ final class BenchCpu extends Benchmark {
             announce(i, count);
             Path folder = sandbox.folder().resolve("round");
             try (UnsupervisedNetwork network =
-                    UnsupervisedNetwork.start(
-                            sandbox.context(), variants, folder, BLOCK_INTERVAL)) {
+                    UnsupervisedNetwork.start(sandbox.context(), variants, folder, BLOCK_INTERVAL)) {
                 measure(network, variants, reference);
             }
             StateFiles.deleteTree(folder);
@@ -86,45 +85,31 @@ final class BenchCpu extends Benchmark {
     private List<NodeVariant> variants(BenchSandbox sandbox) throws IOException {
         Image image = sandbox.image(IMAGE);
         List<NodeVariant> variants = new ArrayList<>();
-        baseline.ifPresent(checkout ->
-                variants.add(new NodeVariant("baseline", sandbox.imageOf(checkout), Map.of())));
+        baseline.ifPresent(checkout -> variants.add(new NodeVariant("baseline", sandbox.imageOf(checkout), Map.of())));
         variants.add(NodeVariant.of(image));
         variants.add(new NodeVariant("busy", image, sandbox.busySettings()));
-        javaOptions.forEach(flags ->
-                variants.add(new NodeVariant(flags, image, Map.of("_JAVA_OPTIONS", flags))));
+        javaOptions.forEach(flags -> variants.add(new NodeVariant(flags, image, Map.of("_JAVA_OPTIONS", flags))));
         for (int i = 0; variants.size() < UnsupervisedNetwork.MASTERNODES; i++) {
             variants.add(variants.get(i));
         }
         return variants;
     }
 
-    private void measure(
-            UnsupervisedNetwork network, List<NodeVariant> variants, NodeVariant reference)
+    private void measure(UnsupervisedNetwork network, List<NodeVariant> variants, NodeVariant reference)
             throws IOException, InterruptedException, RpcException, WalletException {
         List<Duration> started = ProcessStats.cpuTimes(network.processes());
-        add(
-                variants,
-                reference,
-                "CPU until all are connected",
-                "s",
-                started.stream().map(Samples::seconds).toList());
+        add(variants, reference, "CPU until all are connected", "s", started.stream().map(Samples::seconds).toList());
         finalizeVersions(network);
         // Batches in flight exceed each goal.
         try (SignedLoad load = SignedLoad.sign(network.funds(), WINDOWS * PAYMENTS + 2_000)) {
             load.connect(network.funds());
             for (int sent = 0; sent < WINDOWS * PAYMENTS; sent += PAYMENTS) {
-                add(
-                        variants,
-                        reference,
-                        "CPU for a payment after " + sent,
-                        "µs",
-                        microsPerPayment(network, load));
+                add(variants, reference, "CPU for a payment after " + sent, "µs", microsPerPayment(network, load));
             }
         }
         for (int i = 0; i < variants.size(); i++) {
             BenchMetric memory = metric(variants.get(i), "peak resident memory", "MB");
-            ProcessStats.peakMegabytes(network.processes().get(i))
-                    .ifPresent(peak -> samples.add(memory, peak));
+            ProcessStats.peakMegabytes(network.processes().get(i)).ifPresent(peak -> samples.add(memory, peak));
         }
     }
 
@@ -134,13 +119,10 @@ final class BenchCpu extends Benchmark {
             network.addresses().forEach(node -> client.finalizeUpgrade(node, Optional.empty()));
             BooleanSupplier hasNewestRules =
                     () ->
-                            client.health(network.addresses().getFirst(), "")
-                                            instanceof Health.Answered answer
-                                    && answer.status().rules().inForce()
-                                            == answer.status().rules().known();
+                            client.health(network.addresses().getFirst(), "") instanceof Health.Answered answer
+                                    && answer.status().rules().inForce() == answer.status().rules().known();
             if (!Poller.until(RULES_TIMEOUT, Duration.ofSeconds(1), hasNewestRules)) {
-                throw CommandException.failed(
-                        "benchmark aborted: the newest rule set did not activate");
+                throw CommandException.failed("benchmark aborted: the newest rule set did not activate");
             }
         }
     }
@@ -153,18 +135,13 @@ final class BenchCpu extends Benchmark {
         List<Duration> after = ProcessStats.cpuTimes(network.processes());
         int payments = load.accepted().size() - accepted;
         return IntStream.range(0, after.size())
-                .mapToObj(i ->
-                        after.get(i).minus(before.get(i)).toNanos() / NANOS_PER_MICRO / payments)
+                .mapToObj(i -> after.get(i).minus(before.get(i)).toNanos() / NANOS_PER_MICRO / payments)
                 .toList();
     }
 
     /** Adds each node's figure, and its ratio to the mean of the nodes of the reference. */
     private void add(
-            List<NodeVariant> variants,
-            NodeVariant reference,
-            String title,
-            String unit,
-            List<Double> figures) {
+            List<NodeVariant> variants, NodeVariant reference, String title, String unit, List<Double> figures) {
 
         double base =
                 IntStream.range(0, variants.size())
@@ -176,10 +153,7 @@ final class BenchCpu extends Benchmark {
             samples.add(metric(variants.get(i), title, unit), figures.get(i));
             if (!variants.get(i).equals(reference)) {
                 samples.add(
-                        metric(
-                                variants.get(i),
-                                title + " / " + reference.title(),
-                                BenchMetric.TIMES),
+                        metric(variants.get(i), title + " / " + reference.title(), BenchMetric.TIMES),
                         figures.get(i) / base);
             }
         }

@@ -23,9 +23,7 @@ final class BenchFullBlock extends Benchmark {
     @Option(
             names = "--interval",
             paramLabel = "SECONDS",
-            description =
-                    "Block interval, within which the mempool must be filled. Default:"
-                            + " ${DEFAULT-VALUE}.")
+            description = "Block interval, within which the mempool must be filled. Default:" + " ${DEFAULT-VALUE}.")
     private int intervalSeconds = 60;
 
     BenchFullBlock(CliContext context) {

@@ -17,16 +17,13 @@ import picocli.CommandLine.Option;
                         + "with a large UTXO set, and prints medians. A round takes about four minutes.")
 final class BenchMoney extends Benchmark {
 
-    @Option(
-            names = "--rounds",
-            description = "Number of runs of each load; 0 skips them. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--rounds", description = "Number of runs of each load; 0 skips them. Default: ${DEFAULT-VALUE}.")
     private int rounds = 5;
 
     @Option(
             names = "--coins",
             description =
-                    "UTXO count for the memory measurement in each round; 0 skips it. Default: "
-                            + "${DEFAULT-VALUE}.")
+                    "UTXO count for the memory measurement in each round; 0 skips it. Default: " + "${DEFAULT-VALUE}.")
     private int coins = 1_000_000;
 
     @Option(
@@ -38,9 +35,7 @@ final class BenchMoney extends Benchmark {
                             + " committedPerSecond and latencyMillis.median, and optionally the list peakMegabytes.")
     private Optional<Path> beside = Optional.empty();
 
-    @Option(
-            names = "--busy",
-            description = "Use the settings for busy nodes, from " + BenchSandbox.BUSY + ".")
+    @Option(names = "--busy", description = "Use the settings for busy nodes, from " + BenchSandbox.BUSY + ".")
     private boolean busy;
 
     @Option(
@@ -59,8 +54,7 @@ final class BenchMoney extends Benchmark {
     @Override
     void measure(BenchSandbox sandbox) throws Exception {
         if (rounds < 0 || coins < 0 || rounds + coins == 0) {
-            throw CommandException.badInput(
-                    "--rounds and --coins must be 0 or more, and one of them more than 0");
+            throw CommandException.badInput("--rounds and --coins must be 0 or more, and one of them more than 0");
         }
         if (beside.isPresent() && rounds == 0) {
             throw CommandException.badInput("--beside needs rounds: --rounds must be 1 or more");
@@ -71,8 +65,7 @@ final class BenchMoney extends Benchmark {
                             .formatted(RotatingComparison.MIN_ROUNDS));
         }
 
-        Optional<ComparisonRound> peer =
-                beside.map(program -> new ComparisonRound(program, samples));
+        Optional<ComparisonRound> peer = beside.map(program -> new ComparisonRound(program, samples));
         Image image = sandbox.image(IMAGE);
         for (int i = 1; i <= rounds; i++) {
             announce(i, rounds);

@@ -26,8 +26,7 @@ import java.util.Optional;
  * @param folder the directory for its manifests
  * @param masternodes the number of masternodes
  */
-record BenchNetwork(
-        CliContext context, PlatformOption on, Platform platform, Path folder, int masternodes) {
+record BenchNetwork(CliContext context, PlatformOption on, Platform platform, Path folder, int masternodes) {
 
     private static final double MILLIS_PER_SECOND = 1e3;
 
@@ -57,9 +56,7 @@ record BenchNetwork(
         RolloutStatus start = start();
         samples.add(RolloutBenchMetrics.FOUR_RUNNING, seconds(created(start), completed(start)));
         RolloutStatus upgrade = apply(Benchmark.NEXT_IMAGE, "Parallel");
-        samples.add(
-                RolloutBenchMetrics.FOUR_UPGRADED,
-                seconds(upgrade.startedAt(), completed(upgrade)));
+        samples.add(RolloutBenchMetrics.FOUR_UPGRADED, seconds(upgrade.startedAt(), completed(upgrade)));
         samples.add(RolloutBenchMetrics.FOUR_MISSED, (double) upgrade.missedSlots());
     }
 
@@ -130,8 +127,7 @@ record BenchNetwork(
 
     private void run(List<String> arguments) {
         if (TimenetCommand.commandLine(context).execute(arguments.toArray(String[]::new)) != 0) {
-            throw CommandException.failed(
-                    "benchmark aborted: timenet " + String.join(" ", arguments) + " failed");
+            throw CommandException.failed("benchmark aborted: timenet " + String.join(" ", arguments) + " failed");
         }
     }
 }

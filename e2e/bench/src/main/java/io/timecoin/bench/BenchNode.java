@@ -41,9 +41,7 @@ final class BenchNode extends Benchmark {
 
     @Mixin private final RoundsOption rounds = new RoundsOption();
 
-    @Option(
-            names = "--blocks",
-            description = "Number of blocks to sync. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--blocks", description = "Number of blocks to sync. Default: ${DEFAULT-VALUE}.")
     private int blocks = 100_000;
 
     @Option(
@@ -85,21 +83,16 @@ final class BenchNode extends Benchmark {
                     case SIMULATOR -> simulate(i);
                     case SYNC -> new SyncRound(apart, image, chain, blocks, samples).run();
                     case IDLE -> idle(apart, image, folder.resolve("idle-" + i));
-                    case FLOOD ->
-                            new FloodRound(apart, image, folder.resolve("flood-" + i), samples)
-                                    .run();
+                    case FLOOD -> new FloodRound(apart, image, folder.resolve("flood-" + i), samples).run();
                 }
             }
         }
     }
 
-    private void idle(CliContext apart, Image image, Path folder)
-            throws IOException, InterruptedException {
-        try (UnsupervisedNetwork network =
-                UnsupervisedNetwork.start(apart, image, folder, IDLE_BLOCK_INTERVAL)) {
+    private void idle(CliContext apart, Image image, Path folder) throws IOException, InterruptedException {
+        try (UnsupervisedNetwork network = UnsupervisedNetwork.start(apart, image, folder, IDLE_BLOCK_INTERVAL)) {
             Thread.sleep(SETTLE_TIME);
-            samples.addAll(
-                    NodeBenchMetrics.IDLE, ProcessStats.cpuPercent(network.processes(), IDLE_TIME));
+            samples.addAll(NodeBenchMetrics.IDLE, ProcessStats.cpuPercent(network.processes(), IDLE_TIME));
         }
     }
 

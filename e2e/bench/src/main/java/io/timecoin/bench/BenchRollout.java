@@ -54,13 +54,11 @@ final class BenchRollout extends Benchmark {
             context.terminal().printErr("a network of 4: start and upgrade");
             four.measureStartAndUpgrade(samples);
             if (platform instanceof KubernetesPlatform cluster) {
-                context.terminal()
-                        .printErr("the operator: one idle minute, then a replica restart");
+                context.terminal().printErr("the operator: one idle minute, then a replica restart");
                 new OperatorBench(cluster.operator(), on.kind(), samples).measure();
             }
             four.takeDown();
-            context.terminal()
-                    .printErr("a network of " + masternodes + ": upgrades in waves and one by one");
+            context.terminal().printErr("a network of " + masternodes + ": upgrades in waves and one by one");
             BenchNetwork larger = new BenchNetwork(apart, on, platform, folder, masternodes);
             larger.compare(samples);
             larger.takeDown();

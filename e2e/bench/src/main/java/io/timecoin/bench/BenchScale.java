@@ -79,27 +79,21 @@ final class BenchScale extends Benchmark {
     }
 
     private void checkOptions() {
-        if (sizes.stream()
-                .anyMatch(size -> size < MIN_MASTERNODES || size > PortBlock.MAX_MASTERNODES)) {
+        if (sizes.stream().anyMatch(size -> size < MIN_MASTERNODES || size > PortBlock.MAX_MASTERNODES)) {
             throw CommandException.badInput(
-                    "--masternodes takes sizes from %d to %d"
-                            .formatted(MIN_MASTERNODES, PortBlock.MAX_MASTERNODES));
+                    "--masternodes takes sizes from %d to %d".formatted(MIN_MASTERNODES, PortBlock.MAX_MASTERNODES));
         }
         if (simulated && (oneByOne || !skipped.isEmpty() || portBase.isPresent())) {
             throw CommandException.badInput(
                     "--simulated runs only the upgrade in waves: leave out --one-by-one, --skip and --port-base");
         }
         if (oneByOne && skipped.contains(ScaleRound.Part.UPGRADE)) {
-            throw CommandException.badInput(
-                    "--one-by-one needs the upgrade: remove it from --skip");
+            throw CommandException.badInput("--one-by-one needs the upgrade: remove it from --skip");
         }
     }
 
-    private void run(BenchSandbox sandbox, ScaleSamples ofSize)
-            throws IOException, InterruptedException {
-        PortBlock ports =
-                portBase.map(PortBlock::new)
-                        .orElseGet(() -> PortBlock.anyFree(ofSize.masternodes()));
+    private void run(BenchSandbox sandbox, ScaleSamples ofSize) throws IOException, InterruptedException {
+        PortBlock ports = portBase.map(PortBlock::new).orElseGet(() -> PortBlock.anyFree(ofSize.masternodes()));
         Set<ScaleRound.Part> parts = EnumSet.allOf(ScaleRound.Part.class);
         parts.removeAll(skipped);
         List.of(IMAGE, NEXT_IMAGE).forEach(sandbox::image);
@@ -115,13 +109,9 @@ final class BenchScale extends Benchmark {
 
     private void simulate(ScaleSamples ofSize) throws IOException, InterruptedException {
         WaveProfile profile = new WaveProfile();
-        for (String line :
-                Subprocess.runJava(context, SimulatedUpgrade.class, ofSize.masternodes(), SEED)) {
+        for (String line : Subprocess.runJava(context, SimulatedUpgrade.class, ofSize.masternodes(), SEED)) {
             String[] figures = line.split(" ", -1);
-            profile.add(
-                    WavePhase.valueOf(figures[0]),
-                    Duration.parse(figures[1]),
-                    Duration.parse(figures[2]));
+            profile.add(WavePhase.valueOf(figures[0]), Duration.parse(figures[1]), Duration.parse(figures[2]));
         }
         ofSize.add("simulated upgrade until its last wave has passed", profile.total());
         ofSize.add(

@@ -53,14 +53,12 @@ final class BenchStart extends Benchmark {
             List<Path> logs = network.nodes().stream().map(NodeFolder::log).toList();
             NodeLogTimings before = NodeLogTimings.read(logs);
             readFirstStart(before);
-            samples.add(
-                    StartupBenchMetrics.UPGRADE, sandbox.seconds("upgrade", "--image", NEXT_IMAGE));
+            samples.add(StartupBenchMetrics.UPGRADE, sandbox.seconds("upgrade", "--image", NEXT_IMAGE));
             readUpgrade(NodeLogTimings.read(logs).since(before));
             network.status().history().stream()
                     .findFirst()
                     .map(RolloutRecord::missedSlots)
-                    .ifPresent(missed ->
-                            samples.add(StartupBenchMetrics.MISSED_SLOTS, (double) missed));
+                    .ifPresent(missed -> samples.add(StartupBenchMetrics.MISSED_SLOTS, (double) missed));
         } finally {
             sandbox.down();
         }
@@ -69,16 +67,14 @@ final class BenchStart extends Benchmark {
     private void measureIdle(List<ProcessHandle> handles) throws IOException, InterruptedException {
         samples.addAll(StartupBenchMetrics.CPU, ProcessStats.cpuPercent(handles, IDLE_TIME));
         for (ProcessHandle handle : handles) {
-            ProcessStats.residentMegabytes(handle)
-                    .ifPresent(size -> samples.add(StartupBenchMetrics.MEMORY, size));
+            ProcessStats.residentMegabytes(handle).ifPresent(size -> samples.add(StartupBenchMetrics.MEMORY, size));
         }
     }
 
     /** Reads the network-wide timings from the first start, when all nodes started together. */
     private void readFirstStart(NodeLogTimings timings) {
         samples.addAll(StartupBenchMetrics.COMMIT, timings.commits());
-        timings.mesh()
-                .ifPresent(mesh -> samples.add(StartupBenchMetrics.MESH, (double) mesh.toMillis()));
+        timings.mesh().ifPresent(mesh -> samples.add(StartupBenchMetrics.MESH, (double) mesh.toMillis()));
     }
 
     /** Reads the per-node timings from the upgrade, when one node started at a time while the others ran. */

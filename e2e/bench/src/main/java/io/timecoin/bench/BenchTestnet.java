@@ -35,8 +35,7 @@ import picocli.CommandLine.Option;
         description =
                 "Starts the time-testnet container with docker, and measures the time to its first final payment.")
 final class BenchTestnet extends Benchmark {
-    private static final BenchMetric FIRST_PAYMENT =
-            new BenchMetric("docker run to the first final payment", "s");
+    private static final BenchMetric FIRST_PAYMENT = new BenchMetric("docker run to the first final payment", "s");
     private static final BenchMetric RESET = new BenchMetric("reset of the chain", "s");
     private static final BenchMetric STOP = new BenchMetric("docker stop", "s");
 
@@ -66,8 +65,7 @@ final class BenchTestnet extends Benchmark {
             Path archive = new ImageArchives(context).build(ImageReference.parse(name), Map.of());
             docker("load", "--input", archive.toString());
         }
-        try (HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             for (int i = 1; i <= count; i++) {
                 announce(i, count);
                 round(http, name);
@@ -78,9 +76,7 @@ final class BenchTestnet extends Benchmark {
     private void round(HttpClient http, String name) throws IOException, InterruptedException {
         String payment =
                 "{\"address\": \"%s\", \"amount\": 1}"
-                        .formatted(
-                                Address.of(
-                                        MasternodeKey.generate().publicKey(), NetworkType.TESTNET));
+                        .formatted(Address.of(MasternodeKey.generate().publicKey(), NetworkType.TESTNET));
         String port = Integer.toString(TestnetLayout.CONTROL_PORT);
         long start = System.nanoTime();
         String container =
@@ -94,10 +90,8 @@ final class BenchTestnet extends Benchmark {
                         name);
         try {
             URI control = URI.create("http://" + docker("port", container, port));
-            if (!Poller.until(
-                    START_TIMEOUT, () -> isOk(http, request(control, "/health").build()))) {
-                throw CommandException.failed(
-                        "the container is not healthy: " + docker("logs", container));
+            if (!Poller.until(START_TIMEOUT, () -> isOk(http, request(control, "/health").build()))) {
+                throw CommandException.failed("the container is not healthy: " + docker("logs", container));
             }
             post(http, control, "/fund", payment);
             samples.add(FIRST_PAYMENT, Samples.secondsSince(start));
@@ -116,9 +110,7 @@ final class BenchTestnet extends Benchmark {
             throws IOException, InterruptedException {
         HttpResponse<String> response =
                 http.send(
-                        request(control, path)
-                                .POST(HttpRequest.BodyPublishers.ofString(body))
-                                .build(),
+                        request(control, path).POST(HttpRequest.BodyPublishers.ofString(body)).build(),
                         HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() != HttpURLConnection.HTTP_OK) {
             throw CommandException.failed("POST " + path + " failed: " + response.body());
@@ -126,14 +118,12 @@ final class BenchTestnet extends Benchmark {
     }
 
     private static HttpRequest.Builder request(URI control, String path) {
-        return HttpRequest.newBuilder(control.resolve(path))
-                .header("Authorization", "Bearer " + TOKEN);
+        return HttpRequest.newBuilder(control.resolve(path)).header("Authorization", "Bearer " + TOKEN);
     }
 
     private static boolean isOk(HttpClient http, HttpRequest request) {
         try {
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode()
-                    == HttpURLConnection.HTTP_OK;
+            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == HttpURLConnection.HTTP_OK;
         } catch (IOException notListeningYet) {
             return false;
         } catch (InterruptedException e) {
@@ -144,10 +134,7 @@ final class BenchTestnet extends Benchmark {
 
     private static String docker(String... arguments) throws InterruptedException {
         try {
-            return String.join(
-                    "\n",
-                    Subprocess.run(
-                            Stream.concat(Stream.of("docker"), Stream.of(arguments)).toList()));
+            return String.join("\n", Subprocess.run(Stream.concat(Stream.of("docker"), Stream.of(arguments)).toList()));
         } catch (IOException e) {
             throw CommandException.failed("this benchmark needs docker in PATH: " + e.getMessage());
         }

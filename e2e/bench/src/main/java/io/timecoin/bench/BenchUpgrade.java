@@ -25,11 +25,7 @@ final class BenchUpgrade extends Benchmark {
     @Parameters(index = "0", paramLabel = "NETWORK", description = "A running network.")
     private String name = "";
 
-    @Parameters(
-            index = "1..*",
-            arity = "1..*",
-            paramLabel = "IMAGE",
-            description = "The image of each upgrade.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "IMAGE", description = "The image of each upgrade.")
     private List<String> images = List.of();
 
     BenchUpgrade(CliContext context) {
@@ -40,15 +36,12 @@ final class BenchUpgrade extends Benchmark {
     void measure(BenchSandbox sandbox) throws Exception {
         try (Platform platform = on.open(context)) {
             if (!(platform instanceof KubernetesPlatform cluster)) {
-                throw CommandException.badInput(
-                        "this benchmark needs a cluster: add --on kind or --on source");
+                throw CommandException.badInput("this benchmark needs a cluster: add --on kind or --on source");
             }
             TimeNetwork network = cluster.network(Optional.of(name)).desired();
-            Duration stableFor =
-                    network.getSpec().rollout().gates().handshakes().stableFor().duration();
+            Duration stableFor = network.getSpec().rollout().gates().handshakes().stableFor().duration();
             for (String image : images) {
-                try (UpgradeRecorder recorder =
-                        new UpgradeRecorder(cluster.client(), network, context.clock())) {
+                try (UpgradeRecorder recorder = new UpgradeRecorder(cluster.client(), network, context.clock())) {
                     upgrade(image);
                     UpgradeSteps.of(recorder.finish(), stableFor).addTo(samples);
                 }
@@ -68,8 +61,6 @@ final class BenchUpgrade extends Benchmark {
             output.forEach(context.terminal()::printErr);
             throw CommandException.failed("benchmark aborted: the upgrade to " + image + " failed");
         }
-        output.stream()
-                .filter(line -> line.contains("RolloutComplete"))
-                .forEach(context.terminal()::printErr);
+        output.stream().filter(line -> line.contains("RolloutComplete")).forEach(context.terminal()::printErr);
     }
 }

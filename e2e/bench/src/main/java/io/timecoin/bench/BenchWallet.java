@@ -25,9 +25,7 @@ final class BenchWallet extends Benchmark {
     @Option(names = "--coins", description = "Coins at the full size. Default: ${DEFAULT-VALUE}.")
     private int coins = 52_560;
 
-    @Option(
-            names = "--addresses",
-            description = "Addresses at the full size. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--addresses", description = "Addresses at the full size. Default: ${DEFAULT-VALUE}.")
     private int addresses = 10_000;
 
     BenchWallet(CliContext context) {
@@ -43,11 +41,9 @@ final class BenchWallet extends Benchmark {
         }
         try {
             sandbox.up();
-            Map<String, Cost> small =
-                    new WalletRound(sandbox, coins / FRACTION, addresses / FRACTION).run();
+            Map<String, Cost> small = new WalletRound(sandbox, coins / FRACTION, addresses / FRACTION).run();
             Map<String, Cost> full = new WalletRound(sandbox, coins, addresses).run();
-            small.forEach((command, cost) ->
-                    add(command, cost, Objects.requireNonNull(full.get(command))));
+            small.forEach((command, cost) -> add(command, cost, Objects.requireNonNull(full.get(command))));
         } finally {
             sandbox.down();
         }
@@ -64,9 +60,7 @@ final class BenchWallet extends Benchmark {
         samples.add(metric(title, unit, coins / FRACTION), small);
         samples.add(metric(title, unit, coins), full);
         samples.add(
-                new BenchMetric(
-                        title + ", growth", BenchMetric.TIMES, MetricTarget.atMost(FRACTION)),
-                full / small);
+                new BenchMetric(title + ", growth", BenchMetric.TIMES, MetricTarget.atMost(FRACTION)), full / small);
     }
 
     private static BenchMetric metric(String title, String unit, int coins) {

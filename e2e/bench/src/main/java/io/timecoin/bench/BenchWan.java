@@ -50,12 +50,10 @@ final class BenchWan implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         WanConditions conditions =
-                CommandException.validate(
-                        () -> new WanConditions(Duration.ofMillis(roundTripMillis), lossPercent));
+                CommandException.validate(() -> new WanConditions(Duration.ofMillis(roundTripMillis), lossPercent));
         List<String> missing = Wan.missing();
         if (!missing.isEmpty()) {
-            throw CommandException.failed(
-                    "nothing was started: delaying packets needs " + String.join(", ", missing));
+            throw CommandException.failed("nothing was started: delaying packets needs " + String.join(", ", missing));
         }
         try (WanSession session = new WanSession(context, conditions)) {
             Runtime.getRuntime().addShutdownHook(new Thread(session::close, "end of the session"));

@@ -21,8 +21,7 @@ import java.util.List;
 record ComparisonRound(Path program, Samples samples) {
     ComparisonRound {
         if (!Files.isExecutable(program) || Files.isDirectory(program)) {
-            throw CommandException.badInput(
-                    "--beside: there is no program " + program + " that can be run");
+            throw CommandException.badInput("--beside: there is no program " + program + " that can be run");
         }
     }
 
@@ -45,14 +44,11 @@ record ComparisonRound(Path program, Samples samples) {
         double rate = readNumber(figures, "/committedPerSecond", line);
         double latency = readNumber(figures, "/latencyMillis/median", line);
         samples.add(PaymentBenchMetrics.BASELINE_RATE, rate);
-        samples.add(
-                PaymentBenchMetrics.RATE_RATIO, samples.last(PaymentBenchMetrics.SUSTAINED) / rate);
+        samples.add(PaymentBenchMetrics.RATE_RATIO, samples.last(PaymentBenchMetrics.SUSTAINED) / rate);
         figures.path("peakMegabytes")
                 .forEach(peak -> samples.add(PaymentBenchMetrics.BASELINE_MEMORY, peak.asDouble()));
         samples.add(PaymentBenchMetrics.BASELINE_LATENCY, latency);
-        samples.add(
-                PaymentBenchMetrics.LATENCY_RATIO,
-                samples.last(PaymentBenchMetrics.FINALITY_MEDIAN) / latency);
+        samples.add(PaymentBenchMetrics.LATENCY_RATIO, samples.last(PaymentBenchMetrics.FINALITY_MEDIAN) / latency);
     }
 
     private JsonNode parse(String line) {

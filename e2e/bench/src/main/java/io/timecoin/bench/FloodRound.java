@@ -28,8 +28,7 @@ record FloodRound(CliContext context, Image image, Path folder, Samples samples)
     void run() throws IOException, InterruptedException {
         List<Double> calm = new ArrayList<>();
         List<Double> flooded = new ArrayList<>();
-        try (UnsupervisedNetwork network =
-                UnsupervisedNetwork.start(context, image, folder, BLOCK_INTERVAL)) {
+        try (UnsupervisedNetwork network = UnsupervisedNetwork.start(context, image, folder, BLOCK_INTERVAL)) {
             commits(network);
             for (int i = 0; i < PERIODS; i++) {
                 calm.addAll(commits(network));
@@ -44,9 +43,7 @@ record FloodRound(CliContext context, Image image, Path folder, Samples samples)
         }
         samples.add(NodeBenchMetrics.BASELINE_COMMIT, Samples.median(calm));
         samples.add(NodeBenchMetrics.FLOODED_COMMIT, Samples.median(flooded));
-        samples.add(
-                NodeBenchMetrics.FLOOD_SLOWDOWN,
-                100 * (Samples.median(flooded) / Samples.median(calm) - 1));
+        samples.add(NodeBenchMetrics.FLOOD_SLOWDOWN, 100 * (Samples.median(flooded) / Samples.median(calm) - 1));
     }
 
     /** Waits for one period and returns all nodes' commit times in it, in milliseconds. */

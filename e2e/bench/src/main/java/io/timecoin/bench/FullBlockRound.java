@@ -34,16 +34,11 @@ import java.util.function.Supplier;
 
 /** Starts a network, fills its mempool, sends payments across the next slot, and stops it. */
 record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) {
-    private static final BenchMetric MEDIAN =
-            new BenchMetric("finality across a full block, median", "ms");
-    private static final BenchMetric P99 =
-            new BenchMetric("finality across a full block, p99", "ms");
-    private static final BenchMetric MAXIMUM =
-            new BenchMetric("finality across a full block, maximum", "ms");
-    private static final BenchMetric REFUSED =
-            new BenchMetric("payments rejected as BUSY", "", atMost(0));
-    private static final BenchMetric DECIDED =
-            new BenchMetric("from the slot to the decision on the last node", "ms");
+    private static final BenchMetric MEDIAN = new BenchMetric("finality across a full block, median", "ms");
+    private static final BenchMetric P99 = new BenchMetric("finality across a full block, p99", "ms");
+    private static final BenchMetric MAXIMUM = new BenchMetric("finality across a full block, maximum", "ms");
+    private static final BenchMetric REFUSED = new BenchMetric("payments rejected as BUSY", "", atMost(0));
+    private static final BenchMetric DECIDED = new BenchMetric("from the slot to the decision on the last node", "ms");
 
     private static final int MASTERNODES = 4;
 
@@ -69,16 +64,10 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
     private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(30);
 
     void run() throws IOException, InterruptedException, RpcException, WalletException {
-        Instant genesis =
-                now().plus(FIRST_SLOT_AFTER)
-                        .minus(interval.multipliedBy(2))
-                        .truncatedTo(ChronoUnit.SECONDS);
+        Instant genesis = now().plus(FIRST_SLOT_AFTER).minus(interval.multipliedBy(2)).truncatedTo(ChronoUnit.SECONDS);
         try {
-            Path file =
-                    Files.writeString(
-                            sandbox.folder().resolve("full-block.yaml"), manifest(genesis));
-            sandbox.seconds(
-                    "up", file.toString(), "--port-base=" + PortBlock.anyFree(MASTERNODES).base());
+            Path file = Files.writeString(sandbox.folder().resolve("full-block.yaml"), manifest(genesis));
+            sandbox.seconds("up", file.toString(), "--port-base=" + PortBlock.anyFree(MASTERNODES).base());
             LocalFunds funds = sandbox.funds();
             sandbox.progress("signing payments");
             try (SignedLoad load = SignedLoad.sign(funds, FILL + SPARE);
@@ -102,16 +91,14 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
         while (call(node, Calls.rules()).inForce() < RuleSet.NEWEST.number()
                 || !call(node, Calls.mempool()).isEmpty()) {
             if (now().isAfter(end)) {
-                throw CommandException.failed(
-                        "benchmark aborted: the coins or the newest rule set are in no block");
+                throw CommandException.failed("benchmark aborted: the coins or the newest rule set are in no block");
             }
             Thread.sleep(POLL_INTERVAL);
         }
         return call(node, Calls.blockCount());
     }
 
-    private void measure(SignedLoad load, Instant slot)
-            throws IOException, InterruptedException, RpcException {
+    private void measure(SignedLoad load, Instant slot) throws IOException, InterruptedException, RpcException {
         Duration wait = Duration.between(now(), slot.minus(BEFORE_SLOT));
         if (wait.isNegative()) {
             throw CommandException.failed(
@@ -130,8 +117,7 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
         samples.add(REFUSED, answers.busyMillis().size());
 
         Supplier<List<Double>> commits = () -> NodeLogTimings.read(logs).since(before).commits();
-        if (!Poller.until(
-                interval.dividedBy(2), POLL_INTERVAL, () -> commits.get().size() >= MASTERNODES)) {
+        if (!Poller.until(interval.dividedBy(2), POLL_INTERVAL, () -> commits.get().size() >= MASTERNODES)) {
             throw CommandException.failed(
                     "benchmark aborted: not every node has committed the block within half an interval");
         }
@@ -163,8 +149,7 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
                 .formatted(Benchmark.IMAGE, interval.toSeconds(), genesis, MASTERNODES);
     }
 
-    private static <T> T call(RpcClient node, Call<T> call)
-            throws RpcException, InterruptedException {
+    private static <T> T call(RpcClient node, Call<T> call) throws RpcException, InterruptedException {
         return BusyRetry.call(BUSY_TIMEOUT, () -> node.call(call));
     }
 

@@ -37,13 +37,9 @@ record LargeUtxoSetRound(BenchSandbox sandbox, Image image, Samples samples) {
                     RpcClient node = funds.client()) {
                 new CoinSupply(GenesisFunds.of(funds.key(), node), VALUE).create(coins, OWNERS);
             }
-            samples.addAll(
-                    PaymentBenchMetrics.MEMORY_WITH_COINS,
-                    NodeScrape.read(funds.nodes()).residentMegabytes());
+            samples.addAll(PaymentBenchMetrics.MEMORY_WITH_COINS, NodeScrape.read(funds.nodes()).residentMegabytes());
             snapshot(funds.network().node("gold-0"));
-            samples.addAll(
-                    PaymentBenchMetrics.MEMORY_WHEN_IDLE,
-                    NodeScrape.read(funds.nodes()).residentMegabytes());
+            samples.addAll(PaymentBenchMetrics.MEMORY_WHEN_IDLE, NodeScrape.read(funds.nodes()).residentMegabytes());
         } finally {
             sandbox.down();
         }
@@ -55,13 +51,7 @@ record LargeUtxoSetRound(BenchSandbox sandbox, Image image, Samples samples) {
         String file = folder.resolve("snapshot").toString();
         double export = seconds(node, "export", file);
         double verify = seconds(node, "verify", file);
-        double restore =
-                seconds(
-                        node,
-                        "import",
-                        file,
-                        "--set",
-                        Setting.DATA_DIR.key() + "=" + folder.resolve("data"));
+        double restore = seconds(node, "import", file, "--set", Setting.DATA_DIR.key() + "=" + folder.resolve("data"));
         samples.add(PaymentBenchMetrics.SNAPSHOT_EXPORT, export);
         samples.add(PaymentBenchMetrics.SNAPSHOT_VERIFY, verify);
         samples.add(PaymentBenchMetrics.SNAPSHOT_IMPORT, restore);
@@ -69,8 +59,7 @@ record LargeUtxoSetRound(BenchSandbox sandbox, Image image, Samples samples) {
         StateFiles.deleteTree(folder);
     }
 
-    private double seconds(NodeFolder node, String... command)
-            throws IOException, InterruptedException {
+    private double seconds(NodeFolder node, String... command) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("snapshot"));
         arguments.addAll(List.of(command));
         arguments.addAll(List.of("--config", node.configuration().toString()));

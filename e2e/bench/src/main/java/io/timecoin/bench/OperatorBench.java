@@ -24,12 +24,10 @@ record OperatorBench(ClusterOperator operator, PlatformOption.Kind place, Sample
     private static final Duration IDLE_TIME = Duration.ofMinutes(1);
 
     /** The operator opens its port last, after everything else has started. */
-    private static final Pattern LISTENING =
-            Pattern.compile("\"timestamp\":\"([^\"]+)\".*Listening on: ");
+    private static final Pattern LISTENING = Pattern.compile("\"timestamp\":\"([^\"]+)\".*Listening on: ");
 
     private static final Pattern REQUESTS =
-            Pattern.compile(
-                    "time_operator_api_requests_total\\{method=\"(.+?)\",resource=\"(.+?)\",.*} (.+)");
+            Pattern.compile("time_operator_api_requests_total\\{method=\"(.+?)\",resource=\"(.+?)\",.*} (.+)");
 
     private static final String STATUS = "timenetworks/status";
 
@@ -46,27 +44,19 @@ record OperatorBench(ClusterOperator operator, PlatformOption.Kind place, Sample
     }
 
     private void addIdleSamples(MetricsText before, MetricsText after) {
-        double seconds =
-                after.value("process_uptime_seconds") - before.value("process_uptime_seconds");
-        double cpu =
-                after.value("process_cpu_time_ns_total")
-                        - before.value("process_cpu_time_ns_total");
-        samples.add(
-                RolloutBenchMetrics.OPERATOR_MEMORY,
-                after.value("process_resident_memory_bytes") / BYTES_PER_MB);
+        double seconds = after.value("process_uptime_seconds") - before.value("process_uptime_seconds");
+        double cpu = after.value("process_cpu_time_ns_total") - before.value("process_cpu_time_ns_total");
+        samples.add(RolloutBenchMetrics.OPERATOR_MEMORY, after.value("process_resident_memory_bytes") / BYTES_PER_MB);
         samples.add(RolloutBenchMetrics.OPERATOR_CPU, 100 * cpu / NANOS_PER_SECOND / seconds);
         samples.add(RolloutBenchMetrics.OPERATOR_WRITES, writes(after) - writes(before));
-        samples.add(
-                RolloutBenchMetrics.OPERATOR_HEIGHTS, statusWrites(after) - statusWrites(before));
+        samples.add(RolloutBenchMetrics.OPERATOR_HEIGHTS, statusWrites(after) - statusWrites(before));
     }
 
     /** Measures startup, except on a shared cluster, whose operator must not be restarted. */
     private void measureStart() {
         switch (place) {
             case KIND, SOURCE ->
-                    samples.add(
-                            RolloutBenchMetrics.OPERATOR_START,
-                            secondsToReady(operator.restartFollower()));
+                    samples.add(RolloutBenchMetrics.OPERATOR_START, secondsToReady(operator.restartFollower()));
             case LOCAL, CURRENT -> {}
         }
     }

@@ -48,8 +48,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
     private static final LoadPlan BURST = new LoadPlan(10_000, 1, 0, GRACE);
 
     /** Runs the round; with {@code rests}, waits a minute at the end and measures memory again. */
-    void run(boolean rests)
-            throws IOException, InterruptedException, RpcException, WalletException {
+    void run(boolean rests) throws IOException, InterruptedException, RpcException, WalletException {
         try {
             sandbox.up(manifest);
             LocalFunds funds = sandbox.funds();
@@ -62,9 +61,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
                                     PaymentBenchMetrics.FINALITY_IN_ROUND_TRIPS,
                                     steady.medianMillis() / (double) roundTrip.toMillis()));
             samples.add(PaymentBenchMetrics.FINALITY_P99, steady.p99Millis());
-            samples.add(
-                    PaymentBenchMetrics.FINALITY_SPREAD,
-                    steady.p99Millis() / steady.medianMillis());
+            samples.add(PaymentBenchMetrics.FINALITY_SPREAD, steady.p99Millis() / steady.medianMillis());
             LoadReport burst = load(funds, BURST);
             samples.add(PaymentBenchMetrics.BURST, (double) burst.finalized());
             samples.add(PaymentBenchMetrics.CONNECTIONS_LOST, burst.connectionsLost());
@@ -72,8 +69,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
             if (rests) {
                 Thread.sleep(IDLE_TIME);
                 samples.addAll(
-                        PaymentBenchMetrics.MEMORY_AFTER_LOAD,
-                        NodeScrape.read(funds.nodes()).residentMegabytes());
+                        PaymentBenchMetrics.MEMORY_AFTER_LOAD, NodeScrape.read(funds.nodes()).residentMegabytes());
             }
         } finally {
             sandbox.down();
@@ -88,8 +84,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
         }
     }
 
-    private void loadSigned(LocalFunds funds)
-            throws IOException, InterruptedException, RpcException, WalletException {
+    private void loadSigned(LocalFunds funds) throws IOException, InterruptedException, RpcException, WalletException {
         sandbox.progress("signing payments");
         try (SignedLoad load = SignedLoad.sign(funds, WARM_UP + SUSTAINED + OVERLOAD);
                 RpcClient node = funds.client()) {
@@ -105,8 +100,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
         }
     }
 
-    private double sustain(LocalFunds funds, SignedLoad load)
-            throws IOException, InterruptedException {
+    private double sustain(LocalFunds funds, SignedLoad load) throws IOException, InterruptedException {
         NodeScrape before = NodeScrape.read(funds.nodes());
         Duration ownBefore = ProcessStats.cpuTime(ProcessHandle.current());
         long start = System.nanoTime();
@@ -121,16 +115,10 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
         double steps = after.rateSince(before, "time_node_step_seconds_sum");
         percent(PaymentBenchMetrics.CHECKS, checks);
         percent(PaymentBenchMetrics.CORE, Math.max(0, steps - checks));
-        percent(
-                PaymentBenchMetrics.DISK,
-                after.rateSince(before, "time_node_store_write_seconds_sum"));
-        percent(
-                PaymentBenchMetrics.PARSING,
-                after.rateSince(before, "time_node_parsing_seconds_total"));
+        percent(PaymentBenchMetrics.DISK, after.rateSince(before, "time_node_store_write_seconds_sum"));
+        percent(PaymentBenchMetrics.PARSING, after.rateSince(before, "time_node_parsing_seconds_total"));
         percent(PaymentBenchMetrics.CPU, after.rateSince(before, "time_node_cpu_seconds_total"));
-        percent(
-                PaymentBenchMetrics.GENERATOR,
-                (double) own.toNanos() / (after.nanos() - before.nanos()));
+        percent(PaymentBenchMetrics.GENERATOR, (double) own.toNanos() / (after.nanos() - before.nanos()));
         samples.add(PaymentBenchMetrics.MISSED_SLOTS, after.growthSince(before, MISSED));
         samples.addAll(PaymentBenchMetrics.MEMORY, after.residentMegabytes());
         return rate;
@@ -141,16 +129,11 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
         NodeScrape before = NodeScrape.read(funds.nodes());
         SignedLoad.Overload answers = load.offer(rate, OVERLOAD_TIME);
         int refused = answers.busyMillis().size();
-        percent(
-                PaymentBenchMetrics.OVERLOAD_REFUSED,
-                (double) refused / (refused + answers.finalMillis().size()));
+        percent(PaymentBenchMetrics.OVERLOAD_REFUSED, (double) refused / (refused + answers.finalMillis().size()));
+        samples.add(PaymentBenchMetrics.OVERLOAD_FINAL, Samples.percentile(answers.finalMillis(), 99));
+        samples.add(PaymentBenchMetrics.OVERLOAD_BUSY, Samples.percentile(answers.busyMillis(), 99));
         samples.add(
-                PaymentBenchMetrics.OVERLOAD_FINAL, Samples.percentile(answers.finalMillis(), 99));
-        samples.add(
-                PaymentBenchMetrics.OVERLOAD_BUSY, Samples.percentile(answers.busyMillis(), 99));
-        samples.add(
-                PaymentBenchMetrics.OVERLOAD_MISSED_SLOTS,
-                NodeScrape.read(funds.nodes()).growthSince(before, MISSED));
+                PaymentBenchMetrics.OVERLOAD_MISSED_SLOTS, NodeScrape.read(funds.nodes()).growthSince(before, MISSED));
     }
 
     /** Returns how many of the payments are still not in a block after the grace period. */

@@ -32,9 +32,7 @@ final class PlannerBench {
     /** Returns the time of each planning run in milliseconds. */
     static List<Double> millis() {
         Network network = network();
-        WaveLimits limits =
-                new WaveLimits(
-                        RolloutStrategy.PARALLEL, new MaxUnavailable.Quorum(), Optional.empty(), 0);
+        WaveLimits limits = new WaveLimits(RolloutStrategy.PARALLEL, new MaxUnavailable.Quorum(), Optional.empty(), 0);
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
             long start = System.nanoTime();
@@ -54,9 +52,7 @@ final class PlannerBench {
                         .map(name -> new NodeStatus.Peer(name, name, 60, 1, "1.0.0", 1, 0))
                         .toList();
         List<Masternode> masternodes =
-                IntStream.range(0, MASTERNODES)
-                        .mapToObj(i -> masternode(name(i), "zone-" + i % ZONES, peers))
-                        .toList();
+                IntStream.range(0, MASTERNODES).mapToObj(i -> masternode(name(i), "zone-" + i % ZONES, peers)).toList();
         return Network.of(new Observation(masternodes, NOW), NOW);
     }
 
@@ -77,8 +73,7 @@ final class PlannerBench {
                         NodeStatus.Payments.UNTOLD,
                         60,
                         new NodeStatus.Chain("genesis", 1, "head", Optional.of(NOW), 0, List.of()),
-                        new NodeStatus.Consensus(
-                                MASTERNODES, MASTERNODES, 2 * MASTERNODES / 3 + 1, 2, List.of()),
+                        new NodeStatus.Consensus(MASTERNODES, MASTERNODES, 2 * MASTERNODES / 3 + 1, 2, List.of()),
                         NodeStatus.Handshakes.NONE,
                         0,
                         peers,

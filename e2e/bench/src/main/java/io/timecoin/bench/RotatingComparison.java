@@ -50,7 +50,6 @@ record RotatingComparison(Payments payments, Path program, Samples samples) {
         samples.addAll("busy: ", busy);
         samples.add(
                 PaymentBenchMetrics.BUSY_RATIO,
-                busy.last(PaymentBenchMetrics.SUSTAINED)
-                        / defaults.last(PaymentBenchMetrics.SUSTAINED));
+                busy.last(PaymentBenchMetrics.SUSTAINED) / defaults.last(PaymentBenchMetrics.SUSTAINED));
     }
 }

@@ -126,18 +126,14 @@ final class ScaleRound {
 
     /** Only the upgrades have the default deadline: the start is their yardstick, however long it takes. */
     private Duration start() throws IOException {
-        Path file =
-                writeManifest(Benchmark.IMAGE, "progressDeadline: " + TIMEOUT.toMinutes() + "m");
+        Path file = writeManifest(Benchmark.IMAGE, "progressDeadline: " + TIMEOUT.toMinutes() + "m");
         Instant start = now();
-        Process command =
-                sandbox.start("up", file.toString(), "--port-base=" + ports.base(), TIMEOUT_OPTION);
+        Process command = sandbox.start("up", file.toString(), "--port-base=" + ports.base(), TIMEOUT_OPTION);
         List<NodeStatus> statuses;
         try {
             statuses =
                     awaitAll(
-                            status ->
-                                    status.chain().height() >= OVERDUE
-                                            && status.peers().size() == size - 1,
+                            status -> status.chain().height() >= OVERDUE && status.peers().size() == size - 1,
                             () -> requireNoFailure(command));
         } finally {
             command.destroy();
@@ -145,15 +141,13 @@ final class ScaleRound {
         Duration time = Duration.between(start, now());
         samples.add("full mesh and three blocks", time);
         long begun = statuses.stream().mapToLong(status -> status.handshakes().begun()).sum();
-        samples.add(
-                "handshakes for each pair",
-                BenchMetric.TIMES,
-                none(),
-                (double) begun / (size * (size - 1)));
+        samples.add("handshakes for each pair", BenchMetric.TIMES, none(), (double) begun / (size * (size - 1)));
         return time;
     }
 
-    /** Waits until the first wave can begin just before the hold for a slot, so that the slot opens during the waves. */
+    /**
+     * Waits until the first wave can begin just before the hold for a slot, so that the slot opens during the waves.
+     */
     private void awaitTimeToUpgrade(Duration coldStart) throws IOException, InterruptedException {
         // An upgrade during the first rollout would replace that one.
         sandbox.seconds("up", TIMEOUT_OPTION);
@@ -165,12 +159,14 @@ final class ScaleRound {
         Thread.sleep(Duration.between(now(), begin));
     }
 
-    /** Returns the time until the last wave has passed, without the first block and the final gate, which wait for 10-minute blocks. */
+    /**
+     * Returns the time until the last wave has passed, without the first block and the final gate, which wait for
+     * 10-minute blocks.
+     */
     private Duration upgrade(String title, String image, String strategy) throws IOException {
         Path file = writeManifest(image, "strategy: " + strategy);
         Instant start = now();
-        try (UpgradeWatch watch =
-                new UpgradeWatch(sandbox.network(), ports, image, sandbox.context().clock())) {
+        try (UpgradeWatch watch = new UpgradeWatch(sandbox.network(), ports, image, sandbox.context().clock())) {
             Process command = sandbox.start("up", file.toString(), TIMEOUT_OPTION);
             Runnable poll =
                     () -> {
@@ -178,17 +174,11 @@ final class ScaleRound {
                         requireNoFailure(command);
                     };
             try {
-                awaitAll(
-                        status ->
-                                image.endsWith(":" + status.version())
-                                        && status.readiness().ready(),
-                        poll);
+                awaitAll(status -> image.endsWith(":" + status.version()) && status.readiness().ready(), poll);
                 samples.add(title + " replaces all", Duration.between(start, now()));
                 await(watch::hasPassed, poll, () -> "the last wave");
                 samples.add(title + " until its last wave has passed", watch.profile().total());
-                samples.add(
-                        title + " without the wait for the first block",
-                        watch.profile().withoutFirstBlock());
+                samples.add(title + " without the wait for the first block", watch.profile().withoutFirstBlock());
             } finally {
                 command.destroy();
                 samples.add(title, watch.profile(), Runtime.getRuntime().availableProcessors());
@@ -217,11 +207,7 @@ final class ScaleRound {
                 title + " / drains and gate windows",
                 BenchMetric.TIMES,
                 none(),
-                UpgradeSteps.multiple(
-                        watch.profile().withoutFirstBlock(),
-                        Duration.ZERO,
-                        watch.waves(),
-                        stableFor));
+                UpgradeSteps.multiple(watch.profile().withoutFirstBlock(), Duration.ZERO, watch.waves(), stableFor));
     }
 
     /** Adds the lateness of each block whose slot opened during the upgrade: the median over the masternodes. */
@@ -237,21 +223,13 @@ final class ScaleRound {
         for (long height = first; height <= last; height++) {
             Optional<WavePhase> phase = watch.phaseAt(slotTime(height));
             if (phase.isPresent()) {
-                Duration lateness =
-                        Duration.ofMillis(Math.round(Samples.median(logs.commits(height))));
-                samples.terminal()
-                        .printErr(
-                                "slot %d opened in the phase %s"
-                                        .formatted(height, phase.get().label()));
+                Duration lateness = Duration.ofMillis(Math.round(Samples.median(logs.commits(height))));
+                samples.terminal().printErr("slot %d opened in the phase %s".formatted(height, phase.get().label()));
                 samples.add(title + ", lateness of a block", lateness);
                 late += lateness.compareTo(LATE) > 0 ? 1 : 0;
             }
         }
-        samples.add(
-                "%s, blocks more than %d s late".formatted(title, LATE.toSeconds()),
-                "",
-                atMost(0),
-                late);
+        samples.add("%s, blocks more than %d s late".formatted(title, LATE.toSeconds()), "", atMost(0), late);
     }
 
     private void addRatio(String title, Duration time, Duration base, MetricTarget target) {
@@ -280,8 +258,7 @@ final class ScaleRound {
         samples.add("idle CPU with the supervisor, of one core", "%", none(), cpu);
         BenchMetric memory = samples.metric("idle memory", "MB", none());
         for (ProcessHandle node : sandbox.nodeProcesses()) {
-            ProcessStats.residentMegabytes(node)
-                    .ifPresent(megabytes -> samples.samples().add(memory, megabytes));
+            ProcessStats.residentMegabytes(node).ifPresent(megabytes -> samples.samples().add(memory, megabytes));
         }
     }
 
@@ -301,8 +278,7 @@ final class ScaleRound {
         samples.add("block decided after a minute frozen", Duration.between(start, now()));
     }
 
-    private static void signal(String name, List<ProcessHandle> processes)
-            throws IOException, InterruptedException {
+    private static void signal(String name, List<ProcessHandle> processes) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("kill", "-s", name));
         processes.forEach(process -> command.add(Long.toString(process.pid())));
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
@@ -317,8 +293,7 @@ final class ScaleRound {
             await(
                     () -> {
                         while (met.size() < size
-                                && client.health(ports.rpcUri(met.size()), "")
-                                        instanceof Health.Answered answer
+                                && client.health(ports.rpcUri(met.size()), "") instanceof Health.Answered answer
                                 && condition.test(answer.status())) {
                             met.add(answer.status());
                         }
@@ -330,8 +305,7 @@ final class ScaleRound {
         return met;
     }
 
-    private static void await(
-            BooleanSupplier condition, Runnable beforePoll, Supplier<String> awaited) {
+    private static void await(BooleanSupplier condition, Runnable beforePoll, Supplier<String> awaited) {
         BooleanSupplier poll =
                 () -> {
                     beforePoll.run();

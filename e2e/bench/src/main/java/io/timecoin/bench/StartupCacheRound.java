@@ -34,15 +34,11 @@ record StartupCacheRound(BenchSandbox sandbox, Samples samples) {
 
     void run() throws IOException {
         NodeVariant cached = NodeVariant.of(sandbox.image(Benchmark.IMAGE));
-        NodeVariant uncached =
-                new NodeVariant("no cache", cached.image(), Map.of("_JAVA_OPTIONS", "-Xshare:off"));
+        NodeVariant uncached = new NodeVariant("no cache", cached.image(), Map.of("_JAVA_OPTIONS", "-Xshare:off"));
         Path folder = sandbox.folder().resolve("round");
         try (UnsupervisedNetwork network =
                 UnsupervisedNetwork.start(
-                        sandbox.context(),
-                        List.of(cached, uncached, cached, cached),
-                        folder,
-                        DEFAULT_BLOCK_INTERVAL)) {
+                        sandbox.context(), List.of(cached, uncached, cached, cached), folder, DEFAULT_BLOCK_INTERVAL)) {
             for (int i = 0; i < RESTARTS; i++) {
                 network.restart(List.of(CACHED, UNCACHED));
                 CompletableFuture<Double> slower =
@@ -69,8 +65,7 @@ record StartupCacheRound(BenchSandbox sandbox, Samples samples) {
                                     && answer.status().readiness().ready();
             if (!Poller.until(READY_TIMEOUT, isReady)) {
                 throw CommandException.failed(
-                        "benchmark aborted: a restarted masternode was not ready within "
-                                + READY_TIMEOUT);
+                        "benchmark aborted: a restarted masternode was not ready within " + READY_TIMEOUT);
             }
             return Samples.seconds(ProcessStats.cpuTime(network.processes().get(slot)));
         }

@@ -44,8 +44,7 @@ public final class StoreGrowth {
     private static final int PAYMENTS_OF_BLOCK = 500;
     private static final int MEASURED = 10_000;
     private static final int BLOCKS_PER_WRITE = 100;
-    private static final TxOutput COIN =
-            new TxOutput(1_000, Bytes.utf8("TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm"));
+    private static final TxOutput COIN = new TxOutput(1_000, Bytes.utf8("TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm"));
     private static final PublicKey KEY = new PublicKey(Hash.ZERO.bytes());
     private static final Genesis GENESIS =
             new Genesis(
@@ -82,10 +81,7 @@ public final class StoreGrowth {
                 growth -> {
                     for (int coins : List.of(10_000, 100_000, 1_000_000)) {
                         System.out.println(
-                                growth.payment(coins)
-                                        + " a coin found and spent, of "
-                                        + coins
-                                        + " in the store");
+                                growth.payment(coins) + " a coin found and spent, of " + coins + " in the store");
                     }
                 });
         withStore(
@@ -131,9 +127,7 @@ public final class StoreGrowth {
             payments.add(
                     new Transaction(
                             1,
-                            spent.stream()
-                                    .map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0))
-                                    .toList(),
+                            spent.stream().map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0)).toList(),
                             Collections.nCopies(outputs, COIN),
                             0,
                             random.nextLong()));
@@ -154,8 +148,7 @@ public final class StoreGrowth {
         growTo(stored);
         double start = micros();
         growTo(stored + MEASURED);
-        if (!random.longs(MEASURED, 1, stored)
-                .allMatch(height -> store.block(height).isPresent())) {
+        if (!random.longs(MEASURED, 1, stored).allMatch(height -> store.block(height).isPresent())) {
             throw new IllegalStateException("a block is missing");
         }
         return (micros() - start) / MEASURED;
@@ -163,10 +156,7 @@ public final class StoreGrowth {
 
     private void growTo(int height) {
         while (head.height() < height) {
-            store.write(
-                    Stream.generate(() -> next(List.of(), List.of()))
-                            .limit(BLOCKS_PER_WRITE)
-                            .toList());
+            store.write(Stream.generate(() -> next(List.of(), List.of())).limit(BLOCKS_PER_WRITE).toList());
         }
     }
 
@@ -185,10 +175,8 @@ public final class StoreGrowth {
     }
 
     private Write commit(Block block, List<UtxoChange> changes) {
-        CommitCertificate certificate =
-                new CommitCertificate(block.height(), 0, block.hash(), Hash.ZERO, List.of());
-        return new Write.Commit(
-                new CertifiedBlock(block, certificate), head, changes, Optional.empty());
+        CommitCertificate certificate = new CommitCertificate(block.height(), 0, block.hash(), Hash.ZERO, List.of());
+        return new Write.Commit(new CertifiedBlock(block, certificate), head, changes, Optional.empty());
     }
 
     private static double micros() {

@@ -37,8 +37,7 @@ record SyncRound(CliContext context, Image image, Path folder, int blocks, Sampl
         try (UnsupervisedNodes nodes = new UnsupervisedNodes(context, folder, ports);
                 NodeClient client = new NodeClient(context.clock())) {
             nodes.start(NodeVariant.of(image), ForgeChain.MEMBER, 0, List.of());
-            Process fetching =
-                    nodes.start(NodeVariant.of(image), ForgeChain.OBSERVER, 1, List.of(0));
+            Process fetching = nodes.start(NodeVariant.of(image), ForgeChain.OBSERVER, 1, List.of(0));
             await(() -> height(client, ports) > 0, fetching);
             long first = height(client, ports);
             long start = System.nanoTime();
@@ -60,15 +59,12 @@ record SyncRound(CliContext context, Image image, Path folder, int blocks, Sampl
     }
 
     private static boolean isSynced(NodeClient client, PortBlock ports) {
-        return client.health(ports.rpcUri(1), "") instanceof Health.Answered answer
-                && answer.status().synced();
+        return client.health(ports.rpcUri(1), "") instanceof Health.Answered answer && answer.status().synced();
     }
 
     private static void await(BooleanSupplier condition, Process process) {
-        if (!Poller.until(LIMIT, () -> !process.isAlive() || condition.getAsBoolean())
-                || !process.isAlive()) {
-            throw CommandException.failed(
-                    "benchmark aborted: a node did not fetch its blocks within " + LIMIT);
+        if (!Poller.until(LIMIT, () -> !process.isAlive() || condition.getAsBoolean()) || !process.isAlive()) {
+            throw CommandException.failed("benchmark aborted: a node did not fetch its blocks within " + LIMIT);
         }
     }
 }

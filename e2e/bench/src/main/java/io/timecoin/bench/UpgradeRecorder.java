@@ -34,7 +34,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Records the events, Pod deletions and logs of one upgrade on Kubernetes, in the form that {@link UpgradeSteps} reads. */
+/**
+ * Records the events, Pod deletions and logs of one upgrade on Kubernetes, in the form that {@link UpgradeSteps} reads.
+ */
 final class UpgradeRecorder implements AutoCloseable {
     /** The command may learn of the completion before the event arrives. */
     private static final Duration EVENT_TIMEOUT = Duration.ofSeconds(30);
@@ -74,12 +76,7 @@ final class UpgradeRecorder implements AutoCloseable {
                     }
                 }));
         informers =
-                List.of(
-                        events,
-                        client.pods()
-                                .inNamespace(namespace)
-                                .withLabels(labels)
-                                .inform(onChange(this::onPod)));
+                List.of(events, client.pods().inNamespace(namespace).withLabels(labels).inform(onChange(this::onPod)));
     }
 
     private static <T> ResourceEventHandler<T> onChange(Consumer<T> handler) {
@@ -112,8 +109,7 @@ final class UpgradeRecorder implements AutoCloseable {
 
     /** The preflight has Pods too. */
     private static boolean isMasternode(Pod pod) {
-        return pod.getMetadata().getOwnerReferences().stream()
-                .anyMatch(owner -> owner.getKind().equals("StatefulSet"));
+        return pod.getMetadata().getOwnerReferences().stream().anyMatch(owner -> owner.getKind().equals("StatefulSet"));
     }
 
     private void record(String text) {
@@ -124,12 +120,8 @@ final class UpgradeRecorder implements AutoCloseable {
     private List<String> followUntilStopped(Pod pod) throws IOException {
         try (LogWatch log = resource(pod).sinceSeconds(RECENT_SECONDS).watchLog();
                 BufferedReader reader =
-                        new BufferedReader(
-                                new InputStreamReader(log.getOutput(), StandardCharsets.UTF_8))) {
-            return reader.lines()
-                    .filter(line -> line.contains(UpgradeSteps.STOPPING))
-                    .limit(1)
-                    .toList();
+                        new BufferedReader(new InputStreamReader(log.getOutput(), StandardCharsets.UTF_8))) {
+            return reader.lines().filter(line -> line.contains(UpgradeSteps.STOPPING)).limit(1).toList();
         }
     }
 
@@ -139,9 +131,7 @@ final class UpgradeRecorder implements AutoCloseable {
 
     /** Returns the recording of an upgrade that has completed. */
     List<String> finish() throws InterruptedException, ExecutionException, TimeoutException {
-        if (!Poller.until(
-                EVENT_TIMEOUT,
-                () -> lines.stream().anyMatch(line -> line.contains(" RolloutComplete")))) {
+        if (!Poller.until(EVENT_TIMEOUT, () -> lines.stream().anyMatch(line -> line.contains(" RolloutComplete")))) {
             throw CommandException.failed("benchmark aborted: no event RolloutComplete arrived");
         }
         List<String> recording = new ArrayList<>(lines);

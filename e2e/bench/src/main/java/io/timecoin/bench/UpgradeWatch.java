@@ -65,12 +65,10 @@ final class UpgradeWatch implements AutoCloseable {
             return;
         }
         Optional<RolloutStatus> rollout =
-                Optional.ofNullable(network.status().rollout())
-                        .filter(latest -> latest.image().equals(image));
+                Optional.ofNullable(network.status().rollout()).filter(latest -> latest.image().equals(image));
         if (rollout.map(RolloutStatus::failure).isPresent()) {
             throw CommandException.failed(
-                    "benchmark aborted: wave %d failed: %s"
-                            .formatted(rollout.get().wave(), rollout.get().failure()));
+                    "benchmark aborted: wave %d failed: %s".formatted(rollout.get().wave(), rollout.get().failure()));
         }
         hasPassed = rollout.filter(latest -> latest.step() != RolloutStep.UPGRADING).isPresent();
         waves = Math.max(waves, rollout.map(RolloutStatus::wave).orElse(0));
@@ -89,8 +87,7 @@ final class UpgradeWatch implements AutoCloseable {
         profile.add(phase, Duration.between(phases.lastKey(), now), ofNodes.plus(ofSupervisor));
         phases.put(
                 now,
-                rollout.map(latest -> tracker.phase(latest, name -> phaseOf(name, latest)))
-                        .orElse(WavePhase.OBSERVER));
+                rollout.map(latest -> tracker.phase(latest, name -> phaseOf(name, latest))).orElse(WavePhase.OBSERVER));
     }
 
     boolean hasPassed() {
@@ -123,10 +120,8 @@ final class UpgradeWatch implements AutoCloseable {
     }
 
     /** Stops are granted one at a time, so the first masternodes start while their wave is still stopping. */
-    private static Optional<WavePhase> chargedPhase(
-            NodeFolder node, RolloutStatus rollout, WavePhase ofWave) {
-        Optional<ProcessRecord> process =
-                node.process().filter(_ -> rollout.upgrading().contains(node.name()));
+    private static Optional<WavePhase> chargedPhase(NodeFolder node, RolloutStatus rollout, WavePhase ofWave) {
+        Optional<ProcessRecord> process = node.process().filter(_ -> rollout.upgrading().contains(node.name()));
         if (process.filter(known -> known.revision().equals(rollout.revision())).isPresent()) {
             return Optional.of(Collections.max(List.of(ofWave, WavePhase.STARTING)));
         }

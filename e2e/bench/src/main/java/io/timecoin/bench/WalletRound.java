@@ -58,10 +58,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
             GenesisFunds source = GenesisFunds.of(funds.key(), node);
             NetworkType network = source.genesis().type();
             treasury = funds.key().address(network);
-            reward(
-                    source,
-                    Wallet.create(network, source.genesis().hash(), phrase)
-                            .addresses(0, addresses));
+            reward(source, Wallet.create(network, source.genesis().hash(), phrase).addresses(0, addresses));
         }
         Path input = Files.writeString(file("input"), phrase.words());
         Map<String, Cost> costs = new LinkedHashMap<>();
@@ -70,15 +67,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
         require("coins in the balance", coinsInBalance(), coins);
         costs.put("CSV history", measure(input, "wallet", "history", "-o", "csv"));
         require("rows of the history", Files.readAllLines(file("output")).size() - 1, coins);
-        costs.put(
-                "sweep",
-                measure(
-                        input,
-                        "send",
-                        treasury.toString(),
-                        "all",
-                        "--timeout",
-                        "" + TIMEOUT.toSeconds()));
+        costs.put("sweep", measure(input, "send", treasury.toString(), "all", "--timeout", "" + TIMEOUT.toSeconds()));
         measure(input, "wallet", "balance", "-o", "json");
         require("coins after the sweep", coinsInBalance(), 0);
         return costs;
@@ -90,8 +79,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
         try (ExecutorService senders = Executors.newFixedThreadPool(SENDERS)) {
             for (int paid = 0; paid < coins; paid += BATCH) {
                 sandbox.progress("paying rewards: " + paid + " of " + coins);
-                List<LoadCoin> sources =
-                        new CoinSupply(treasury, SOURCE).create(Math.min(BATCH, coins - paid), 1);
+                List<LoadCoin> sources = new CoinSupply(treasury, SOURCE).create(Math.min(BATCH, coins - paid), 1);
                 awaitBlock(node, sources.getFirst().outpoint().txid());
                 List<Future<Hash>> sent = new ArrayList<>();
                 for (LoadCoin source : sources) {
@@ -106,22 +94,16 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
         }
     }
 
-    private static Hash submit(RpcClient node, Transaction transaction)
-            throws RpcException, InterruptedException {
+    private static Hash submit(RpcClient node, Transaction transaction) throws RpcException, InterruptedException {
         return BusyRetry.call(TIMEOUT, () -> node.call(Calls.send(transaction)));
     }
 
-    private static void awaitBlock(RpcClient node, Hash txid)
-            throws RpcException, InterruptedException {
+    private static void awaitBlock(RpcClient node, Hash txid) throws RpcException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (node.call(Calls.mempool()).contains(txid)) {
             if (System.nanoTime() - deadline >= 0) {
                 throw CommandException.failed(
-                        "benchmark aborted: "
-                                + txid
-                                + " is not in a block after "
-                                + TIMEOUT.toSeconds()
-                                + " s");
+                        "benchmark aborted: " + txid + " is not in a block after " + TIMEOUT.toSeconds() + " s");
             }
             Thread.sleep(POLL);
         }
@@ -150,8 +132,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
 
     private static void require(String what, int found, int expected) {
         if (found != expected) {
-            throw CommandException.failed(
-                    "benchmark aborted: %d %s, expected %d".formatted(found, what, expected));
+            throw CommandException.failed("benchmark aborted: %d %s, expected %d".formatted(found, what, expected));
         }
     }
 }

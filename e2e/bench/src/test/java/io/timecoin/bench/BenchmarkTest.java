@@ -24,8 +24,7 @@ class BenchmarkTest {
 
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
     private final PrintStream stream = new PrintStream(written, true, StandardCharsets.UTF_8);
-    private final CliContext printing =
-            CliContext.ofProcess().with(new Terminal(stream, stream, false));
+    private final CliContext printing = CliContext.ofProcess().with(new Terminal(stream, stream, false));
 
     @Test
     void aFailureKeepsTheFiguresThatWereMeasuredBeforeIt() {
@@ -51,8 +50,7 @@ class BenchmarkTest {
                     void measure(BenchSandbox sandbox) throws IOException {
                         Path state = sandbox.context().directories().stateHome();
                         Path node = Files.createDirectories(state.resolve("gold-0"));
-                        for (String file :
-                                List.of("node.log", "node.log.1", "key.pem", "000012.log")) {
+                        for (String file : List.of("node.log", "node.log.1", "key.pem", "000012.log")) {
                             Files.writeString(node.resolve(file), file);
                         }
                         sandbox.setLogsAside();
@@ -67,9 +65,7 @@ class BenchmarkTest {
         assertThat(said).startsWith(KEPT);
         Path kept = Path.of(said.substring(KEPT.length()));
         try (Stream<Path> files = Files.walk(kept)) {
-            assertThat(
-                            files.filter(Files::isRegularFile)
-                                    .map(file -> file.getFileName().toString()))
+            assertThat(files.filter(Files::isRegularFile).map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder("node.log", "node.log.1");
         } finally {
             StateFiles.deleteTree(kept);

@@ -28,16 +28,14 @@ class ComparisonRoundTest {
     private ComparisonRound peerThatPrints(String text) throws IOException {
         samples.add(PaymentBenchMetrics.SUSTAINED, 600);
         samples.add(PaymentBenchMetrics.FINALITY_MEDIAN, 7);
-        Path program =
-                Files.writeString(folder.resolve("peer"), "#!/bin/sh\necho '" + text + "'\n");
+        Path program = Files.writeString(folder.resolve("peer"), "#!/bin/sh\necho '" + text + "'\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         return new ComparisonRound(program, samples);
     }
 
     @Test
     void eachRoundIsSetAgainstThatOfThePeer() throws Exception {
-        peerThatPrints("{\"committedPerSecond\": 2400, \"latencyMillis\": {\"median\": 700}}")
-                .run();
+        peerThatPrints("{\"committedPerSecond\": 2400, \"latencyMillis\": {\"median\": 700}}").run();
 
         assertThat(samples.results())
                 .filteredOn(figure -> figure.unit().equals(BenchMetric.TIMES))

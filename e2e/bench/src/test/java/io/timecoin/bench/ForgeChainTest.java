@@ -21,16 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ForgeChainTest {
     @Test
-    void aVotersStorePassesEveryCheckOfARestoreAndHasTheNewestFormat(@TempDir Path folder)
-            throws Exception {
+    void aVotersStorePassesEveryCheckOfARestoreAndHasTheNewestFormat(@TempDir Path folder) throws Exception {
         ForgeChain.main(new String[] {folder.toString(), "30", "ALL"});
 
         Genesis genesis = Genesis.parse(Files.readString(folder.resolve("genesis.json")));
-        ChainVerifier verifier =
-                new ChainVerifier(genesis, new Ed25519(), Optional.empty(), List.of());
+        ChainVerifier verifier = new ChainVerifier(genesis, new Ed25519(), Optional.empty(), List.of());
         Path last = folder.resolve(ForgeChain.voter(ForgeChain.VOTERS - 1));
-        assertThat(Backup.assess(last, verifier, ProgressListener.NONE))
-                .isEqualTo(new CopyVerdict.Verified(31));
+        assertThat(Backup.assess(last, verifier, ProgressListener.NONE)).isEqualTo(new CopyVerdict.Verified(31));
         assertThat(StoreSummary.read(last).format()).isEqualTo(2);
     }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * Whatever changes a node's state is done by generated runs, or is excused here. {@code GeneratedScenarioTest} shows that they reach
- * each {@link Situation}. This is the one module that depends on both the node and the simulator.
+ * Whatever changes a node's state is done by generated runs, or is excused here. {@code GeneratedScenarioTest} shows
+ * that they reach each {@link Situation}. This is the one module that depends on both the node and the simulator.
  */
 class StateChangesTest {
     private sealed interface Coverage {}
@@ -33,23 +33,16 @@ class StateChangesTest {
 
     private static final Map<String, Coverage> COMMANDS =
             Map.ofEntries(
-                    Map.entry(
-                            "init",
-                            new Excused("it writes a key and settings before there is a store")),
+                    Map.entry("init", new Excused("it writes a key and settings before there is a store")),
                     Map.entry("run", ALWAYS),
                     Map.entry("stop", new Generated(Situation.GRACEFUL_STOP)),
-                    Map.entry(
-                            "stop --now",
-                            new Excused(
-                                    "for the store it is a crash, which runs have at any write")),
+                    Map.entry("stop --now", new Excused("for the store it is a crash, which runs have at any write")),
                     Map.entry("config check", READS),
                     Map.entry("keys generate", READS),
                     Map.entry("keys show", READS),
                     Map.entry("inspect", READS),
                     Map.entry("backup", READS),
-                    Map.entry(
-                            "archive",
-                            new Excused("it runs a full node of its own, which signs nothing")),
+                    Map.entry("archive", new Excused("it runs a full node of its own, which signs nothing")),
                     Map.entry("verify", READS),
                     Map.entry("snapshot export", READS),
                     Map.entry("snapshot verify", READS),
@@ -63,12 +56,10 @@ class StateChangesTest {
                     Map.entry("resync", new Generated(Situation.RESYNC)),
                     Map.entry(
                             "rebuild",
-                            new Excused(
-                                    "it recomputes the UTXO set, and keeps the head and the signing state")),
+                            new Excused("it recomputes the UTXO set, and keeps the head and the signing state")),
                     Map.entry("resync --forget-votes", new Generated(Situation.LOST_DISK)),
                     Map.entry("restore --forget-votes", new Generated(Situation.LOST_DISK)),
-                    Map.entry(
-                            "snapshot import --forget-votes", new Generated(Situation.LOST_DISK)));
+                    Map.entry("snapshot import --forget-votes", new Generated(Situation.LOST_DISK)));
 
     private static final Map<String, Coverage> METHODS =
             Map.ofEntries(
@@ -78,9 +69,7 @@ class StateChangesTest {
                     Map.entry("signrecovery", new Generated(Situation.RECOVERY)),
                     Map.entry("completerecovery", new Generated(Situation.RECOVERY)),
                     Map.entry("withdrawrecovery", new Generated(Situation.WITHDRAWN_STATEMENT)),
-                    Map.entry(
-                            "stagerecovery",
-                            new Excused("it only collects the argument of the next call")),
+                    Map.entry("stagerecovery", new Excused("it only collects the argument of the next call")),
                     Map.entry("previewrecovery", READS),
                     Map.entry("decoderawtransaction", READS),
                     Map.entry("estimatesmartfee", READS),
@@ -96,8 +85,7 @@ class StateChangesTest {
                     NodeEvent.Started.class, ALWAYS,
                     NodeEvent.Peers.class, ALWAYS,
                     NodeEvent.TimerFired.class, ALWAYS,
-                    NodeEvent.CommitPrepared.class,
-                            new Generated(Situation.CRASH_DURING_COMMIT_PREPARATION),
+                    NodeEvent.CommitPrepared.class, new Generated(Situation.CRASH_DURING_COMMIT_PREPARATION),
                     NodeEvent.Submitted.class, new Generated(Situation.LATE_RIVAL),
                     NodeEvent.ShutdownRequested.class, new Generated(Situation.GRACEFUL_STOP),
                     NodeEvent.RecoveryRequested.class, new Generated(Situation.RECOVERY),
@@ -132,8 +120,7 @@ class StateChangesTest {
 
     @Test
     void everyEventIsGeneratedOrExcused() {
-        assertThat(NodeEvent.class.getPermittedSubclasses())
-                .containsExactlyInAnyOrderElementsOf(EVENTS.keySet());
+        assertThat(NodeEvent.class.getPermittedSubclasses()).containsExactlyInAnyOrderElementsOf(EVENTS.keySet());
     }
 
     /** Returns each command, alone and with each switch, unless it only reads. */
@@ -141,15 +128,11 @@ class StateChangesTest {
         if (!command.getSubcommands().isEmpty()) {
             return command.getSubcommands().values().stream()
                     .distinct()
-                    .flatMap(inner ->
-                            invocations(inner, (name + " " + inner.getCommandName()).strip()));
+                    .flatMap(inner -> invocations(inner, (name + " " + inner.getCommandName()).strip()));
         }
         Stream<String> switches =
                 command.getCommandSpec().options().stream()
-                        .filter(option ->
-                                option.typeInfo().isBoolean()
-                                        && !option.usageHelp()
-                                        && !option.versionHelp())
+                        .filter(option -> option.typeInfo().isBoolean() && !option.usageHelp() && !option.versionHelp())
                         .filter(_ -> !READS.equals(COMMANDS.get(name)))
                         .map(option -> name + " " + option.longestName());
         return Stream.concat(Stream.of(name), switches);

@@ -99,8 +99,7 @@ public final class MeasureSimulation {
     private VirtualNetwork running(Links links, List<Double> commits) {
         VirtualNetwork network =
                 OutageScenarios.running(
-                        new Simulation(seed, List.of((_, effect) -> recordCommit(effect, commits))),
-                        MASTERNODES);
+                        new Simulation(seed, List.of((_, effect) -> recordCommit(effect, commits))), MASTERNODES);
         network.conditions().latency(links.least, links.most);
         network.run(VirtualNetwork.BLOCK_INTERVAL);
         return network;
@@ -114,8 +113,7 @@ public final class MeasureSimulation {
 
     private double missedByAHundred() {
         VirtualNetwork network =
-                LargeNetworkScenarios.runOnSchedule(
-                        new Simulation(seed, List.of()), HUNDRED, TIME_OF_HUNDRED);
+                LargeNetworkScenarios.runOnSchedule(new Simulation(seed, List.of()), HUNDRED, TIME_OF_HUNDRED);
         return network.missedSlots();
     }
 
@@ -123,8 +121,7 @@ public final class MeasureSimulation {
     private double simulationSpeed() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long start = threads.getCurrentThreadCpuTime();
-        LargeNetworkScenarios.runOnSchedule(
-                new Simulation(seed, List.of()), LARGE_NETWORK, LARGE_NETWORK_TIME);
+        LargeNetworkScenarios.runOnSchedule(new Simulation(seed, List.of()), LARGE_NETWORK, LARGE_NETWORK_TIME);
         return (double) LARGE_NETWORK_TIME.toNanos() / (threads.getCurrentThreadCpuTime() - start);
     }
 

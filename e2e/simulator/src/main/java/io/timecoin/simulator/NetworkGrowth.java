@@ -29,15 +29,10 @@ public final class NetworkGrowth {
         payment(seed, 1_000);
         vote(seed, 16);
         for (int pool : List.of(100, 1_000, PAYMENTS)) {
-            System.out.println(
-                    payment(seed, pool) + " a payment at one node, with " + pool + " in the pool");
+            System.out.println(payment(seed, pool) + " a payment at one node, with " + pool + " in the pool");
         }
         for (int size : List.of(4, 16, 64, 250)) {
-            System.out.println(
-                    vote(seed, size)
-                            + " a block at one node, for each of "
-                            + size
-                            + " masternodes");
+            System.out.println(vote(seed, size) + " a block at one node, for each of " + size + " masternodes");
         }
     }
 
@@ -74,8 +69,7 @@ public final class NetworkGrowth {
     }
 
     private static VirtualNetwork running(long seed, int size, List<Genesis.Allocation> coins) {
-        VirtualNetwork network =
-                new VirtualNetwork(size, seed, (_, _) -> {}, AdmissionRule.CLOSED, coins);
+        VirtualNetwork network = new VirtualNetwork(size, seed, (_, _) -> {}, AdmissionRule.CLOSED, coins);
         network.startAll();
         network.run(VirtualNetwork.BLOCK_INTERVAL);
         return network;

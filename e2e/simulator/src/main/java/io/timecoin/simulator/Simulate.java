@@ -22,15 +22,13 @@ import java.util.Optional;
  * Implements {@code timenet sim}, which runs scenarios with successive seeds, once or for a given time.
  *
  * <p>The options are {@code --seed N --scenario S --minutes M --trace}. Without a scenario it runs all of them in turn,
- * the largest only with the first seed. The last output line counts runs, commits and violations. Before it, generated runs
- * count the rare situations that they reached.
+ * the largest only with the first seed. The last output line counts runs, commits and violations. Before it, generated
+ * runs count the rare situations that they reached.
  */
 public final class Simulate {
     private static final String USAGE =
             "usage: sim [--seed N] [--scenario S] [--minutes M] [--trace]; scenarios: "
-                    + String.join(
-                            ", ",
-                            Arrays.stream(Scenario.values()).map(Scenario::commandName).toList());
+                    + String.join(", ", Arrays.stream(Scenario.values()).map(Scenario::commandName).toList());
 
     /** Exit code of a run that found a violation. */
     private static final int EXIT_VIOLATION = 1;
@@ -77,8 +75,7 @@ public final class Simulate {
             }
             seed++;
             scenarios = scenarios.stream().filter(scenario -> !scenario.isLarge()).toList();
-        } while (!scenarios.isEmpty()
-                && Duration.ofNanos(System.nanoTime() - start).compareTo(options.time()) < 0);
+        } while (!scenarios.isEmpty() && Duration.ofNanos(System.nanoTime() - start).compareTo(options.time()) < 0);
         if (options.scenarios().contains(Scenario.GENERATED)) {
             for (Situation situation : Situation.values()) {
                 out.printf("%,9d  %s%n", situations.getOrDefault(situation, 0L), situation.label());
@@ -109,8 +106,7 @@ public final class Simulate {
             }
         }
         commits += simulation.commits();
-        counter.counts()
-                .forEach((situation, count) -> situations.merge(situation, count, Long::sum));
+        counter.counts().forEach((situation, count) -> situations.merge(situation, count, Long::sum));
     }
 
     /** Describes a failed run, with the command that reproduces it. */

@@ -16,8 +16,7 @@ import java.util.Optional;
 record SimulateOptions(long seed, List<Scenario> scenarios, Duration time, boolean trace) {
     /** Parses the command line; empty if it is invalid. */
     static Optional<SimulateOptions> parse(List<String> arguments) {
-        SimulateOptions options =
-                new SimulateOptions(1, List.of(Scenario.values()), Duration.ZERO, false);
+        SimulateOptions options = new SimulateOptions(1, List.of(Scenario.values()), Duration.ZERO, false);
         Iterator<String> rest = arguments.iterator();
         try {
             while (rest.hasNext()) {
@@ -40,9 +39,7 @@ record SimulateOptions(long seed, List<Scenario> scenarios, Duration time, boole
         return switch (name) {
             case "--seed" -> new SimulateOptions(Long.parseLong(value), scenarios, time, trace);
             case "--scenario" -> new SimulateOptions(seed, List.of(named(value)), time, trace);
-            case "--minutes" ->
-                    new SimulateOptions(
-                            seed, scenarios, Duration.ofMinutes(Long.parseLong(value)), trace);
+            case "--minutes" -> new SimulateOptions(seed, scenarios, Duration.ofMinutes(Long.parseLong(value)), trace);
             default -> throw new IllegalArgumentException(name);
         };
     }

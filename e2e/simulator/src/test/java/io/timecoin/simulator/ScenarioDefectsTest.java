@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** The scenarios about seats and recovery fail when the defect that they are about is planted. */
 @Tag("slow")
 class ScenarioDefectsTest {
-    static final List<Defect> ALL =
-            Stream.concat(SeatDefects.ALL.stream(), RecoveryDefects.ALL.stream()).toList();
+    static final List<Defect> ALL = Stream.concat(SeatDefects.ALL.stream(), RecoveryDefects.ALL.stream()).toList();
 
     /** Seeds within which a scenario must find its defect. */
     private static final int SEEDS = 10;

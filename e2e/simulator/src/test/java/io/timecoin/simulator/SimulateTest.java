@@ -17,8 +17,7 @@ class SimulateTest {
         int code = run("--seed", "3", "--scenario", "majority-restart");
 
         assertThat(code).isZero();
-        assertThat(output().lines().toList().getLast())
-                .matches("1 runs, [1-9][0-9]* commits, 0 violations");
+        assertThat(output().lines().toList().getLast()).matches("1 runs, [1-9][0-9]* commits, 0 violations");
     }
 
     @Test

@@ -41,14 +41,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Counts what one block and one round of heartbeats cost each node of a simulated network with standbys.
- * All nodes run the real core, and the counts do not depend on the machine.
+ * Counts what one block and one round of heartbeats cost each node of a simulated network with standbys. All nodes run
+ * the real core, and the counts do not depend on the machine.
  */
 public final class StandbyCosts implements NetworkObserver {
     /** With one block a minute, a minute holds exactly one block and one heartbeat of each masternode. */
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** Each standby starts with the eight peers that it would find: four voters, and two standbys that it dials and two that dial it. */
+    /**
+     * Each standby starts with the eight peers that it would find: four voters, and two standbys that it dials and two
+     * that dial it.
+     */
     private static final int VOTER_PEERS = 4;
 
     private static final int DIALLED_STANDBYS = 2;
@@ -70,9 +73,7 @@ public final class StandbyCosts implements NetworkObserver {
                     || message instanceof ExtensionMessage.ChainStatus) {
                 return HEARTBEATS;
             }
-            return message instanceof ConnectionMessage || message instanceof PassOn
-                    ? CONNECTIONS
-                    : BLOCK;
+            return message instanceof ConnectionMessage || message instanceof PassOn ? CONNECTIONS : BLOCK;
         }
     }
 
@@ -139,8 +140,7 @@ public final class StandbyCosts implements NetworkObserver {
     private void register() {
         voters.forEach(node -> node.start(peers(voters)));
         if (!network.runUntil(
-                () -> voters.stream().allMatch(node -> node.disk().rules().hasSeats()),
-                MINUTE.multipliedBy(5))) {
+                () -> voters.stream().allMatch(node -> node.disk().rules().hasSeats()), MINUTE.multipliedBy(5))) {
             throw new Violation("rule set 3 does not begin");
         }
         network.crashAll();
@@ -151,12 +151,9 @@ public final class StandbyCosts implements NetworkObserver {
                                 new Member(
                                         node.signer().publicKey(),
                                         MasternodeTier.FREE,
-                                        Address.of(node.signer().publicKey(), NetworkType.TESTNET)
-                                                .toString(),
+                                        Address.of(node.signer().publicKey(), NetworkType.TESTNET).toString(),
                                         node.toString()));
-        MemberSet all =
-                new MemberSet(
-                        Stream.concat(before.set().members().stream(), registrations).toList());
+        MemberSet all = new MemberSet(Stream.concat(before.set().members().stream(), registrations).toList());
         Membership after =
                 new Membership(
                         before.number(),
@@ -181,8 +178,7 @@ public final class StandbyCosts implements NetworkObserver {
         }
         voters.forEach(node -> node.start(peers(voters)));
         for (int i = 0; i < standbys.size(); i++) {
-            List<VirtualNode> known =
-                    new ArrayList<>(following(voters, i * VOTER_PEERS, VOTER_PEERS));
+            List<VirtualNode> known = new ArrayList<>(following(voters, i * VOTER_PEERS, VOTER_PEERS));
             known.addAll(following(standbys, i + 1, DIALLED_STANDBYS));
             standbys.get(i).start(peers(known));
         }
@@ -205,9 +201,7 @@ public final class StandbyCosts implements NetworkObserver {
     }
 
     private static List<VirtualNode> following(List<VirtualNode> ring, int first, int count) {
-        return IntStream.range(first, first + count)
-                .mapToObj(i -> ring.get(i % ring.size()))
-                .toList();
+        return IntStream.range(first, first + count).mapToObj(i -> ring.get(i % ring.size())).toList();
     }
 
     private static List<ConfiguredPeer> peers(List<VirtualNode> nodes) {
@@ -217,8 +211,7 @@ public final class StandbyCosts implements NetworkObserver {
     @Override
     public void beforeEvent(VirtualNode node, NodeEvent event) {
         current = Purpose.BLOCK;
-        if (event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))
-                && isCounting) {
+        if (event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message)) && isCounting) {
             current = Purpose.of(message);
             add(node, current, Unit.MESSAGES_IN, 1);
             add(node, current, Unit.BYTES_IN, size(message));
@@ -231,8 +224,7 @@ public final class StandbyCosts implements NetworkObserver {
     @Override
     public void performed(VirtualNode node, NodeEffect effect) {
 
-        if (effect instanceof NodeAction.Send(List<ConnectionId> to, Message message)
-                && isCounting) {
+        if (effect instanceof NodeAction.Send(List<ConnectionId> to, Message message) && isCounting) {
             add(node, Purpose.of(message), Unit.MESSAGES_OUT, to.size());
             add(node, Purpose.of(message), Unit.BYTES_OUT, to.size() * size(message));
         }

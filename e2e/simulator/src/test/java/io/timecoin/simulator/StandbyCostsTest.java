@@ -32,8 +32,6 @@ class StandbyCostsTest {
     }
 
     private static double total(StandbyCosts costs, boolean ofVoters, Unit unit) {
-        return Stream.of(Purpose.values())
-                .mapToDouble(purpose -> costs.perNode(ofVoters, purpose, unit))
-                .sum();
+        return Stream.of(Purpose.values()).mapToDouble(purpose -> costs.perNode(ofVoters, purpose, unit)).sum();
     }
 }

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Counts what a start, an idle minute and a wave of restarts cost each voter of a simulated network with 10-minute blocks. All nodes
- * run the real core, and the counts do not depend on the machine.
+ * Counts what a start, an idle minute and a wave of restarts cost each voter of a simulated network with 10-minute
+ * blocks. All nodes run the real core, and the counts do not depend on the machine.
  */
 public final class VoterCosts implements NetworkObserver {
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -63,9 +63,7 @@ public final class VoterCosts implements NetworkObserver {
     private Optional<Activity> current = Optional.empty();
 
     private VoterCosts(int voters) {
-        network =
-                new VirtualNetwork(
-                        voters, MINUTE.multipliedBy(10), 1, this, AdmissionRule.CLOSED, List.of());
+        network = new VirtualNetwork(voters, MINUTE.multipliedBy(10), 1, this, AdmissionRule.CLOSED, List.of());
     }
 
     /** Prints the table for each number of voters in the arguments. */
@@ -98,8 +96,7 @@ public final class VoterCosts implements NetworkObserver {
 
     /** The mean of all voters. */
     double perNode(Activity activity, Unit unit) {
-        return (double) totals.getOrDefault(new Counter(activity, unit), 0L)
-                / network.nodes().size();
+        return (double) totals.getOrDefault(new Counter(activity, unit), 0L) / network.nodes().size();
     }
 
     private void count(Activity activity, Runnable beginning) {
@@ -110,8 +107,7 @@ public final class VoterCosts implements NetworkObserver {
         current = Optional.empty();
         int peers = network.nodes().size() - 1;
         if (!stopping.isEmpty()
-                || !network.nodes().stream()
-                        .allMatch(node -> node.isUp() && node.status().peers().size() == peers)) {
+                || !network.nodes().stream().allMatch(node -> node.isUp() && node.status().peers().size() == peers)) {
             throw new Violation(activity + " takes longer than its minute");
         }
     }
@@ -133,15 +129,12 @@ public final class VoterCosts implements NetworkObserver {
         for (int i = 0; i < nodes.size(); i++) {
             VirtualNode node = nodes.get(i);
 
-            network.after(
-                    START_SPREAD.multipliedBy(i).dividedBy(nodes.size()),
-                    () -> network.start(node));
+            network.after(START_SPREAD.multipliedBy(i).dividedBy(nodes.size()), () -> network.start(node));
         }
     }
 
     private void stopWave() {
-        List<VirtualNode> wave =
-                network.nodes().subList(0, network.nodes().size() - network.members().quorum());
+        List<VirtualNode> wave = network.nodes().subList(0, network.nodes().size() - network.members().quorum());
         stopping.addAll(wave);
         wave.forEach(node -> node.requestShutdown(_ -> restartSoon(node)));
     }
@@ -153,14 +146,9 @@ public final class VoterCosts implements NetworkObserver {
 
     @Override
     public void beforeEvent(VirtualNode node, NodeEvent event) {
-        if (current.isPresent()
-                && event
-                        instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))) {
+        if (current.isPresent() && event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))) {
             add(Unit.MESSAGES, 1);
-            add(
-                    Unit.BYTES,
-                    sizes.computeIfAbsent(
-                            message, _ -> codec.encode(message, Encoding.CBOR).length));
+            add(Unit.BYTES, sizes.computeIfAbsent(message, _ -> codec.encode(message, Encoding.CBOR).length));
         }
     }
 

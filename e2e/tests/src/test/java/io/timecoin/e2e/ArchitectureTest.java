@@ -64,14 +64,10 @@ class ArchitectureTest {
                     entry(ROLLOUT, Set.of(CRDS, PROTOCOL)),
                     entry(PLATFORM, Set.of(CRDS, PROTOCOL, API, WALLET, ROLLOUT)),
                     entry(CONSOLE, Set.of(CRDS, PROTOCOL, API, ROLLOUT, PLATFORM)),
-                    entry(
-                            "operator/controller",
-                            Set.of(CRDS, PROTOCOL, API, WALLET, ROLLOUT, PLATFORM, CONSOLE)),
+                    entry("operator/controller", Set.of(CRDS, PROTOCOL, API, WALLET, ROLLOUT, PLATFORM, CONSOLE)),
                     entry(CLI_SUPPORT, Set.of(PROTOCOL, API, WALLET)),
                     entry(TIME_CLI, Set.of(PROTOCOL, API, WALLET, CLI_SUPPORT)),
-                    entry(
-                            SHARED,
-                            Set.of(CRDS, PROTOCOL, API, WALLET, CLI_SUPPORT, ROLLOUT, PLATFORM)),
+                    entry(SHARED, Set.of(CRDS, PROTOCOL, API, WALLET, CLI_SUPPORT, ROLLOUT, PLATFORM)),
                     entry(LOCAL, sharedAnd(CONSOLE)),
                     entry(TESTNET, sharedAnd(CONSOLE, LOCAL)),
                     entry(IMAGES, sharedAnd(TESTNET)),
@@ -79,24 +75,10 @@ class ArchitectureTest {
                     entry(CHECK, sharedAnd(LOCAL, IMAGES, CLUSTER)),
                     entry(TIMENET, sharedAnd(CONSOLE, LOCAL, TESTNET, IMAGES, CLUSTER, CHECK)),
                     entry(SIMULATOR, Set.of(CRDS, PROTOCOL, CORE, API, ROLLOUT)),
-                    entry(
-                            BENCH,
-                            sharedAnd(
-                                    CORE, NODE, CONSOLE, LOCAL, TESTNET, IMAGES, CLUSTER, TIMENET,
-                                    SIMULATOR)),
+                    entry(BENCH, sharedAnd(CORE, NODE, CONSOLE, LOCAL, TESTNET, IMAGES, CLUSTER, TIMENET, SIMULATOR)),
                     entry(
                             "operator/release",
-                            Set.of(
-                                    CRDS,
-                                    API,
-                                    NODE,
-                                    CLI_SUPPORT,
-                                    TIME_CLI,
-                                    SHARED,
-                                    TESTNET,
-                                    IMAGES,
-                                    TIMENET,
-                                    BENCH)));
+                            Set.of(CRDS, API, NODE, CLI_SUPPORT, TIME_CLI, SHARED, TESTNET, IMAGES, TIMENET, BENCH)));
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
@@ -110,24 +92,18 @@ class ArchitectureTest {
                     .collect(
                             Collectors.groupingBy(
                                     JavaClass::getPackageName,
-                                    Collectors.mapping(
-                                            ArchitectureTest::module, Collectors.toSet())));
+                                    Collectors.mapping(ArchitectureTest::module, Collectors.toSet())));
 
     @Test
     void everyModuleIsBuiltAndNoPackageSpansTwo() {
-        assertThat(MODULES_BY_PACKAGE.values().stream().flatMap(Set::stream))
-                .containsAll(MAY_USE.keySet());
-        assertThat(MODULES_BY_PACKAGE)
-                .allSatisfy((name, modules) -> assertThat(modules).as(name).hasSize(1));
+        assertThat(MODULES_BY_PACKAGE.values().stream().flatMap(Set::stream)).containsAll(MAY_USE.keySet());
+        assertThat(MODULES_BY_PACKAGE).allSatisfy((name, modules) -> assertThat(modules).as(name).hasSize(1));
     }
 
     @Test
     void modulesUseOnlyTheLayersBelowThem() {
         List<String> forbidden =
-                CLASSES.stream()
-                        .flatMap(ArchitectureTest::forbiddenUses)
-                        .map(Dependency::getDescription)
-                        .toList();
+                CLASSES.stream().flatMap(ArchitectureTest::forbiddenUses).map(Dependency::getDescription).toList();
 
         assertThat(forbidden).isEmpty();
     }
@@ -172,8 +148,7 @@ class ArchitectureTest {
     void theOutputOfNoProgramDependsOnTheLocale() {
         ArchRuleDefinition.classes()
                 .that()
-                .haveNameMatching(
-                        ".*\\.(Main|TimeCli|Timenet|TestnetMain|OperatorMain|Release|BenchCommand|Simulate)")
+                .haveNameMatching(".*\\.(Main|TimeCli|Timenet|TestnetMain|OperatorMain|Release|BenchCommand|Simulate)")
                 .should()
                 .callMethod(TextLocale.class, "install")
                 .check(CLASSES);
@@ -189,8 +164,7 @@ class ArchitectureTest {
                         DescribedPredicate.describe(
                                 "it is a detail of a connection",
                                 access ->
-                                        access.getTargetOwner()
-                                                        .isEquivalentTo(NodeStatus.Peer.class)
+                                        access.getTargetOwner().isEquivalentTo(NodeStatus.Peer.class)
                                                 && Set.of(
                                                                 "name",
                                                                 "address",
@@ -232,15 +206,7 @@ class ArchitectureTest {
     /** The module that the parts of timenet share, the layers below it, and these. */
     private static Set<String> sharedAnd(String... others) {
         return Stream.concat(
-                        Stream.of(
-                                SHARED,
-                                CRDS,
-                                PROTOCOL,
-                                API,
-                                WALLET,
-                                CLI_SUPPORT,
-                                ROLLOUT,
-                                PLATFORM),
+                        Stream.of(SHARED, CRDS, PROTOCOL, API, WALLET, CLI_SUPPORT, ROLLOUT, PLATFORM),
                         Stream.of(others))
                 .collect(Collectors.toSet());
     }
@@ -255,15 +221,12 @@ class ArchitectureTest {
 
     private static Stream<Dependency> forbiddenUses(JavaClass origin) {
         String module = module(origin);
-        return origin.getDirectDependenciesFromSelf().stream()
-                .filter(use -> !mayUse(module, use.getTargetClass()));
+        return origin.getDirectDependenciesFromSelf().stream().filter(use -> !mayUse(module, use.getTargetClass()));
     }
 
     private static boolean mayUse(String module, JavaClass target) {
         return MODULES_BY_PACKAGE.getOrDefault(target.getPackageName(), Set.of()).stream()
-                .allMatch(used ->
-                        used.equals(module)
-                                || MAY_USE.getOrDefault(module, Set.of()).contains(used));
+                .allMatch(used -> used.equals(module) || MAY_USE.getOrDefault(module, Set.of()).contains(used));
     }
 
     private static String module(JavaClass type) {

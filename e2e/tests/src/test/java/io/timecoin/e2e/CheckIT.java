@@ -31,8 +31,7 @@ class CheckIT {
 
         assertThat(result.succeeded().output())
                 .contains("version " + CurrentRelease.VERSION, "the check passed")
-                .containsPattern(
-                        "several inputs: [1-9]\\d* payments final, .* [1-9]\\d* of them decided")
+                .containsPattern("several inputs: [1-9]\\d* payments final, .* [1-9]\\d* of them decided")
                 .containsPattern("late rivals: [1-9]\\d* sent, [1-9]\\d* refusals by nodes");
         assertThat(timenet.stateFolder().getParent()).isEmptyDirectory();
         assertThat(timenet.run("image", "ls").succeeded().output()).doesNotContain("check-");

@@ -56,8 +56,7 @@ abstract class ConsoleScenarios {
             assertShows(page, "#established", () -> connections().established());
             assertThat(page.locator(".verdict.well")).isVisible();
 
-            NodeStatus.RecentBlock newest =
-                    new Node(timenet.rpc(0)).status().orElseThrow().chain().recent().getFirst();
+            NodeStatus.RecentBlock newest = new Node(timenet.rpc(0)).status().orElseThrow().chain().recent().getFirst();
             page.getByRole(AriaRole.SEARCHBOX).fill(newest.hash());
             page.keyboard().press("Enter");
             assertThat(page.locator("h1")).hasText("Block " + newest.height());
@@ -83,9 +82,7 @@ abstract class ConsoleScenarios {
     @Test
     void aPaymentIsFoundByWhatTheWalletPrinted() {
         timenet.run("faucet", timenet.cliWithWallet("wallet", "create"), "100").succeeded();
-        String txid =
-                timenet.cliWithWallet(
-                        "send", timenet.cliWithWallet("wallet", "new-address"), "12.5");
+        String txid = timenet.cliWithWallet("send", timenet.cliWithWallet("wallet", "new-address"), "12.5");
 
         try (TestBrowser.Window window = browser.newWindow()) {
             Page page = window.page(address());
@@ -102,10 +99,7 @@ abstract class ConsoleScenarios {
                         timenet.shell(
                                         "curl -s %s/metrics %s/metrics %s/metrics %s/metrics"
                                                 .formatted(
-                                                        timenet.rpc(0),
-                                                        timenet.rpc(1),
-                                                        timenet.rpc(2),
-                                                        timenet.rpc(3)))
+                                                        timenet.rpc(0), timenet.rpc(1), timenet.rpc(2), timenet.rpc(3)))
                                 .output())
                 .as("what the chart of finality is drawn from")
                 .containsPattern("time_node_finality_seconds_count [1-9]");
@@ -145,8 +139,7 @@ abstract class ConsoleScenarios {
             assertThat(page.locator(".verdict h1")).containsText("is paused");
             assertThat(page.locator(".gates")).hasCount(0);
             assertThat(page.locator(".buttons")).containsText("timenet resume -n testnet");
-            assertThat(page.locator(".waves > li h3"))
-                    .containsText(new String[] {"Wave 1", "Wave 4", "Final gate"});
+            assertThat(page.locator(".waves > li h3")).containsText(new String[] {"Wave 1", "Wave 4", "Final gate"});
             page.locator("#resume").click();
             assertThat(page.locator(".node.good").first()).isVisible();
             assertThat(page.locator(".waves > .current .gates .waits").first()).isVisible();
@@ -157,16 +150,14 @@ abstract class ConsoleScenarios {
             assertThat(status().version()).isEqualTo("1.6.1");
             upgrade.finish();
 
-            timenet.run("image", "build", "time-node:1.6.9", "--env", "TIME_NETWORK=Mainnet")
-                    .succeeded();
+            timenet.run("image", "build", "time-node:1.6.9", "--env", "TIME_NETWORK=Mainnet").succeeded();
             assertThat(timenet.run("upgrade", "--image", "time-node:1.6.9").exitCode()).isOne();
 
             RolloutStatus failed = Objects.requireNonNull(status().rollout());
             assertThat(page.locator("#step")).hasText("RolledBack");
             assertThat(page.locator("#image")).hasText("time-node:1.6.1");
             assertThat(page.locator("#pause")).isDisabled();
-            assertThat(page.locator(".node.failed"))
-                    .containsText(Objects.requireNonNull(failed.failure()));
+            assertThat(page.locator(".node.failed")).containsText(Objects.requireNonNull(failed.failure()));
             assertThat(page.locator("#history tbody tr").first()).containsText("RolledBack");
             assertThat(page.locator(".events .warning").first()).isVisible();
         }

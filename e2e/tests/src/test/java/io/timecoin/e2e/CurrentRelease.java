@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The output of {@code timenet release} for this checkout, built once for all tests. Its images are based on a real Java runtime, and were
- * pulled from the registry as archives.
+ * The output of {@code timenet release} for this checkout, built once for all tests. Its images are based on a real
+ * Java runtime, and were pulled from the registry as archives.
  *
  * @param registry the prefix of its image names; that registry is no longer running
  * @param nodeIndex the index of the node image, as pushed
@@ -41,8 +41,7 @@ public record CurrentRelease(String registry, JsonNode nodeIndex, JsonNode nodeC
             JsonNode index = images.manifest("time/time-node", VERSION).orElseThrow();
             String digest = index.at("/manifests/0/digest").asText();
             JsonNode node = images.manifest("time/time-node", digest).orElseThrow();
-            JsonNode config =
-                    images.blob("time/time-node", node.at("/config/digest").asText()).orElseThrow();
+            JsonNode config = images.blob("time/time-node", node.at("/config/digest").asText()).orElseThrow();
             CurrentRelease release = new CurrentRelease(registry, index, config);
             for (String program : List.of("time-node", "time-operator", "time-testnet")) {
                 images.pull(release.image(program), release.archive(program));

@@ -24,17 +24,15 @@ public final class Eventually {
     private Eventually() {}
 
     /**
-     * Waits until the condition holds. {@code what} names it in the failure message. An interrupt, which is the test's timeout, fails the
-     * wait and is cleared, so that the test can still clean up.
+     * Waits until the condition holds. {@code what} names it in the failure message. An interrupt, which is the test's
+     * timeout, fails the wait and is cleared, so that the test can still clean up.
      */
     public static void await(String what, BooleanSupplier condition) {
         long end = System.nanoTime() + LIMIT.toNanos();
         long pause = FIRST_PAUSE.toNanos();
         for (long began = System.nanoTime(); !condition.getAsBoolean(); began = System.nanoTime()) {
             assertThat(System.nanoTime()).as("still waiting for: %s", what).isLessThan(end);
-            assertThat(Thread.interrupted())
-                    .withFailMessage("interrupted while waiting for: %s", what)
-                    .isFalse();
+            assertThat(Thread.interrupted()).withFailMessage("interrupted while waiting for: %s", what).isFalse();
             long look = Math.min(System.nanoTime() - began, LONGEST_LOOK.toNanos());
             LockSupport.parkNanos(pause + look);
             pause = Math.min(pause + FIRST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());

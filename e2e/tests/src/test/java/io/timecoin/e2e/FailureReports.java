@@ -11,26 +11,24 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.TestAbortedException;
 
-/** Writes a report on each network of a failed test, before the test removes it. JUnit registers this for every class. */
-public final class FailureReports
-        implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
+/**
+ * Writes a report on each network of a failed test, before the test removes it. JUnit registers this for every class.
+ */
+public final class FailureReports implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
     private static final Path DIRECTORY = Path.of("target", "reports").toAbsolutePath();
 
     @Override
-    public void handleTestExecutionException(ExtensionContext context, Throwable failure)
-            throws Throwable {
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         throw reported(context, failure);
     }
 
     @Override
-    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure)
-            throws Throwable {
+    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         throw reported(context, failure);
     }
 
     @Override
-    public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure)
-            throws Throwable {
+    public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         throw reported(context, failure);
     }
 
@@ -51,8 +49,7 @@ public final class FailureReports
                         test.getClass(),
                         field -> Reportable.class.isAssignableFrom(field.getType()),
                         HierarchyTraversalMode.TOP_DOWN)
-                .flatMap(field ->
-                        ReflectionSupport.tryToReadFieldValue(field, test).toOptional().stream())
+                .flatMap(field -> ReflectionSupport.tryToReadFieldValue(field, test).toOptional().stream())
                 .map(Reportable.class::cast)
                 .toList();
     }
@@ -60,8 +57,7 @@ public final class FailureReports
     /** Writes reports into a new directory. An error is attached to the test's failure, and does not replace it. */
     static void write(String test, Reportable networks, Throwable failure) {
         try {
-            networks.report(
-                    Files.createTempDirectory(Files.createDirectories(DIRECTORY), test + "-"));
+            networks.report(Files.createTempDirectory(Files.createDirectories(DIRECTORY), test + "-"));
         } catch (IOException | RuntimeException | AssertionError e) {
             failure.addSuppressed(e);
         }

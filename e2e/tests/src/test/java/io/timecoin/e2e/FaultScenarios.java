@@ -16,8 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Faults seen in production, each reproduced once with real processes, sockets and disks; the simulator covers their variations. All tests
- * share one network of four masternodes.
+ * Faults seen in production, each reproduced once with real processes, sockets and disks; the simulator covers their
+ * variations. All tests share one network of four masternodes.
  */
 abstract class FaultScenarios {
     private static final List<String> NAMES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
@@ -38,10 +38,7 @@ abstract class FaultScenarios {
     }
 
     private static Node named(List<Node> nodes, String name) {
-        return nodes.stream()
-                .filter(node -> text(node, NodeStatus::name).equals(name))
-                .findFirst()
-                .orElseThrow();
+        return nodes.stream().filter(node -> text(node, NodeStatus::name).equals(name)).findFirst().orElseThrow();
     }
 
     @AfterEach
@@ -57,9 +54,7 @@ abstract class FaultScenarios {
         long stopped = nodes.getFirst().height();
         try {
             long seconds = uptimeSeconds(nodes.getFirst());
-            Eventually.await(
-                    "the slots of three blocks",
-                    () -> uptimeSeconds(nodes.getFirst()) > seconds + 6);
+            Eventually.await("the slots of three blocks", () -> uptimeSeconds(nodes.getFirst()) > seconds + 6);
             assertThat(nodes.getFirst().height()).isLessThanOrEqualTo(stopped + 1);
             assertTheReportNamesTheSilentNodesAndNoSecret();
         } finally {
@@ -137,9 +132,7 @@ abstract class FaultScenarios {
             // The running node's preallocated log would last for minutes, but a new process needs
             // space immediately.
             gold.kill();
-            Eventually.await(
-                    "the line that says so",
-                    () -> log(gold).contains("no space is left on the disk"));
+            Eventually.await("the line that says so", () -> log(gold).contains("no space is left on the disk"));
             awaitBlocks(nodes.subList(1, 4), 5);
 
             Files.delete(filler);
@@ -154,11 +147,7 @@ abstract class FaultScenarios {
         // Its disk is new again, and the following tests need it as a voter that has its data.
         Eventually.await(
                 "gold-0 to approve payments again",
-                () ->
-                        nodes.getFirst()
-                                .status()
-                                .filter(status -> status.payments().approves())
-                                .isPresent());
+                () -> nodes.getFirst().status().filter(status -> status.payments().approves()).isPresent());
     }
 
     private boolean mounts(String... command) {
@@ -179,18 +168,14 @@ abstract class FaultScenarios {
 
     private void awaitBlocks(List<Node> some, int count) {
         long goal = nodes.stream().mapToLong(Node::height).max().orElse(0) + count;
-        Eventually.await(
-                "height " + goal + " at " + some,
-                () -> some.stream().allMatch(node -> node.height() >= goal));
+        Eventually.await("height " + goal + " at " + some, () -> some.stream().allMatch(node -> node.height() >= goal));
     }
 
     private void awaitCaughtUp(Node node) {
         long goal = nodes.stream().mapToLong(Node::height).max().orElse(0);
         Eventually.await(
                 node + " at height " + goal + " and synced",
-                () ->
-                        node.height() >= goal
-                                && node.status().filter(NodeStatus::synced).isPresent());
+                () -> node.height() >= goal && node.status().filter(NodeStatus::synced).isPresent());
     }
 
     /** The last height that a masternode signed, as seen by the first node. */

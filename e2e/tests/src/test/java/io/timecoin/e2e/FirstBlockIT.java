@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With a long block interval, an upgrade waits for one block in its first wave, and for none in the others. */
 class FirstBlockIT {
-    /** Waves pass on heartbeats, and have 40 s before the last minute of a slot, in which a restarted voter lets no other one stop. */
+    /**
+     * Waves pass on heartbeats, and have 40 s before the last minute of a slot, in which a restarted voter lets no
+     * other one stop.
+     */
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(100);
 
     private static final String VERSION = "1.6.1";
@@ -55,14 +58,9 @@ class FirstBlockIT {
             await("the final gate", rollout -> rollout.step() != RolloutStep.UPGRADING);
             List<NodeStatus> upgraded = byStart();
             assertThat(upgraded).extracting(NodeStatus::version).containsOnly(VERSION);
-            List<Instant> slots =
-                    upgraded.stream().skip(1).map(node -> slotAfter(node.startedAt())).toList();
-            assertThat(slots)
-                    .as("the slots before which the other voters started")
-                    .allMatch(due::isBefore);
-            assertThat(slots.stream().distinct())
-                    .as("two waves between two blocks")
-                    .hasSizeLessThan(slots.size());
+            List<Instant> slots = upgraded.stream().skip(1).map(node -> slotAfter(node.startedAt())).toList();
+            assertThat(slots).as("the slots before which the other voters started").allMatch(due::isBefore);
+            assertThat(slots.stream().distinct()).as("two waves between two blocks").hasSizeLessThan(slots.size());
         }
     }
 
@@ -70,9 +68,7 @@ class FirstBlockIT {
     private Path manifest() throws IOException {
         String yaml =
                 Files.readString(timenet.testnet())
-                        .replace(
-                                "blockInterval: 2s",
-                                "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s")
+                        .replace("blockInterval: 2s", "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s")
                         .replace("    gates:\n", "    gates:\n      blocks: {minAdvance: 1}\n");
         return Files.writeString(timenet.file("network.yaml"), yaml);
     }
@@ -86,9 +82,7 @@ class FirstBlockIT {
                         () ->
                                 Optional.ofNullable(network.status().rollout())
                                         .filter(rollout -> rollout.image().equals(IMAGE))
-                                        .filter(
-                                                condition.or(rollout ->
-                                                        rollout.step() != RolloutStep.UPGRADING)));
+                                        .filter(condition.or(rollout -> rollout.step() != RolloutStep.UPGRADING)));
         assertThat(found.failure()).isNull();
         assertThat(found).as(what).matches(condition);
         return found;
@@ -104,8 +98,7 @@ class FirstBlockIT {
     /** Returns when the first slot after this time opens. */
     private Instant slotAfter(Instant time) {
         Instant head = byStart().getFirst().chain().headTime().orElseThrow();
-        long slots =
-                Math.floorDiv(Duration.between(head, time).toMillis(), BLOCK_INTERVAL.toMillis());
+        long slots = Math.floorDiv(Duration.between(head, time).toMillis(), BLOCK_INTERVAL.toMillis());
         return head.plus(BLOCK_INTERVAL.multipliedBy(slots + 1));
     }
 }

@@ -42,7 +42,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A payer floods every node of a real network with large payments, double spends and claims, while an ordinary wallet pays. */
+/**
+ * A payer floods every node of a real network with large payments, double spends and claims, while an ordinary wallet
+ * pays.
+ */
 class FloodIT {
     private static final String SHOP = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
     private static final long COIN = 2 * TxOutput.UNITS_PER_TIME;
@@ -84,9 +87,7 @@ class FloodIT {
         wallet("wallet create");
         Address victim = Address.parse(wallet("wallet new-address").strip());
         timenet.run("faucet", victim.toString(), "100").succeeded();
-        Eventually.await(
-                "the wallet's coin",
-                () -> timenet.cli("get-balance", victim.toString()).startsWith("100"));
+        Eventually.await("the wallet's coin", () -> timenet.cli("get-balance", victim.toString()).startsWith("100"));
         List<Coin> coins = fundPayer();
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -95,8 +96,7 @@ class FloodIT {
                 for (int paid = 0; paid < PAYMENTS; paid++) {
                     int before = rounds.get();
                     Eventually.await(
-                            "two more rounds of the flood",
-                            () -> flood.isDone() || rounds.get() >= before + 2);
+                            "two more rounds of the flood", () -> flood.isDone() || rounds.get() >= before + 2);
                     wallet("send " + SHOP + " 1 --yes");
                 }
             } finally {
@@ -106,34 +106,26 @@ class FloodIT {
         }
 
         Eventually.await(
-                "the shop's money",
-                () -> timenet.cli("get-balance", SHOP).startsWith(String.valueOf(PAYMENTS)));
+                "the shop's money", () -> timenet.cli("get-balance", SHOP).startsWith(String.valueOf(PAYMENTS)));
         assertThat(refusals).anyMatch(refusal -> refusal.contains("get the space that is left"));
         String metrics = metrics();
-        assertThat(metrics)
-                .containsPattern("time_node_payments_busy_total\\{cause=\"cheap\"} [1-9]");
+        assertThat(metrics).containsPattern("time_node_payments_busy_total\\{cause=\"cheap\"} [1-9]");
         assertThat(metrics).contains("time_node_payments_busy_total{cause=\"backlog\"} 0.0");
     }
 
     private List<Coin> fundPayer() throws Exception {
         timenet.run("faucet", own.toString(), "900").succeeded();
         RpcClient node = nodes.getFirst();
-        Eventually.await(
-                "the payer's coin",
-                () -> timenet.cli("get-balance", own.toString()).startsWith("900"));
+        Eventually.await("the payer's coin", () -> timenet.cli("get-balance", own.toString()).startsWith("900"));
         GenesisFunds funds = GenesisFunds.of(payer, node);
-        assertThat(
-                        funds.send(
-                                funds.prepare(Collections.nCopies(COINS, own), COIN),
-                                Duration.ofMinutes(1)))
-                .isPresent();
-        return new NodeCoins(node)
-                .of(own, 0).stream().filter(coin -> coin.value() == COIN).toList();
+        assertThat(funds.send(funds.prepare(Collections.nCopies(COINS, own), COIN), Duration.ofMinutes(1))).isPresent();
+        return new NodeCoins(node).of(own, 0).stream().filter(coin -> coin.value() == COIN).toList();
     }
 
-    /** Each round claims the victim's coins, splits a coin between the nodes, and sends each node a large valid payment. */
-    private boolean flood(List<Coin> coins, Address victim)
-            throws RpcException, InterruptedException {
+    /**
+     * Each round claims the victim's coins, splits a coin between the nodes, and sends each node a large valid payment.
+     */
+    private boolean flood(List<Coin> coins, Address victim) throws RpcException, InterruptedException {
         Deque<Coin> unspent = new ArrayDeque<>(coins);
         Transaction seen = large(unspent.remove(), 0);
         while (isFlooding) {
@@ -159,19 +151,16 @@ class FloodIT {
 
     /** Outputs beyond the first have no value, and only add bytes. */
     private Transaction large(Coin coin, int variant) {
-        List<TxOutput> outputs =
-                new ArrayList<>(Collections.nCopies(OUTPUTS, Spending.output(0, own)));
+        List<TxOutput> outputs = new ArrayList<>(Collections.nCopies(OUTPUTS, Spending.output(0, own)));
         outputs.set(0, Spending.output(coin.value() - Fees.least(coin.value()) - variant, own));
         return sign(List.of(coin), outputs);
     }
 
     private Transaction sign(List<Coin> coins, List<TxOutput> outputs) {
-        return Spending.sign(chainId, coins, outputs, _ -> payer.signer(), Instant.now())
-                .transaction();
+        return Spending.sign(chainId, coins, outputs, _ -> payer.signer(), Instant.now()).transaction();
     }
 
-    private boolean send(RpcClient node, Transaction payment)
-            throws RpcException, InterruptedException {
+    private boolean send(RpcClient node, Transaction payment) throws RpcException, InterruptedException {
         try {
             node.call(Calls.send(payment));
             return true;
@@ -194,7 +183,6 @@ class FloodIT {
     }
 
     private String wallet(String arguments) {
-        return timenet.cliWithWallet(
-                (arguments + " --wallet=" + timenet.file("wallet")).split(" "));
+        return timenet.cliWithWallet((arguments + " --wallet=" + timenet.file("wallet")).split(" "));
     }
 }

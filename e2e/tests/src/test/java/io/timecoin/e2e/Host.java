@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A container with its own systemd, users and network. It sees this machine's files through an overlay that is discarded on exit. */
+/**
+ * A container with its own systemd, users and network. It sees this machine's files through an overlay that is
+ * discarded on exit.
+ */
 final class Host implements AutoCloseable {
     /** The mount point of the shared directory. */
     static final String GIVEN = "/given/";
@@ -100,15 +103,12 @@ final class Host implements AutoCloseable {
 
     private boolean isUp() {
         assertThat(machine.isAlive()).as("%s runs; see its log", name).isTrue();
-        return systemd().isPresent()
-                && answers("systemctl", "is-active", "--quiet", "sysinit.target");
+        return systemd().isPresent() && answers("systemctl", "is-active", "--quiet", "sysinit.target");
     }
 
     /** Short-lived child processes run before systemd does. */
     private Optional<ProcessHandle> systemd() {
-        return machine.children()
-                .filter(child -> child.info().command().orElse("").endsWith("/systemd"))
-                .findAny();
+        return machine.children().filter(child -> child.info().command().orElse("").endsWith("/systemd")).findAny();
     }
 
     private boolean answers(String... command) {
@@ -153,11 +153,8 @@ final class Host implements AutoCloseable {
 
     /** The node's status, or empty if it does not respond. */
     Optional<NodeStatus> status() {
-        CommandResult answer =
-                new RunningCommand(inside("curl", "-fs", "http://127.0.0.1:24101/status")).finish();
-        return answer.exitCode() == 0
-                ? Optional.of(StatusCodec.parse(answer.output()))
-                : Optional.empty();
+        CommandResult answer = new RunningCommand(inside("curl", "-fs", "http://127.0.0.1:24101/status")).finish();
+        return answer.exitCode() == 0 ? Optional.of(StatusCodec.parse(answer.output())) : Optional.empty();
     }
 
     /** The node's chain height, or -1 if it does not respond. */
@@ -171,8 +168,7 @@ final class Host implements AutoCloseable {
 
     /** Whether the node's head block is from the latest slot. */
     boolean isInTime(Duration interval) {
-        return status().filter(status -> Node.hasBlockWithin(status, interval.multipliedBy(2)))
-                .isPresent();
+        return status().filter(status -> Node.hasBlockWithin(status, interval.multipliedBy(2))).isPresent();
     }
 
     /** How many times the service has started. */

@@ -61,8 +61,7 @@ final class HostNetwork implements AutoCloseable {
         }
         everywhere(host -> host.install(packaged));
         Files.writeString(
-                given.resolve("genesis.json"),
-                GenesisFile.render(document, masternodes, Clock.systemUTC().instant()));
+                given.resolve("genesis.json"), GenesisFile.render(document, masternodes, Clock.systemUTC().instant()));
         everywhere(this::begin);
     }
 
@@ -72,13 +71,7 @@ final class HostNetwork implements AutoCloseable {
         host.run("install", "--owner=time", "--mode=600", key, "/etc/time/key.pem");
         List<String> init =
                 new ArrayList<>(
-                        List.of(
-                                "time-node",
-                                "init",
-                                "--genesis",
-                                Host.GIVEN + "genesis.json",
-                                "--name",
-                                host.name()));
+                        List.of("time-node", "init", "--genesis", Host.GIVEN + "genesis.json", "--name", host.name()));
         for (int number = 0; number < hosts.size(); number++) {
             String address = lan.ports().get(number).address() + ":24100";
             init.addAll(List.of(hosts.get(number) == host ? "--advertise" : "--peer", address));
@@ -110,8 +103,7 @@ final class HostNetwork implements AutoCloseable {
                 () ->
                         host.isReady()
                                 && host.status()
-                                        .filter(status ->
-                                                !status.startedAt().equals(before.startedAt()))
+                                        .filter(status -> !status.startedAt().equals(before.startedAt()))
                                         .isPresent());
         NodeStatus after = host.status().orElseThrow();
         assertThat(after.nodeId()).isEqualTo(before.nodeId());
@@ -123,8 +115,7 @@ final class HostNetwork implements AutoCloseable {
     void awaitBlock() {
         long next = hosts.getFirst().height() + 1;
         Eventually.await(
-                "height " + next + " everywhere",
-                () -> hosts.stream().allMatch(host -> host.height() >= next));
+                "height " + next + " everywhere", () -> hosts.stream().allMatch(host -> host.height() >= next));
     }
 
     long missedSlots() {

@@ -15,9 +15,7 @@ final class HostPackages {
 
     /** Writes both into a new directory for the hosts to mount. Skips the test if this machine cannot run hosts. */
     static Path create(Path parent) throws IOException {
-        assumeThat(Host.missing())
-                .as("what hosts of a test need, and this machine lacks")
-                .isEmpty();
+        assumeThat(Host.missing()).as("what hosts of a test need, and this machine lacks").isEmpty();
         Path packages = Files.createDirectories(parent.resolve("packages"));
         Files.copy(CurrentRelease.get().file(".deb"), packages.resolve("time-node.deb"));
         Command.run(

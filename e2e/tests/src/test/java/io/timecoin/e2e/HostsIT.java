@@ -46,8 +46,7 @@ class HostsIT {
             assertThat(left.starts()).as("starts under a forbidding policy-rc.d").isEqualTo(starts);
             left.run("apt-get", "purge", "--yes", "time-node");
 
-            assertThat(left.run("ls", "/etc/time", "/var/lib/time"))
-                    .contains("key.pem", "node.yaml", "chain");
+            assertThat(left.run("ls", "/etc/time", "/var/lib/time")).contains("key.pem", "node.yaml", "chain");
         }
     }
 }

@@ -33,10 +33,7 @@ class ImageBuildIT {
         String said = timenet.run("image", "build").succeeded().output();
 
         assertThat(said)
-                .contains(
-                        "built time-node:1.6.0",
-                        "wrote time-node:1.6.0 to ",
-                        "wrote time-operator:1.6.0 to ");
+                .contains("built time-node:1.6.0", "wrote time-node:1.6.0 to ", "wrote time-operator:1.6.0 to ");
         assertThat(timenet.run("image", "ls").succeeded().output()).contains("time-node:1.6.0");
     }
 
@@ -44,8 +41,7 @@ class ImageBuildIT {
     void theArchiveOfANodeIsSmall() throws Exception {
         Path archive = folder.resolve("node.tar");
 
-        timenet.run("image", "build", "time-node:1.6.0", "--output", archive.toString())
-                .succeeded();
+        timenet.run("image", "build", "time-node:1.6.0", "--output", archive.toString()).succeeded();
 
         assertThat(Files.size(archive)).isPositive().isLessThanOrEqualTo(NODE_BYTES);
     }
@@ -61,21 +57,17 @@ class ImageBuildIT {
 
             JsonNode node = config(registry, "time/time-node", "1.6.0");
             assertRunsJavaAsNobody(node);
-            assertThat(node.path("Volumes").has("/var/lib/time"))
-                    .as("a volume for the chain in %s", node)
-                    .isTrue();
+            assertThat(node.path("Volumes").has("/var/lib/time")).as("a volume for the chain in %s", node).isTrue();
             assertRunsJavaAsNobody(config(registry, "time/time-operator", "1.6.0"));
         }
     }
 
     private CommandResult push(String image, String base) {
         return timenet.shell(
-                "DOCKER_CONFIG='%s' ./timenet image build %s --push --base %s"
-                        .formatted(folder, image, base));
+                "DOCKER_CONFIG='%s' ./timenet image build %s --push --base %s".formatted(folder, image, base));
     }
 
-    private static JsonNode config(LoopbackRegistry registry, String name, String tag)
-            throws Exception {
+    private static JsonNode config(LoopbackRegistry registry, String name, String tag) throws Exception {
         JsonNode manifest = registry.manifest(name, tag).orElseThrow();
         assertThat(manifest.path("layers").size()).as("layers of %s", name).isPositive();
         String digest = manifest.at("/config/digest").asText();
@@ -88,8 +80,7 @@ class ImageBuildIT {
         assertThat(config.path("Env").valueStream().map(JsonNode::asText))
                 .as("settings of the base stay")
                 .contains("JAVA_VERSION=25");
-        assertThat(config.path("Labels").path("org.opencontainers.image.version").asText())
-                .isEqualTo("1.6.0");
+        assertThat(config.path("Labels").path("org.opencontainers.image.version").asText()).isEqualTo("1.6.0");
     }
 
     @Test

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntBiFunction;
 
 /**
- * Runs a command line program in this JVM, which saves the one to three CPU seconds of a new one. The supervisors and nodes that it
- * starts are real processes.
+ * Runs a command line program in this JVM, which saves the one to three CPU seconds of a new one. The supervisors and
+ * nodes that it starts are real processes.
  *
  * @param program returns the exit code for a context and arguments
  */
@@ -41,8 +41,7 @@ record InProcessCommand(ToIntBiFunction<CliContext, String[]> program, Directori
     String output(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        new CommandResult(execute(out, err, arguments), err.toString(UTF_8) + out.toString(UTF_8))
-                .succeeded();
+        new CommandResult(execute(out, err, arguments), err.toString(UTF_8) + out.toString(UTF_8)).succeeded();
         return out.toString(UTF_8).strip();
     }
 
@@ -61,12 +60,8 @@ record InProcessCommand(ToIntBiFunction<CliContext, String[]> program, Directori
     private int execute(ByteArrayOutputStream out, ByteArrayOutputStream err, String[] arguments) {
         return assertTimeoutPreemptively(
                 RunningCommand.TIMEOUT,
-                () ->
-                        program.applyAsInt(
-                                context(InputStream.nullInputStream(), out, err), arguments),
-                () ->
-                        "%s did not end. It printed:\n%s"
-                                .formatted(List.of(arguments), err.toString(UTF_8)));
+                () -> program.applyAsInt(context(InputStream.nullInputStream(), out, err), arguments),
+                () -> "%s did not end. It printed:\n%s".formatted(List.of(arguments), err.toString(UTF_8)));
     }
 
     private CliContext context(InputStream in, OutputStream out, OutputStream err) {
@@ -75,11 +70,7 @@ record InProcessCommand(ToIntBiFunction<CliContext, String[]> program, Directori
                 Path.of(Launcher.JAVA),
                 Optional.of(Launcher.HOME),
                 Clock.systemUTC(),
-                new Terminal(
-                        new PrintStream(out, true, UTF_8),
-                        new PrintStream(err, true, UTF_8),
-                        false,
-                        in),
+                new Terminal(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), false, in),
                 Launcher.timenetFiles());
     }
 
@@ -116,13 +107,10 @@ record InProcessCommand(ToIntBiFunction<CliContext, String[]> program, Directori
         public CommandResult finish() {
             try {
                 input.sink().close();
-                return new CommandResult(
-                        exitCode.get(RunningCommand.TIMEOUT.toSeconds(), TimeUnit.SECONDS),
-                        output());
+                return new CommandResult(exitCode.get(RunningCommand.TIMEOUT.toSeconds(), TimeUnit.SECONDS), output());
             } catch (TimeoutException e) {
                 e.setStackTrace(thread.getStackTrace());
-                throw new AssertionError(
-                        "%s did not end. It printed:\n%s".formatted(this, output()), e);
+                throw new AssertionError("%s did not end. It printed:\n%s".formatted(this, output()), e);
             } catch (IOException | ExecutionException | InterruptedException e) {
                 throw new AssertionError("%s failed. It printed:\n%s".formatted(this, output()), e);
             } finally {

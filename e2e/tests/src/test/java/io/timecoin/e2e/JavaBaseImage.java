@@ -15,7 +15,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A substitute for a public Java base image, built from this machine's Java runtime and C libraries. It contains no product files. */
+/**
+ * A substitute for a public Java base image, built from this machine's Java runtime and C libraries. It contains no
+ * product files.
+ */
 final class JavaBaseImage {
     static final String JAVA_HOME = "/opt/java/openjdk";
     private static final FilePermissions EXECUTABLE = FilePermissions.fromOctalString("755");
@@ -32,9 +35,7 @@ final class JavaBaseImage {
         for (Path library : systemLibraries(java)) {
             layer.addEntry(library.toRealPath(), AbsoluteUnixPath.fromPath(library), EXECUTABLE);
         }
-        return Jib.fromScratch()
-                .addFileEntriesLayer(layer.build())
-                .addEnvironmentVariable("PATH", JAVA_HOME + "/bin");
+        return Jib.fromScratch().addFileEntriesLayer(layer.build()).addEnvironmentVariable("PATH", JAVA_HOME + "/bin");
     }
 
     private static List<Path> systemLibraries(Path java) throws IOException {

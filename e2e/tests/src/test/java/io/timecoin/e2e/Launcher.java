@@ -39,8 +39,7 @@ final class Launcher {
 
     /** The files of {@code timenet}, from which a command in this JVM starts a supervisor. */
     static ProgramFiles timenetFiles() {
-        return new ProgramFiles(
-                timenetJars(), Optional.of(ClassCache.FILE), HOME.resolve(Distribution.NATIVES));
+        return new ProgramFiles(timenetJars(), Optional.of(ClassCache.FILE), HOME.resolve(Distribution.NATIVES));
     }
 
     /** In a fixed order, on which the AOT cache and the supervisor's build ID depend. */
@@ -49,8 +48,7 @@ final class Launcher {
         return StateFiles.names(lib).stream().sorted().map(lib::resolve).toList();
     }
 
-    private static List<String> command(
-            Class<?> program, List<String> cacheFlags, List<String> properties) {
+    private static List<String> command(Class<?> program, List<String> cacheFlags, List<String> properties) {
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -65,8 +63,7 @@ final class Launcher {
         command.addAll(NativeCode.flags(HOME.resolve(Distribution.NATIVES)));
         command.addAll(cacheFlags);
         command.addAll(properties);
-        command.addAll(
-                List.of("-Dtimenet.home=" + HOME, "-cp", classPath(program), program.getName()));
+        command.addAll(List.of("-Dtimenet.home=" + HOME, "-cp", classPath(program), program.getName()));
         return command;
     }
 

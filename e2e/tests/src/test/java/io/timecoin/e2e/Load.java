@@ -15,8 +15,8 @@ public final class Load {
     }
 
     /**
-     * Runs the action under a load that was started with {@link #arguments}. Fails if the load ended first, a payment was
-     * lost, or a coin was spent twice.
+     * Runs the action under a load that was started with {@link #arguments}. Fails if the load ended first, a payment
+     * was lost, or a coin was spent twice.
      */
     public static void during(StartedCommand load, Runnable action) {
         try (load) {

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One local network serves wallets, survives faults, and is recovered from a lost quorum. Each group of tests also passes alone. */
+/**
+ * One local network serves wallets, survives faults, and is recovered from a lost quorum. Each group of tests also
+ * passes alone.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
 class LocalChainIT {

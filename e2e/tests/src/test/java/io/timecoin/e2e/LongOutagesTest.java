@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Loses every packet between real masternodes for up to ten minutes, and times their recovery. Unlike other tests it judges a
- * duration, so {@code .ci/nightly} runs it alone, and sets its system properties.
+ * Loses every packet between real masternodes for up to ten minutes, and times their recovery. Unlike other tests it
+ * judges a duration, so {@code .ci/nightly} runs it alone, and sets its system properties.
  */
 @Tag("nightly")
 class LongOutagesTest {
@@ -94,8 +94,7 @@ class LongOutagesTest {
                     "all peers and no overdue block at masternode " + node,
                     () -> {
                         NodeStatus status = status(namespace, node);
-                        return status.peers().size() == MASTERNODES - 1
-                                && Node.hasBlockWithin(status, INTERVAL);
+                        return status.peers().size() == MASTERNODES - 1 && Node.hasBlockWithin(status, INTERVAL);
                     });
         }
     }
@@ -114,9 +113,7 @@ class LongOutagesTest {
 
         Runnable block =
                 () -> {
-                    Eventually.await(
-                            "a block",
-                            () -> status(namespace, 0).chain().height() > halted.chain().height());
+                    Eventually.await("a block", () -> status(namespace, 0).chain().height() > halted.chain().height());
                     judge("a block", outage, restored);
                 };
         Runnable payment =
@@ -130,9 +127,7 @@ class LongOutagesTest {
     /** Fails the test only at its end, so that every outage has its figures. */
     private synchronized void judge(String what, Duration outage, long restored) {
         Duration took = Duration.ofNanos(System.nanoTime() - restored);
-        String figure =
-                "%s came %d ms after an outage of %d s"
-                        .formatted(what, took.toMillis(), outage.toSeconds());
+        String figure = "%s came %d ms after an outage of %d s".formatted(what, took.toMillis(), outage.toSeconds());
         System.out.println(figure);
         if (took.compareTo(RECOVERY_LIMIT) > 0) {
             lateRecoveries.add(figure);

@@ -41,8 +41,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * A minimal in-memory registry (OCI distribution specification 1.1) for pushing and pulling images. It serves HTTPS with a self-signed
- * certificate.
+ * A minimal in-memory registry (OCI distribution specification 1.1) for pushing and pulling images. It serves HTTPS
+ * with a self-signed certificate.
  */
 final class LoopbackRegistry implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -100,8 +100,7 @@ final class LoopbackRegistry implements AutoCloseable {
 
     private static SSLContext tls(Path store) throws IOException, GeneralSecurityException {
         char[] password = PASSWORD.toCharArray();
-        KeyManagerFactory keys =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(KeyStore.getInstance(store.toFile(), password), password);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), null, null);
@@ -139,9 +138,7 @@ final class LoopbackRegistry implements AutoCloseable {
         String java = address() + "/java:25";
         base.setPlatforms(Set.of(new Platform(Architecture.current().label(), "linux")))
                 .addEnvironmentVariable("JAVA_VERSION", "25")
-                .containerize(
-                        Containerizer.to(RegistryImage.named(java))
-                                .setAllowInsecureRegistries(true));
+                .containerize(Containerizer.to(RegistryImage.named(java)).setAllowInsecureRegistries(true));
         return java;
     }
 
@@ -175,9 +172,7 @@ final class LoopbackRegistry implements AutoCloseable {
                                 digest(image.bytes),
                                 image.bytes.length,
                                 Architecture.current().label());
-        contents.put(
-                "/v2/java/manifests/index",
-                new Content(type, index.getBytes(StandardCharsets.UTF_8)));
+        contents.put("/v2/java/manifests/index", new Content(type, index.getBytes(StandardCharsets.UTF_8)));
         return address() + "/java:index";
     }
 
@@ -190,12 +185,9 @@ final class LoopbackRegistry implements AutoCloseable {
                         return password.equals(PASSWORD);
                     }
                 });
-        String auth =
-                Base64.getEncoder()
-                        .encodeToString(("user:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+        String auth = Base64.getEncoder().encodeToString(("user:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         JSON.writeValue(
-                dockerConfig.resolve("config.json").toFile(),
-                Map.of("auths", Map.of(address(), Map.of("auth", auth))));
+                dockerConfig.resolve("config.json").toFile(), Map.of("auths", Map.of(address(), Map.of("auth", auth))));
     }
 
     /** The manifest that was pushed under a name and tag. */

@@ -12,13 +12,11 @@ import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /**
- * A lock that every running test class shares, and that a test can upgrade to have the CPU to itself. Unlike with {@code @Isolated},
- * that test's set-up still runs beside other classes.
+ * A lock that every running test class shares, and that a test can upgrade to have the CPU to itself. Unlike with
+ * {@code @Isolated}, that test's set-up still runs beside other classes.
  */
-public final class MachineLock
-        implements BeforeAllCallback, TestInstancePreConstructCallback, ParameterResolver {
-    private static final ExtensionContext.Namespace STORE =
-            ExtensionContext.Namespace.create(MachineLock.class);
+public final class MachineLock implements BeforeAllCallback, TestInstancePreConstructCallback, ParameterResolver {
+    private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(MachineLock.class);
 
     private static final int ALL_PERMITS = Integer.MAX_VALUE;
 
@@ -31,7 +29,10 @@ public final class MachineLock
 
         private Share() {}
 
-        /** Waits until every other running class has ended or waits here too. None continues or starts until this one has ended. */
+        /**
+         * Waits until every other running class has ended or waits here too. None continues or starts until this one
+         * has ended.
+         */
         public void awaitExclusive() throws InterruptedException {
             close();
             permits.acquire(ALL_PERMITS);
@@ -49,10 +50,11 @@ public final class MachineLock
         return new Share();
     }
 
-    /** A class with one instance for all its tests may start a cluster in its constructor, before {@link #beforeAll}. */
+    /**
+     * A class with one instance for all its tests may start a cluster in its constructor, before {@link #beforeAll}.
+     */
     @Override
-    public void preConstructTestInstance(
-            TestInstanceFactoryContext factory, ExtensionContext context) {
+    public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
         beforeAll(context);
     }
 

@@ -59,8 +59,7 @@ class MachineLockTest {
         FutureTask<?> task = new FutureTask<>(call);
         Thread thread = Thread.ofPlatform().daemon().start(task);
         Eventually.await(
-                "the call to block or return",
-                () -> task.isDone() || thread.getState() == Thread.State.WAITING);
+                "the call to block or return", () -> task.isDone() || thread.getState() == Thread.State.WAITING);
         assertThat(task).isNotDone();
         return task;
     }

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One reader types the README and the pages on the wallet, on payments and on joining, all in one home. Each test also passes alone. */
+/**
+ * One reader types the README and the pages on the wallet, on payments and on joining, all in one home. Each test also
+ * passes alone.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)
@@ -87,13 +90,10 @@ class ManualIT {
     /** Pastes the numbered rows, and the empty line that the prompt asks for. */
     private void restore(PageCommand command, String phrase) {
         String first = find("TIME0\\w+", shell.succeed("./time-cli wallet addresses"));
-        assertThat(shell.type(command.text()).output())
-                .contains("exists already")
-                .doesNotContain("recovery phrase,");
+        assertThat(shell.type(command.text()).output()).contains("exists already").doesNotContain("recovery phrase,");
         shell.succeed("rm " + WALLET);
 
-        CommandResult restored =
-                shell.type(command.text(), Map.of("an empty line:\r\n", phrase + "\n\n"));
+        CommandResult restored = shell.type(command.text(), Map.of("an empty line:\r\n", phrase + "\n\n"));
 
         assertThat(restored.succeeded().output()).contains(first);
     }
@@ -104,8 +104,7 @@ class ManualIT {
         String address = find("TIME0\\w+", shell.succeed("./time-cli wallet create"));
         Tour page = new Tour(shell, "docs/accepting-payments.md");
         for (PageCommand command : page.commands()) {
-            shell.type(command.text(), Map.of("wallet: ", ReaderShell.PASSPHRASE + "\n"))
-                    .succeeded();
+            shell.type(command.text(), Map.of("wallet: ", ReaderShell.PASSPHRASE + "\n")).succeeded();
         }
         String text = Files.readString(Launcher.HOME.resolve("docs/accepting-payments.md"));
         Files.writeString(
@@ -129,17 +128,13 @@ class ManualIT {
         shell.succeed("./timenet faucet " + address + " 7");
         awaitDeposit(address + " 7");
         shell.succeed("reconcile_deposits");
-        assertThat(shell.succeed("cat deposits dropped").lines())
-                .as("each deposit once, and no change")
-                .hasSize(2);
+        assertThat(shell.succeed("cat deposits dropped").lines()).as("each deposit once, and no change").hasSize(2);
         shell.type(find("(?<=`)\\S*time-cli send \\$[^`]+", text)).succeeded();
         shell.succeed("unset TIME_WALLET_PASSPHRASE");
     }
 
     private void awaitDeposit(String line) {
-        Eventually.await(
-                "the deposit",
-                () -> shell.succeed("credit_deposits && cat deposits").endsWith(line));
+        Eventually.await("the deposit", () -> shell.succeed("credit_deposits && cat deposits").endsWith(line));
     }
 
     @Test
@@ -150,19 +145,13 @@ class ManualIT {
         String nodeId = "";
         for (PageCommand written : page.commands()) {
             PageCommand command =
-                    written.with("JOIN_STRING", joinString)
-                            .with("NODE_ID…", nodeId)
-                            .with("seed.example", "localhost");
+                    written.with("JOIN_STRING", joinString).with("NODE_ID…", nodeId).with("seed.example", "localhost");
             if (command.text().contains("--masternodes")) {
                 nodeId = joinWithMasternodes(page, command);
                 continue;
             }
             if (command.text().contains("down --data")) {
-                assertThat(
-                                shell.type(
-                                                "./timenet down --data",
-                                                Map.of("chain and keys? [y/N] ", "\n"))
-                                        .exitCode())
+                assertThat(shell.type("./timenet down --data", Map.of("chain and keys? [y/N] ", "\n")).exitCode())
                         .isEqualTo(2);
             }
             String output = page.follow(command);
@@ -186,11 +175,7 @@ class ManualIT {
                 () ->
                         Optional.of(shell.succeed("./timenet status -n testnet"))
                                 .filter(status ->
-                                        Pattern.compile("(?m)^ *node id: ")
-                                                        .matcher(status)
-                                                        .results()
-                                                        .count()
-                                                == 2)
+                                        Pattern.compile("(?m)^ *node id: ").matcher(status).results().count() == 2)
                                 .map(status -> find("(?<=node id: )" + TXID, status)));
     }
 

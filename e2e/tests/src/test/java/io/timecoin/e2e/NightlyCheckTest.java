@@ -12,7 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The long runs of {@code timenet check}, which {@code .ci/nightly} starts. Their reports go to {@code target/reports}. */
+/**
+ * The long runs of {@code timenet check}, which {@code .ci/nightly} starts. Their reports go to {@code target/reports}.
+ */
 @Tag("nightly")
 class NightlyCheckTest {
     private static final String SOAK = System.getProperty("check.soak", "1h");
@@ -58,8 +60,7 @@ class NightlyCheckTest {
         assertThat(exitCode).isOne();
         assertThat(junit)
                 .content()
-                .containsPattern(
-                        "name=\"%s[^>]*><failure message=\"[^\"]*%s".formatted(step, cause));
+                .containsPattern("name=\"%s[^>]*><failure message=\"[^\"]*%s".formatted(step, cause));
     }
 
     /** Runs in this JVM and prints to its log, because the other ways to run a command allow only minutes. */

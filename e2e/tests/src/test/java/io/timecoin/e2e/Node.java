@@ -24,9 +24,7 @@ public record Node(String address) {
 
     /** The node's status, or empty if it does not respond. */
     public Optional<NodeStatus> status() {
-        return get("/status")
-                .filter(json -> json.has("nodeId"))
-                .map(json -> StatusCodec.parse(json.toString()));
+        return get("/status").filter(json -> json.has("nodeId")).map(json -> StatusCodec.parse(json.toString()));
     }
 
     /** The chain height, or -1 if the node does not respond. */
@@ -50,10 +48,7 @@ public record Node(String address) {
 
     /** Whether the slot of a node's head block began less than this long ago. */
     public static boolean hasBlockWithin(NodeStatus node, Duration age) {
-        return node.chain()
-                .headTime()
-                .filter(slot -> slot.plus(age).isAfter(Instant.now()))
-                .isPresent();
+        return node.chain().headTime().filter(slot -> slot.plus(age).isAfter(Instant.now())).isPresent();
     }
 
     /** Whether all nodes have the same block at their highest common height. */
@@ -68,10 +63,7 @@ public record Node(String address) {
 
     Optional<JsonNode> get(String path) {
         try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(URI.create(address + path))
-                            .timeout(ANSWER_LIMIT)
-                            .build();
+            HttpRequest request = HttpRequest.newBuilder(URI.create(address + path)).timeout(ANSWER_LIMIT).build();
             return Optional.of(JSON.readTree(HTTP.send(request, BodyHandlers.ofString()).body()));
         } catch (IOException notThere) {
             return Optional.empty();

@@ -17,10 +17,7 @@ import java.util.stream.Stream;
 /** Injects faults into the process of a local masternode. */
 record NodeProcess(NodeFolder folder) {
     Optional<ProcessHandle> running() {
-        return folder.process()
-                .map(ProcessRecord::pid)
-                .flatMap(ProcessHandle::of)
-                .filter(ProcessHandle::isAlive);
+        return folder.process().map(ProcessRecord::pid).flatMap(ProcessHandle::of).filter(ProcessHandle::isAlive);
     }
 
     /** Sends SIGKILL. The supervisor then restarts the node. */
@@ -59,8 +56,7 @@ record NodeProcess(NodeFolder folder) {
     Process startTwin(Path data) {
         try {
             Path proc = Path.of("/proc", Long.toString(running().orElseThrow().pid()));
-            List<String> command =
-                    new ArrayList<>(words(Files.readString(proc.resolve("cmdline"))));
+            List<String> command = new ArrayList<>(words(Files.readString(proc.resolve("cmdline"))));
             // The supervisor identifies its process by this property.
             command.removeIf(word -> word.startsWith("-Dtimenet.node="));
             command.addAll(

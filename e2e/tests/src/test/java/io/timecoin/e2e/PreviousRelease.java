@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * The release before this version, built from its commit by its own launcher. The build takes minutes, so it is kept in the
- * user's cache directory.
+ * The release before this version, built from its commit by its own launcher. The build takes minutes, so it is kept in
+ * the user's cache directory.
  */
 public record PreviousRelease(Path folder) {
     public static final String VERSION = "1.5.0";
@@ -43,15 +43,10 @@ public record PreviousRelease(Path folder) {
 
     /** Builds it if it is not cached. Skips the test in a shallow clone that lacks the commit. */
     public static synchronized PreviousRelease require() {
-        assumeFalse(
-                isCutOff(),
-                "the previous release is not in this shallow clone; run git fetch --unshallow");
+        assumeFalse(isCutOff(), "the previous release is not in this shallow clone; run git fetch --unshallow");
         Path cache =
                 Path.of(
-                        System.getenv()
-                                .getOrDefault(
-                                        "XDG_CACHE_HOME",
-                                        System.getProperty("user.home") + "/.cache"),
+                        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
                         "time-releases");
         PreviousRelease release = new PreviousRelease(cache.resolve(COMMIT));
         // Other checkouts share the cache.

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
-/** A new kind cluster on a Docker network of its own. It has no operator, and gets the product's images only by pulling them. */
+/**
+ * A new kind cluster on a Docker network of its own. It has no operator, and gets the product's images only by pulling
+ * them.
+ */
 final class PullingCluster implements AutoCloseable {
     private static final String LAYOUT =
             """
@@ -34,18 +37,18 @@ final class PullingCluster implements AutoCloseable {
             assumeTrue(Command.isThere(program), "no " + program + " in PATH");
         }
         assumeTrue(
-                new RunningCommand(new ProcessBuilder("docker", "version")).finish().exitCode()
-                        == 0,
+                new RunningCommand(new ProcessBuilder("docker", "version")).finish().exitCode() == 0,
                 "no Docker daemon answers; see e2e/tests/README.md");
         Command.run("docker", "network", "create", name);
     }
 
-    /** Creates the cluster. Skips the test if Docker runs on another machine, whose containers cannot reach the registry. */
+    /**
+     * Creates the cluster. Skips the test if Docker runs on another machine, whose containers cannot reach the
+     * registry.
+     */
     void start(LoopbackRegistry registry) throws IOException {
         InetAddress gateway = gateway();
-        assumeTrue(
-                NetworkInterface.getByInetAddress(gateway) != null,
-                "Docker's networks are not on this machine");
+        assumeTrue(NetworkInterface.getByInetAddress(gateway) != null, "Docker's networks are not on this machine");
         Path layout = Files.writeString(folder.resolve("kind.yaml"), LAYOUT);
         ProcessBuilder create = kind("create", "cluster", "--config=" + layout, "--wait=3m");
         create.environment().put("KIND_EXPERIMENTAL_DOCKER_NETWORK", name);
@@ -66,8 +69,7 @@ final class PullingCluster implements AutoCloseable {
 
     private InetAddress gateway() {
         String format = "--format={{(index .IPAM.Config 0).Gateway}}";
-        return InetAddress.ofLiteral(
-                Command.run("docker", "network", "inspect", format, name).strip());
+        return InetAddress.ofLiteral(Command.run("docker", "network", "inspect", format, name).strip());
     }
 
     Path kubeconfig() {

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The shell of a person who types the manual: bash on a terminal of 80 columns, without root, in a new home directory, and
- * with no variable of the product. It answers the prompts that the manual announces.
+ * The shell of a person who types the manual: bash on a terminal of 80 columns, without root, in a new home directory,
+ * and with no variable of the product. It answers the prompts that the manual announces.
  *
  * <p>Its checkout is a copy of this build, laid out as a package so that the real launcher builds nothing.
  */
@@ -79,8 +79,7 @@ final class ReaderShell implements AutoCloseable {
             copy(part, checkout);
         }
         copy(Distribution.NATIVES, checkout);
-        Files.createSymbolicLink(
-                checkout.resolve("java"), Path.of(System.getProperty("java.home")));
+        Files.createSymbolicLink(checkout.resolve("java"), Path.of(System.getProperty("java.home")));
         Path work = Files.createDirectories(checkout.resolve(".timenet"));
         Files.writeString(work.resolve("commit"), Distribution.commit(Launcher.HOME) + "\n");
         Files.writeString(work.resolve("version"), Version.NUMBER + "\n");
@@ -106,7 +105,9 @@ final class ReaderShell implements AutoCloseable {
         return type(line, Map.of());
     }
 
-    /** @param answers the keys to press at further prompts */
+    /**
+     * @param answers the keys to press at further prompts
+     */
     CommandResult type(String line, Map<String, String> answers) {
         Map<String, String> keys = new HashMap<>(USUAL_ANSWERS);
         keys.putAll(answers);
@@ -134,7 +135,10 @@ final class ReaderShell implements AutoCloseable {
         }
     }
 
-    /** A person's second Enter comes after the program has read the line before it. A paste would hide a program that leaves it unread. */
+    /**
+     * A person's second Enter comes after the program has read the line before it. A paste would hide a program that
+     * leaves it unread.
+     */
     private void press(String keys) throws IOException {
         if (!keys.endsWith("\n\n")) {
             terminal.type(keys);

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs the README's commands for "your own cluster" in a new clone of the last commit, so the real launcher builds it.
  *
- * <p>Only the registry's name is replaced. So that no public registry is needed, {@code TIMENET_BASE_IMAGE} names a Java base image in the
- * test's registry.
+ * <p>Only the registry's name is replaced. So that no public registry is needed, {@code TIMENET_BASE_IMAGE} names a
+ * Java base image in the test's registry.
  */
 @Tag("nightly")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the recipe is for a Linux machine")
@@ -56,14 +56,9 @@ class ReadmeRecipeTest {
             }
 
             assertThat(lastOutput).containsPattern("(?m)^testnet +Running ");
-            shell(
-                    "kubectl -n time-system rollout status deployment/time-operator --timeout=5m",
-                    user);
-            assertThat(runningImages("time-system", user))
-                    .containsOnly(pushedImage(registry, "time-operator"));
-            assertThat(runningImages("default", user))
-                    .hasSize(4)
-                    .containsOnly(pushedImage(registry, "time-node"));
+            shell("kubectl -n time-system rollout status deployment/time-operator --timeout=5m", user);
+            assertThat(runningImages("time-system", user)).containsOnly(pushedImage(registry, "time-operator"));
+            assertThat(runningImages("default", user)).hasSize(4).containsOnly(pushedImage(registry, "time-node"));
         }
     }
 
@@ -89,9 +84,7 @@ class ReadmeRecipeTest {
         String name = "time/" + program;
         return "%s/%s@%s"
                 .formatted(
-                        registry.address(),
-                        name,
-                        registry.manifestDigest(name, CurrentRelease.VERSION).orElseThrow());
+                        registry.address(), name, registry.manifestDigest(name, CurrentRelease.VERSION).orElseThrow());
     }
 
     /** Runs a line in the clone, isolated from the user's credentials, networks and images. */
@@ -99,8 +92,7 @@ class ReadmeRecipeTest {
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", line).directory(clone.toFile());
         Map<String, String> environment = shell.environment();
         environment.putAll(user);
-        environment.putAll(
-                new Directories(folder.resolve("state"), folder.resolve("data")).asEnvironment());
+        environment.putAll(new Directories(folder.resolve("state"), folder.resolve("data")).asEnvironment());
         environment.put("DOCKER_CONFIG", folder.resolve("docker").toString());
         environment.put("KUBECACHEDIR", folder.resolve("kubectl").toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));

@@ -30,11 +30,7 @@ abstract class RecoveryScenarios {
         JsonNode head = gold.get("/status").orElseThrow().path("chain");
 
         assertThat(timenet.run("recover", "--dry-run").succeeded().output())
-                .contains(
-                        "every block up to height",
-                        "rival recovery",
-                        "no way back",
-                        "Nothing was changed");
+                .contains("every block up to height", "rival recovery", "no way back", "Nothing was changed");
         assertThat(timenet.run("recover", "--lost", LOST).output()).contains("add --yes");
 
         // Each survivor is treated as the only node of its owner; the network's owner holds both in
@@ -49,9 +45,7 @@ abstract class RecoveryScenarios {
         assertThat(requireNonNull(spec.recovery()).lost()).containsExactly("bronze-0", "free-0");
         assertThat(timenet.cli("get-block-hash", head.path("height").asText()))
                 .contains(head.path("headHash").asText());
-        assertThat(
-                        JoinLine.parse(gold.get("/status").orElseThrow().path("join").asText())
-                                .recoveries())
+        assertThat(JoinLine.parse(gold.get("/status").orElseThrow().path("join").asText()).recoveries())
                 .containsExactly(id);
         assertThat(byHand("silver-0", 1).output()).as("repeated").contains(id);
         Eventually.await(

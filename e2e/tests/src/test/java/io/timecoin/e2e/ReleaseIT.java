@@ -35,26 +35,15 @@ class ReleaseIT {
     @BeforeAll
     static void unpack() throws IOException {
         Path unpacked = Files.createDirectories(folder.resolve("unpacked"));
-        Command.run(
-                "tar",
-                "-xzf",
-                CurrentRelease.get().file(".tar.gz").toString(),
-                "-C",
-                unpacked.toString());
+        Command.run("tar", "-xzf", CurrentRelease.get().file(".tar.gz").toString(), "-C", unpacked.toString());
     }
 
     @Test
     void checksumsHoldForAllFiles() throws IOException {
         String checked =
-                Command.run(
-                        "sh",
-                        "-c",
-                        "cd \"$0\" && sha256sum --check SHA256SUMS",
-                        release.dist().toString());
+                Command.run("sh", "-c", "cd \"$0\" && sha256sum --check SHA256SUMS", release.dist().toString());
 
-        assertThat(checked.lines())
-                .hasSizeGreaterThanOrEqualTo(2)
-                .allMatch(line -> line.endsWith(": OK"));
+        assertThat(checked.lines()).hasSizeGreaterThanOrEqualTo(2).allMatch(line -> line.endsWith(": OK"));
     }
 
     @Test
@@ -68,8 +57,7 @@ class ReleaseIT {
     void aNodeOfTheArchiveHashesAndSigns() {
         Path key = folder.resolve("key.pem");
 
-        assertThat(installed("time-node", "keys", "generate", key.toString()))
-                .contains("address: TIME0");
+        assertThat(installed("time-node", "keys", "generate", key.toString())).contains("address: TIME0");
     }
 
     @Test
@@ -98,8 +86,7 @@ class ReleaseIT {
         Path install = folder.resolve("unpacked/time-1.6.0");
         Path natives = install.resolve("lib/time-coin").resolve(Distribution.NATIVES);
         Files.createSymbolicLink(
-                natives.resolveSibling("native-" + Architecture.current().label()),
-                natives.getFileName());
+                natives.resolveSibling("native-" + Architecture.current().label()), natives.getFileName());
         Path archive = home.resolve("node.tar");
         try (LoopbackRegistry images = new LoopbackRegistry(home)) {
             ProcessBuilder build =
@@ -141,16 +128,9 @@ class ReleaseIT {
                         """
                                 .formatted(PreviousRelease.NODE_IMAGE));
         try (PortClaim ports = PortClaim.any(3)) {
-            run(
-                    earlier,
-                    home,
-                    "timenet",
-                    "up",
-                    manifest.toString(),
-                    "--port-base=" + ports.block().base());
+            run(earlier, home, "timenet", "up", manifest.toString(), "--port-base=" + ports.block().base());
 
-            assertThat(run(current, home, "timenet", "up"))
-                    .contains("timenet upgrade --image time-node:1.6.0");
+            assertThat(run(current, home, "timenet", "up")).contains("timenet upgrade --image time-node:1.6.0");
             assertThat(run(current, home, "timenet", "upgrade", "--image", "time-node:1.6.0"))
                     .contains("RolloutComplete: time-node:1.6.0")
                     .doesNotContain("same build");
@@ -169,7 +149,10 @@ class ReleaseIT {
         }
     }
 
-    /** Combines the previous release's programs with this archive's Java runtime. Building its own archive would take minutes longer. */
+    /**
+     * Combines the previous release's programs with this archive's Java runtime. Building its own archive would take
+     * minutes longer.
+     */
     private static Path earlierArchive(Path current, Path home) throws IOException {
         Path previous = PreviousRelease.require().checkout();
         Path earlier = home.resolve("time-" + PreviousRelease.VERSION);
@@ -180,8 +163,7 @@ class ReleaseIT {
         }
         for (String part : PreviousRelease.PRODUCT) {
             Files.createDirectories(root.resolve(part).getParent());
-            Command.run(
-                    "cp", "-R", previous.resolve(part).toString(), root.resolve(part).toString());
+            Command.run("cp", "-R", previous.resolve(part).toString(), root.resolve(part).toString());
         }
         Files.writeString(root.resolve(".timenet/version"), PreviousRelease.VERSION);
         Files.writeString(root.resolve(".timenet/commit"), PreviousRelease.COMMIT);
@@ -241,23 +223,21 @@ class ReleaseIT {
                 .contains("TIME_VERSION=1.6.0");
     }
 
-    /** With HOME alone, a program would first print a notice if the user who runs the tests has a network or a wallet. */
+    /**
+     * With HOME alone, a program would first print a notice if the user who runs the tests has a network or a wallet.
+     */
     private static String installed(String program, String... arguments) {
-        ProcessBuilder command =
-                bare(folder.resolve("unpacked/time-1.6.0"), folder, program, arguments);
+        ProcessBuilder command = bare(folder.resolve("unpacked/time-1.6.0"), folder, program, arguments);
         command.environment().putAll(Directories.of(Map.of(), folder).asEnvironment());
         return Command.run(command);
     }
 
-    private static String run(Path install, Path home, String program, String... arguments)
-            throws IOException {
+    private static String run(Path install, Path home, String program, String... arguments) throws IOException {
         return Command.run(bare(install, home, program, arguments));
     }
 
-    private static ProcessBuilder bare(
-            Path install, Path home, String program, String... arguments) {
-        List<String> command =
-                new ArrayList<>(List.of(install.resolve("bin/" + program).toString()));
+    private static ProcessBuilder bare(Path install, Path home, String program, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(install.resolve("bin/" + program).toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder bare = new ProcessBuilder(command);
         bare.environment().clear();

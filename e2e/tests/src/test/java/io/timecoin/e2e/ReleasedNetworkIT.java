@@ -28,15 +28,11 @@ class ReleasedNetworkIT {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
-    /** The state that a release stored: a block's height and hash, and the wallet's balance in TIME and number of coins. */
+    /**
+     * The state that a release stored: a block's height and hash, and the wallet's balance in TIME and number of coins.
+     */
     record Stored(
-            String commit,
-            String version,
-            int masternodes,
-            long height,
-            String hash,
-            String balance,
-            int coins) {}
+            String commit, String version, int masternodes, long height, String hash, String balance, int coins) {}
 
     private final Path folder;
     private final Timenet timenet;
@@ -127,10 +123,7 @@ class ReleasedNetworkIT {
         assertThat(info.path("active_masternodes").asInt()).isEqualTo(masternodes);
         assertThat(info.path("connected_peers").asInt()).isEqualTo(masternodes - 1);
         Eventually.await("one hash at one height", () -> Node.agree(nodes));
-        assertThat(
-                        timenet.run("upgrade", "--image", "time-node:" + stored.version())
-                                .succeeded()
-                                .output())
+        assertThat(timenet.run("upgrade", "--image", "time-node:" + stored.version()).succeeded().output())
                 .contains("nothing to do");
     }
 
@@ -141,16 +134,12 @@ class ReleasedNetworkIT {
                 () ->
                         Optional.ofNullable(timenet.status().getStatus())
                                 .filter(status ->
-                                        status.members().stream()
-                                                .allMatch(member -> member.state() != null)));
+                                        status.members().stream().allMatch(member -> member.state() != null)));
     }
 
     private void assertTheWalletPaysFromItsCoins(Stored stored) throws IOException {
-        String passphrase =
-                "--passphrase-file="
-                        + Files.writeString(folder.resolve("passphrase"), "released-main\n");
-        assertThat(json("get-block-hash", Long.toString(stored.height())).textValue())
-                .isEqualTo(stored.hash());
+        String passphrase = "--passphrase-file=" + Files.writeString(folder.resolve("passphrase"), "released-main\n");
+        assertThat(json("get-block-hash", Long.toString(stored.height())).textValue()).isEqualTo(stored.hash());
         JsonNode held = json("wallet", "balance", passphrase);
         assertThat(held.path("balance").decimalValue()).isEqualByComparingTo(stored.balance());
         assertThat(held.path("coins").intValue()).isEqualTo(stored.coins());

@@ -47,8 +47,7 @@ abstract class RolloutScenarios {
         assertThat(mistyped.output()).contains("preflight", "TIME_P2P_ENCRYPTION");
         assertThat(starts()).isEqualTo(starts);
 
-        assertThat(upWithHeldVariable("TIME_LOG_LEVEL", "debug").succeeded().output())
-                .contains("RolloutHeld");
+        assertThat(upWithHeldVariable("TIME_LOG_LEVEL", "debug").succeeded().output()).contains("RolloutHeld");
         assertThat(timenet.run("rollback").succeeded().output())
                 .contains("RolloutAborted", "the spec still holds the change");
         assertThat(timenet.run("rollback").exitCode()).isOne();
@@ -64,10 +63,7 @@ abstract class RolloutScenarios {
     private CommandResult upWithHeldVariable(String name, String value) throws IOException {
         String file =
                 Files.readString(sameFileWithImageAndHold("time-node:1.6.0"))
-                        .replace(
-                                "replicas: 1}",
-                                "replicas: 1, env: [{name: %s, value: %s}]}"
-                                        .formatted(name, value));
+                        .replace("replicas: 1}", "replicas: 1, env: [{name: %s, value: %s}]}".formatted(name, value));
         return timenet.run("up", Files.writeString(timenet.file("env.yaml"), file).toString());
     }
 
@@ -106,8 +102,7 @@ abstract class RolloutScenarios {
     }
 
     private void rollBackBesideAPortScanner() {
-        PortScanner.during(
-                timenet.peerPorts(MASTERNODES), () -> timenet.run("rollback").succeeded());
+        PortScanner.during(timenet.peerPorts(MASTERNODES), () -> timenet.run("rollback").succeeded());
 
         assertThat(nodes)
                 .extracting(node -> node.status().orElseThrow())
@@ -131,20 +126,16 @@ abstract class RolloutScenarios {
         JsonNode access =
                 new JsonMapper()
                         .readTree(
-                                timenet.shell(
-                                                "./timenet up manifests/networks/testnet.yaml -o json 2>/dev/null")
+                                timenet.shell("./timenet up manifests/networks/testnet.yaml -o json 2>/dev/null")
                                         .succeeded()
                                         .output());
 
         assertThat(access.path("masternodes")).hasSize(MASTERNODES);
         assertThat(access.path("consoleUrl").asText()).contains("#key=");
         NodeAccess node =
-                new NodeAccess(
-                        URI.create(access.path("rpcUrl").asText()),
-                        Optional.of(access.path("token").asText()));
+                new NodeAccess(URI.create(access.path("rpcUrl").asText()), Optional.of(access.path("token").asText()));
         try (RpcClient client = new RpcClient(node)) {
-            assertThat(client.call(Calls.genesis()).hash().toHex())
-                    .isEqualTo(access.path("chainId").asText());
+            assertThat(client.call(Calls.genesis()).hash().toHex()).isEqualTo(access.path("chainId").asText());
         }
     }
 
@@ -167,9 +158,7 @@ abstract class RolloutScenarios {
         String file =
                 Files.readString(timenet.testnet())
                         .replace("time-node:1.6.0", image)
-                        .replace(
-                                "  rollout:\n",
-                                "  rollout:\n    canary: 1\n    promotion: Manual\n");
+                        .replace("  rollout:\n", "  rollout:\n    canary: 1\n    promotion: Manual\n");
         return Files.writeString(timenet.file("changed.yaml"), file);
     }
 

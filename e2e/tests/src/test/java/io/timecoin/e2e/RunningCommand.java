@@ -27,10 +27,7 @@ public final class RunningCommand implements StartedCommand {
         command = List.copyOf(builder.command());
         try {
             log = Files.createTempFile("command-", ".log");
-            process =
-                    builder.redirectErrorStream(true)
-                            .redirectOutput(Redirect.appendTo(log.toFile()))
-                            .start();
+            process = builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile())).start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -67,9 +64,7 @@ public final class RunningCommand implements StartedCommand {
         } catch (InterruptedException e) {
             // The test's timeout. The flag stays cleared, because its cleanup runs commands too.
             throw new IllegalStateException(
-                    "interrupted while waiting for %s. It printed:\n%s"
-                            .formatted(command, output()),
-                    e);
+                    "interrupted while waiting for %s. It printed:\n%s".formatted(command, output()), e);
         } finally {
             close();
         }

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RunningCommandTest {
     @Test
-    void aHungCommandIsKilledAndFailsWithItsOutputAndAThreadDump(@TempDir Path folder)
-            throws IOException {
+    void aHungCommandIsKilledAndFailsWithItsOutputAndAThreadDump(@TempDir Path folder) throws IOException {
         Path source =
                 Files.writeString(
                         folder.resolve("Hung.java"),
@@ -21,8 +20,7 @@ class RunningCommandTest {
                         void main() throws Exception { waitForever(); }
                         void waitForever() throws Exception { IO.println("started"); Thread.currentThread().join(); }
                         """);
-        try (RunningCommand hung =
-                new RunningCommand(new ProcessBuilder(Launcher.JAVA, source.toString()))) {
+        try (RunningCommand hung = new RunningCommand(new ProcessBuilder(Launcher.JAVA, source.toString()))) {
             hung.awaitLine("started");
 
             assertThatThrownBy(() -> hung.finish(Duration.ZERO))

@@ -84,8 +84,7 @@ abstract class ScalingScenarios {
 
     private Path manifest(String name, UnaryOperator<String> edit) {
         try {
-            return Files.writeString(
-                    timenet.file(name + ".yaml"), edit.apply(Files.readString(timenet.testnet())));
+            return Files.writeString(timenet.file(name + ".yaml"), edit.apply(Files.readString(timenet.testnet())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes the manual's screenshots of a healthy network of six and its upgrade, and writes them to {@code target/screenshots}. */
+/**
+ * Takes the manual's screenshots of a healthy network of six and its upgrade, and writes them to {@code
+ * target/screenshots}.
+ */
 @Tag("nightly")
 class ScreenshotsTest {
     private static final Path OUTPUT = Path.of("target", "screenshots");
@@ -33,8 +36,7 @@ class ScreenshotsTest {
 
     /** The tile, the latest block and six masternodes, all at one height. */
     private static final Pattern ONE_HEIGHT =
-            Pattern.compile(
-                    "(?s)Height\\s+(\\d+)\\s.*Latest blocks\\s+\\1\\s(.*?\\s\\1\\s+[0-9a-f]{12}\\s){6}");
+            Pattern.compile("(?s)Height\\s+(\\d+)\\s.*Latest blocks\\s+\\1\\s(.*?\\s\\1\\s+[0-9a-f]{12}\\s){6}");
 
     private final Timenet timenet;
 
@@ -85,13 +87,15 @@ class ScreenshotsTest {
         }
     }
 
-    /** The example under the name that {@link Timenet} manages, with a stability gate that lasts long enough for a screenshot. */
+    /**
+     * The example under the name that {@link Timenet} manages, with a stability gate that lasts long enough for a
+     * screenshot.
+     */
     private Path sixMasternodes() throws IOException {
         String example = Files.readString(timenet.testnet().resolveSibling("mixed-tiers.yaml"));
         return Files.writeString(
                 timenet.file("six.yaml"),
-                example.replace("name: mixed-tiers", "name: testnet")
-                        .replace("stableFor: 4s", "stableFor: 20s"));
+                example.replace("name: mixed-tiers", "name: testnet").replace("stableFor: 4s", "stableFor: 20s"));
     }
 
     private static boolean showsOneHeight(Page page) {
@@ -101,9 +105,7 @@ class ScreenshotsTest {
     private static boolean isLateInWave(Page page) {
         return page.locator(".node.good").count() == 3
                 && page.locator(".node.busy").count() == 2
-                && page.locator(".gates li:not(.holds) b")
-                        .allInnerTexts()
-                        .equals(List.of("stability"));
+                && page.locator(".gates li:not(.holds) b").allInnerTexts().equals(List.of("stability"));
     }
 
     /** Captures the page from its top to the end of an element. */

@@ -54,9 +54,7 @@ public final class SharedImages {
 
     private static final class OfProduct {
         private static final List<Path> ARCHIVES =
-                List.of(
-                        archive("time-node:1.6.0", Map.of()),
-                        archive("time-operator:1.6.0", Map.of()));
+                List.of(archive("time-node:1.6.0", Map.of()), archive("time-operator:1.6.0", Map.of()));
     }
 
     /** The archives of {@code time-node:1.6.0} and {@code time-operator:1.6.0}. */
@@ -78,7 +76,10 @@ public final class SharedImages {
         return new ImageArchives(machine()).build(ImageReference.parse(image), settings);
     }
 
-    /** Copies the Java runtime and the startup caches, which take most of the build time, for a test that builds its own images. */
+    /**
+     * Copies the Java runtime and the startup caches, which take most of the build time, for a test that builds its own
+     * images.
+     */
     static void copyCachesTo(Timenet timenet) throws IOException {
         productArchives();
         timenet.copyImages(ofNodes(), ".caches");
@@ -92,7 +93,6 @@ public final class SharedImages {
 
     /** The Java runtime of container images. */
     static synchronized JavaRuntime javaRuntime() throws IOException {
-        return JavaRuntime.linkedIn(
-                folder().resolve(".containers"), machine().terminal()::printErr);
+        return JavaRuntime.linkedIn(folder().resolve(".containers"), machine().terminal()::printErr);
     }
 }

@@ -22,8 +22,7 @@ public interface StartedCommand extends AutoCloseable {
     /** Waits for a line that starts with the prefix, and fails if the command ends without one. */
     default String awaitLine(String prefix) {
         Eventually.await(
-                "\"%s\" from %s".formatted(prefix, this),
-                () -> !isAlive() || lines(prefix).findAny().isPresent());
+                "\"%s\" from %s".formatted(prefix, this), () -> !isAlive() || lines(prefix).findAny().isPresent());
         List<String> found = lines(prefix).toList();
         assertThat(found).as("lines with \"%s\" in:\n%s", prefix, output()).isNotEmpty();
         return found.getFirst();
@@ -31,8 +30,6 @@ public interface StartedCommand extends AutoCloseable {
 
     private Stream<String> lines(String prefix) {
         String output = output();
-        return output.substring(0, output.lastIndexOf('\n') + 1)
-                .lines()
-                .filter(line -> line.startsWith(prefix));
+        return output.substring(0, output.lastIndexOf('\n') + 1).lines().filter(line -> line.startsWith(prefix));
     }
 }

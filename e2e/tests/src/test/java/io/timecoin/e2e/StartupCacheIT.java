@@ -74,10 +74,7 @@ class StartupCacheIT {
     void theSameJarsInAnotherFolderGiveTheSameCache(@TempDir Path work) throws IOException {
         Distribution node =
                 Distribution.ofCheckout(home())
-                        .shipped(
-                                new NativeCode(Architecture.current(), work),
-                                work,
-                                Optional.empty());
+                        .shipped(new NativeCode(Architecture.current(), work), work, Optional.empty());
         Path again = work.resolve("cache");
 
         new StartupCache(home().resolve("java/bin/java"), System.out::println)
@@ -122,9 +119,7 @@ class StartupCacheIT {
             case OTHER_TIMESTAMP -> Files.setLastModifiedTime(jar, FileTime.from(Instant.EPOCH));
         }
 
-        assertThat(loadedClasses(launcher(copy), ""))
-                .contains(Distribution.MAIN_CLASS)
-                .doesNotContain(MAIN_FROM_CACHE);
+        assertThat(loadedClasses(launcher(copy), "")).contains(Distribution.MAIN_CLASS).doesNotContain(MAIN_FROM_CACHE);
     }
 
     private static void truncate(Path file, long size) throws IOException {
@@ -140,7 +135,10 @@ class StartupCacheIT {
         Files.write(cache, bytes);
     }
 
-    /** Checks that the node prints its version and nothing else, and returns the JVM's log of the classes that it loaded. */
+    /**
+     * Checks that the node prints its version and nothing else, and returns the JVM's log of the classes that it
+     * loaded.
+     */
     private static String loadedClasses(List<String> node, String options) throws IOException {
         Path log = Files.createTempDirectory(folder, "log-").resolve("classes");
         ProcessBuilder command = new ProcessBuilder(new ArrayList<>(node));

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 
 /** A headless browser. Not thread-safe. */
 final class TestBrowser implements AutoCloseable {
-    private static final List<String> PROGRAMS =
-            List.of("chromium", "chromium-browser", "google-chrome");
+    private static final List<String> PROGRAMS = List.of("chromium", "chromium-browser", "google-chrome");
 
     /** Milliseconds; far more than a page takes on a busy machine. */
     private static final double LIMIT = 480_000;
@@ -39,8 +38,7 @@ final class TestBrowser implements AutoCloseable {
         assumeTrue(program.isPresent(), "no browser in PATH, one of " + PROGRAMS);
         Playwright playwright =
                 Playwright.create(
-                        new Playwright.CreateOptions()
-                                .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+                        new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         PlaywrightAssertions.setDefaultAssertionTimeout(LIMIT);
         return new TestBrowser(
                 playwright,
@@ -63,9 +61,7 @@ final class TestBrowser implements AutoCloseable {
     Window newWindow() {
         return new Window(
                 browser.newContext(
-                        new Browser.NewContextOptions()
-                                .setViewportSize(1_100, 720)
-                                .setColorScheme(ColorScheme.LIGHT)));
+                        new Browser.NewContextOptions().setViewportSize(1_100, 720).setColorScheme(ColorScheme.LIGHT)));
     }
 
     /** Its tabs share their connections, as in a real window. */

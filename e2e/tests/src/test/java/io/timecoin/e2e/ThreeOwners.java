@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One chain on three machines that are an ocean apart: a network of four masternodes, two more that joined with its join string, and a
- * single host. No machine has a quorum alone.
+ * One chain on three machines that are an ocean apart: a network of four masternodes, two more that joined with its
+ * join string, and a single host. No machine has a quorum alone.
  */
 final class ThreeOwners implements AutoCloseable, Reportable {
     private static final int MASTERNODES = 7;
@@ -71,15 +71,9 @@ final class ThreeOwners implements AutoCloseable, Reportable {
                 List.of(
                         () -> host.install(packaged),
                         () ->
-                                founder.run(
-                                                "up",
-                                                file.toString(),
-                                                "--advertise",
-                                                lan.ports().getFirst().address())
+                                founder.run("up", file.toString(), "--advertise", lan.ports().getFirst().address())
                                         .succeeded()));
-        Eventually.await(
-                "the newest rules on a new chain",
-                () -> requireNonNull(chain().rules()).next() == null);
+        Eventually.await("the newest rules on a new chain", () -> requireNonNull(chain().rules()).next() == null);
         String line = requireNonNull(chain().join());
         Path joined = folder.resolve("joined.yaml");
         Command.atOnce(List.of(() -> joinWithTwo(line, joined), () -> joinWithHost(line)));
@@ -89,22 +83,20 @@ final class ThreeOwners implements AutoCloseable, Reportable {
         awaitAll();
     }
 
-    /** Registration grants no vote. The joiner's status shows the command to ask for, and the founder endorses all three standbys. */
+    /**
+     * Registration grants no vote. The joiner's status shows the command to ask for, and the founder endorses all three
+     * standbys.
+     */
     private void endorseGuests() {
         Eventually.await("three standbys", () -> requireNonNull(chain().seats()).standbys() == 3);
         assertThat(chain().members()).isEqualTo(4);
-        assertThat(joiner.run("status").succeeded().output())
-                .containsPattern("timenet endorse \\w{64} \\w{64}");
-        Stream<String> guests =
-                requireNonNull(chain().seats()).waiting().stream().map(StandbyStatus::nodeId);
+        assertThat(joiner.run("status").succeeded().output()).containsPattern("timenet endorse \\w{64} \\w{64}");
+        Stream<String> guests = requireNonNull(chain().seats()).waiting().stream().map(StandbyStatus::nodeId);
         founder.run(Stream.concat(Stream.of("endorse"), guests).toArray(String[]::new)).succeeded();
     }
 
     private void joinWithTwo(String line, Path file) {
-        pay(
-                joiner.run("join", line, "--masternodes=2", "--network=testnet", "--file=" + file)
-                        .succeeded()
-                        .output());
+        pay(joiner.run("join", line, "--masternodes=2", "--network=testnet", "--file=" + file).succeeded().output());
     }
 
     private void joinWithHost(String line) {
@@ -125,21 +117,11 @@ final class ThreeOwners implements AutoCloseable, Reportable {
     }
 
     private String wallet(String command) {
-        return host.run(
-                "sh",
-                "-c",
-                "HOME=/run/owner TIME_WALLET_PASSPHRASE='of a test' time-cli " + command);
+        return host.run("sh", "-c", "HOME=/run/owner TIME_WALLET_PASSPHRASE='of a test' time-cli " + command);
     }
 
     private void pay(String saidWithAddress) {
-        founder.run(
-                        "faucet",
-                        ADDRESS.matcher(saidWithAddress)
-                                .results()
-                                .findFirst()
-                                .orElseThrow()
-                                .group(),
-                        "10")
+        founder.run("faucet", ADDRESS.matcher(saidWithAddress).results().findFirst().orElseThrow().group(), "10")
                 .succeeded();
     }
 
@@ -165,7 +147,9 @@ final class ThreeOwners implements AutoCloseable, Reportable {
         assertQuorumStayed(began);
     }
 
-    /** Loses every packet between the machines until two blocks are overdue. The chain must continue without a restart. */
+    /**
+     * Loses every packet between the machines until two blocks are overdue. The chain must continue without a restart.
+     */
     void outage() {
         Instant began = Instant.now();
         wan.setOutage(true);
@@ -173,8 +157,7 @@ final class ThreeOwners implements AutoCloseable, Reportable {
                 "two overdue blocks",
                 () ->
                         wan.counts().lostInOutages() > 0
-                                && !Node.hasBlockWithin(
-                                        host.status().orElseThrow(), INTERVAL.multipliedBy(3)));
+                                && !Node.hasBlockWithin(host.status().orElseThrow(), INTERVAL.multipliedBy(3)));
         long halted = Math.max(host.height(), chain().height());
 
         wan.setOutage(false);
@@ -188,8 +171,7 @@ final class ThreeOwners implements AutoCloseable, Reportable {
                                 Duration.between(began, restored).toSeconds(),
                                 wan.counts().summary()));
         Eventually.await(
-                "that block at the other owners",
-                () -> chain().height() > halted && chainOf(joiner).height() > halted);
+                "that block at the other owners", () -> chain().height() > halted && chainOf(joiner).height() > halted);
         awaitAll();
         assertThat(stopsAndStarts(began)).isEmpty();
     }
@@ -206,9 +188,7 @@ final class ThreeOwners implements AutoCloseable, Reportable {
         int running = MASTERNODES;
         for (String change : changes) {
             running += change.contains(STOPS) ? -1 : 1;
-            assertThat(running)
-                    .as("masternodes that run after %s, in%n%s", change, all)
-                    .isBetween(QUORUM, MASTERNODES);
+            assertThat(running).as("masternodes that run after %s, in%n%s", change, all).isBetween(QUORUM, MASTERNODES);
         }
     }
 

@@ -21,8 +21,8 @@ class ThreeOwnersIT {
     /** The system property owners.rounds sets the number of upgrades, 1 by default. */
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // includes the wait for the other classes
-    void threeDistantOwnersUpgradeAtOneMomentAndSurviveAnOutage(
-            @TempDir Path own, MachineLock.Share machine) throws IOException, InterruptedException {
+    void threeDistantOwnersUpgradeAtOneMomentAndSurviveAnOutage(@TempDir Path own, MachineLock.Share machine)
+            throws IOException, InterruptedException {
         try (ThreeOwners owners = new ThreeOwners(own, HostPackages.create(own))) {
             try {
                 owners.start(RELEASED);
@@ -47,9 +47,7 @@ class ThreeOwnersIT {
             owners.upgrade("time-node:1.6." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
 
             if (IS_IDLE) {
-                assertThat(owners.chain().missedSlots())
-                        .as("missed slots after round %d", round)
-                        .isEqualTo(missed);
+                assertThat(owners.chain().missedSlots()).as("missed slots after round %d", round).isEqualTo(missed);
             }
         }
     }

@@ -67,9 +67,7 @@ public final class Timenet implements Reportable {
     public static Timenet forClusters(Path folder) {
         Timenet timenet = new Timenet(folder);
         Directories shared = SharedImages.machine().directories();
-        link(
-                timenet.images().resolveSibling("archives"),
-                shared.images().resolveSibling("archives"));
+        link(timenet.images().resolveSibling("archives"), shared.images().resolveSibling("archives"));
         link(timenet.directories().clusters(), shared.clusters());
         return timenet;
     }
@@ -142,9 +140,7 @@ public final class Timenet implements Reportable {
 
     /** Restores the files that a release stored: a network, and a wallet with coins in it. */
     void restoreReleased(String commit) throws IOException {
-        Path archive =
-                Launcher.HOME.resolve(
-                        "node-image/node/src/test/resources/released/" + commit + ".tar.gz");
+        Path archive = Launcher.HOME.resolve("node-image/node/src/test/resources/released/" + commit + ".tar.gz");
         Command.run("tar", "-xzf", archive.toString(), "-C", folder.toString());
         Files.writeString(stateFolder().resolve("ports.json"), "{\"base\": " + portBase() + "}");
     }
@@ -178,7 +174,10 @@ public final class Timenet implements Reportable {
         }
     }
 
-    /** Copies a directory of another image store into this test's store. Preserves file times, which the AOT caches depend on. */
+    /**
+     * Copies a directory of another image store into this test's store. Preserves file times, which the AOT caches
+     * depend on.
+     */
     void copyImages(Path store, String part) throws IOException {
         Path copy = images().resolve(part);
         Files.createDirectories(copy.getParent());
@@ -231,14 +230,16 @@ public final class Timenet implements Reportable {
         return new Directories(folder.resolve("state"), folder.resolve("data"));
     }
 
-    /** Runs a line of a script as if in a built checkout. What the manual has a person type belongs to a {@link ReaderShell}. */
+    /**
+     * Runs a line of a script as if in a built checkout. What the manual has a person type belongs to a {@link
+     * ReaderShell}.
+     */
     public CommandResult shell(String line) {
         Path checkout = folder.resolve("checkout");
         try {
             if (!Files.exists(checkout)) {
                 Files.createDirectories(checkout);
-                Files.createSymbolicLink(
-                        checkout.resolve("manifests"), Launcher.HOME.resolve("manifests"));
+                Files.createSymbolicLink(checkout.resolve("manifests"), Launcher.HOME.resolve("manifests"));
                 launcher(checkout.resolve("timenet"), io.timecoin.timenet.Timenet.class);
                 launcher(checkout.resolve("time-cli"), TimeCli.class);
             }
@@ -269,8 +270,7 @@ public final class Timenet implements Reportable {
 
     /** Sends SIGKILL to the supervisor of the network, and waits for its exit. */
     void killSupervisor() {
-        ProcessHandle supervisor =
-                new SupervisorProcess(new NetworkFolder(stateFolder())).running().orElseThrow();
+        ProcessHandle supervisor = new SupervisorProcess(new NetworkFolder(stateFolder())).running().orElseThrow();
         assertThat(supervisor.destroyForcibly()).isTrue();
         Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
     }

@@ -26,7 +26,9 @@ final class Tour {
     private final ReaderShell shell;
     private final String page;
 
-    /** @param page its path in the project */
+    /**
+     * @param page its path in the project
+     */
     Tour(ReaderShell shell, String page) {
         this.shell = shell;
         this.page = page;
@@ -55,16 +57,12 @@ final class Tour {
             // The effect of the previous command becomes visible after a delay.
             return Eventually.find(
                             "what is shown for " + where,
-                            () ->
-                                    Optional.of(run(command))
-                                            .filter(said -> missing(command, said).isEmpty()))
+                            () -> Optional.of(run(command)).filter(said -> missing(command, said).isEmpty()))
                     .output();
         }
         CommandResult answer = run(command);
         int exitCode = command.output().contains("RolloutFailed") ? 1 : 0;
-        assertThat(answer.exitCode())
-                .as("%s says:\n%s", where, answer.output())
-                .isEqualTo(exitCode);
+        assertThat(answer.exitCode()).as("%s says:\n%s", where, answer.output()).isEqualTo(exitCode);
         assertThat(missing(command, answer))
                 .as("%s says, without these lines of the page:\n%s", where, answer.output())
                 .isEmpty();
@@ -78,11 +76,7 @@ final class Tour {
     /** The expected lines that the output lacks, starting at the first one that is not found in order. */
     private List<String> missing(PageCommand command, CommandResult answer) {
         List<String> shown =
-                here(command)
-                        .output()
-                        .lines()
-                        .filter(line -> !line.isBlank() && !line.equals(ANYTHING))
-                        .toList();
+                here(command).output().lines().filter(line -> !line.isBlank() && !line.equals(ANYTHING)).toList();
         Iterator<String> said = answer.output().lines().map(String::strip).iterator();
         for (int i = 0; i < shown.size(); i++) {
             Pattern line = pattern(shown.get(i));
@@ -105,9 +99,7 @@ final class Tour {
     }
 
     private static String quoted(String word) {
-        return Arrays.stream(word.split(ANYTHING, -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining(".*"));
+        return Arrays.stream(word.split(ANYTHING, -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
     }
 
     /** Rewrites the command to use the network's actual ports. */

@@ -27,9 +27,7 @@ class TourIT {
     void everyCommandDoesWhatThePageShows() throws IOException {
         new Tour(shell, "docs/tour.md").followThrough("rm -r");
 
-        assertThat(
-                        shell.succeed(
-                                "find ~ -name wallet -o -name testnet.yaml ! -path '*/manifests/*'"))
+        assertThat(shell.succeed("find ~ -name wallet -o -name testnet.yaml ! -path '*/manifests/*'"))
                 .as("what the tour leaves behind")
                 .isEmpty();
     }

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeIT {
     private static final String IMAGE = "time-node:" + CurrentRelease.VERSION;
 
-    /** Long enough for a block beside a starting JVM on a shared machine; short enough that a stalled chain misses a slot. */
+    /**
+     * Long enough for a block beside a starting JVM on a shared machine; short enough that a stalled chain misses a
+     * slot.
+     */
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(5);
 
     private final Path folder;
@@ -43,21 +46,17 @@ class UpgradeIT {
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // includes the wait for the other classes
-    void noSlotIsMissedAndNoPaymentIsLost(MachineLock.Share machine)
-            throws IOException, InterruptedException {
+    void noSlotIsMissedAndNoPaymentIsLost(MachineLock.Share machine) throws IOException, InterruptedException {
         startThePreviousRelease();
         List<Instant> starts = statuses().stream().map(NodeStatus::startedAt).toList();
 
-        assertThat(timenet.run("up").succeeded().output())
-                .contains("timenet upgrade --image " + IMAGE);
+        assertThat(timenet.run("up").succeeded().output()).contains("timenet upgrade --image " + IMAGE);
         assertThat(statuses()).extracting(NodeStatus::startedAt).isEqualTo(starts);
 
         machine.awaitExclusive();
         Eventually.await(
                 "no overdue block",
-                () ->
-                        statuses().stream()
-                                .allMatch(node -> Node.hasBlockWithin(node, BLOCK_INTERVAL)));
+                () -> statuses().stream().allMatch(node -> Node.hasBlockWithin(node, BLOCK_INTERVAL)));
         NodeStatus.Chain before = statuses().getFirst().chain();
         Load.during(
                 timenet.start(Load.arguments(20)),
@@ -82,14 +81,11 @@ class UpgradeIT {
         PreviousRelease previous = PreviousRelease.require();
         timenet.copyImages(previous.images(), "time-node/" + PreviousRelease.VERSION);
         timenet.copyImages(SharedImages.ofNodes(), "time-node/" + CurrentRelease.VERSION);
-        String example =
-                Files.readString(previous.checkout().resolve("manifests/networks/testnet.yaml"));
+        String example = Files.readString(previous.checkout().resolve("manifests/networks/testnet.yaml"));
         Path manifest =
                 Files.writeString(
                         folder.resolve("network.yaml"),
-                        example.replace(
-                                "blockInterval: 2s",
-                                "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s"));
+                        example.replace("blockInterval: 2s", "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s"));
 
         timenet.run(previous.timenet("up", manifest.toString(), timenet.portOption())).succeeded();
 

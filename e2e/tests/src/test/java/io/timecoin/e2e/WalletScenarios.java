@@ -27,10 +27,7 @@ abstract class WalletScenarios {
 
     @Test
     void anOwnerChangesAMasternodeAndGetsTheCollateralBackWithoutItsKey() throws IOException {
-        Path key =
-                Files.writeString(
-                        timenet.file("key.pem"),
-                        PrivateKeyText.format(Bytes.fromHex("07".repeat(32))));
+        Path key = Files.writeString(timenet.file("key.pem"), PrivateKeyText.format(Bytes.fromHex("07".repeat(32))));
         String join = "masternode join --name mine --key " + key + " --tier ";
 
         faucet(owner("wallet create"), "5000");
@@ -38,28 +35,22 @@ abstract class WalletScenarios {
                 "free change and standbys",
                 () -> json(timenet.cli("get-rules", "-o", "json")).path("inForce").asInt() >= 3);
 
-        assertThat(json(owner(join + "Free -o json")).path("fee").decimalValue())
-                .isEqualByComparingTo("0.001");
+        assertThat(json(owner(join + "Free -o json")).path("fee").decimalValue()).isEqualByComparingTo("0.001");
         CommandResult again =
                 timenet.shell(
                         "./time-cli %sFree -w %s --passphrase-file %s"
-                                .formatted(
-                                        join, timenet.file("owner"), timenet.file("passphrase")));
+                                .formatted(join, timenet.file("owner"), timenet.file("passphrase")));
         assertThat(again.exitCode()).as(again.output()).isEqualTo(2);
 
         owner(join + "Bronze");
-        Eventually.await(
-                "the new tier",
-                () -> timenet.cli("masternode-list").matches("(?s).*mine +1000 .*"));
-        assertThat(json(owner("wallet balance -o json")).path("locked").decimalValue())
-                .isEqualByComparingTo("1000");
+        Eventually.await("the new tier", () -> timenet.cli("masternode-list").matches("(?s).*mine +1000 .*"));
+        assertThat(json(owner("wallet balance -o json")).path("locked").decimalValue()).isEqualByComparingTo("1000");
 
         Files.delete(key);
         owner("masternode leave --name mine");
         assertThat(json(owner("wallet balance -o json")).path("spendable").decimalValue())
                 .isEqualByComparingTo("4999.997");
-        Eventually.await(
-                "the masternode to leave", () -> !timenet.cli("masternode-list").contains("mine"));
+        Eventually.await("the masternode to leave", () -> !timenet.cli("masternode-list").contains("mine"));
     }
 
     @Test
@@ -70,8 +61,7 @@ abstract class WalletScenarios {
             faucet(find("TIME0\\w+", joined), "1001");
             Eventually.await("the guest's registration", () -> bronzeMasternodes() == 2);
 
-            Eventually.await(
-                    "the founder to see it", () -> SharedChain.of(timenet.status()).isShared());
+            Eventually.await("the founder to see it", () -> SharedChain.of(timenet.status()).isShared());
 
             CommandResult refused = timenet.run("down", "--data");
             assertThat(refused.exitCode()).as(refused.output()).isEqualTo(1);
@@ -84,10 +74,7 @@ abstract class WalletScenarios {
             assertThat(guest.stateFolder()).doesNotExist();
             wallet("guest", "wallet create");
             wallet("guest", "wallet import " + find("(?<=kept in )[^;]+", left) + "/funding.pem");
-            assertThat(
-                            json(wallet("guest", "wallet balance -o json"))
-                                    .path("spendable")
-                                    .doubleValue())
+            assertThat(json(wallet("guest", "wallet balance -o json")).path("spendable").doubleValue())
                     .isGreaterThan(1000);
         } finally {
             guest.down();
@@ -96,10 +83,7 @@ abstract class WalletScenarios {
 
     /** The founder has bronze-0, and the guest joined-bronze-0. */
     private long bronzeMasternodes() {
-        return timenet.cli("masternode-list")
-                .lines()
-                .filter(line -> line.contains("bronze-0"))
-                .count();
+        return timenet.cli("masternode-list").lines().filter(line -> line.contains("bronze-0")).count();
     }
 
     private static String find(String pattern, String text) {

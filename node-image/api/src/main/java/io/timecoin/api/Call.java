@@ -13,7 +13,9 @@ public final class Call<T> {
     private final List<?> parameters;
     private final Function<JsonNode, T> reader;
 
-    /** @param reader throws {@link IllegalArgumentException} for a malformed result */
+    /**
+     * @param reader throws {@link IllegalArgumentException} for a malformed result
+     */
     Call(String method, List<?> parameters, Function<JsonNode, T> reader) {
         this.method = method;
         this.parameters = List.copyOf(parameters);

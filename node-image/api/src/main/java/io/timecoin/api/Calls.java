@@ -42,22 +42,20 @@ public final class Calls {
 
     /** Whether the node lacks old blocks. */
     public static Call<Boolean> isPruned() {
-        return new Call<>(
-                "getblockchaininfo", List.of(), json -> json.path("pruned").booleanValue());
+        return new Call<>("getblockchaininfo", List.of(), json -> json.path("pruned").booleanValue());
     }
 
     /** The height from which the node has every block: 0 unless it is pruned. A pruned node also keeps the genesis. */
     public static Call<Long> historyFrom() {
-        return new Call<>(
-                "getblockchaininfo", List.of(), json -> json.path("pruneheight").longValue());
+        return new Call<>("getblockchaininfo", List.of(), json -> json.path("pruneheight").longValue());
     }
 
-    /** Whether blocks are so crowded that a payment may get BUSY unless it pays for its size. Never so before release 1.4.0. */
+    /**
+     * Whether blocks are so crowded that a payment may get BUSY unless it pays for its size. Never so before release
+     * 1.4.0.
+     */
     public static Call<Boolean> needsFeeBySize() {
-        return new Call<>(
-                "getmempoolinfo",
-                List.of(),
-                json -> json.path("sizefee").decimalValue().signum() > 0);
+        return new Call<>("getmempoolinfo", List.of(), json -> json.path("sizefee").decimalValue().signum() > 0);
     }
 
     /** The hash of the block at a height, even if the node has pruned that block. */
@@ -75,10 +73,7 @@ public final class Calls {
 
     /** A block with its transactions. */
     public static Call<Block> rawBlock(long height) {
-        return new Call<>(
-                "getrawblock",
-                List.of(height),
-                hex -> Bincode.decodeBlock(Bytes.fromHex(hex.asText())));
+        return new Call<>("getrawblock", List.of(height), hex -> Bincode.decodeBlock(Bytes.fromHex(hex.asText())));
     }
 
     /** The certificate of a block; the caller verifies it. */
@@ -93,8 +88,7 @@ public final class Calls {
 
     /** The genesis; its hash is computed from the settings, not taken from the node. */
     public static Call<Genesis> genesis() {
-        return new Call<>(
-                "getgenesis", List.of(), json -> Genesis.parse(json.path("settings").toString()));
+        return new Call<>("getgenesis", List.of(), json -> Genesis.parse(json.path("settings").toString()));
     }
 
     public static Call<NodeStatus.Rules> rules() {
@@ -103,10 +97,7 @@ public final class Calls {
 
     /** The entries of the masternode list, as the OpenRPC document describes them. */
     public static Call<List<JsonNode>> masternodes() {
-        return new Call<>(
-                "masternodelist",
-                List.of(),
-                json -> json.path("masternodes").valueStream().toList());
+        return new Call<>("masternodelist", List.of(), json -> json.path("masternodes").valueStream().toList());
     }
 
     public static Call<Long> balance(Address address) {
@@ -127,8 +118,7 @@ public final class Calls {
     public static Call<List<Unspent>> unspent(
             Collection<Address> owners, int minConfirmations, Optional<OutPoint> after, int limit) {
         List<String> addresses = owners.stream().map(Address::toString).toList();
-        List<Object> parameters =
-                new ArrayList<>(List.of(minConfirmations, ANY_CONFIRMATIONS, addresses));
+        List<Object> parameters = new ArrayList<>(List.of(minConfirmations, ANY_CONFIRMATIONS, addresses));
         if (after.isPresent() || limit != UNSPENT_PAGE) {
             parameters.add(limit);
         }
@@ -141,8 +131,7 @@ public final class Calls {
      *
      * @param before the last transaction of the previous page
      */
-    public static Call<List<HistoryEntry>> history(
-            Address address, int limit, Optional<Hash> before) {
+    public static Call<List<HistoryEntry>> history(Address address, int limit, Optional<Hash> before) {
         List<Object> parameters = new ArrayList<>(List.of(address.toString(), limit));
         before.ifPresent(txid -> parameters.add(txid.toHex()));
         return new Call<>("getaddresshistory", parameters, each(HistoryEntry::of));
@@ -150,10 +139,7 @@ public final class Calls {
 
     /** Like {@link #history}, but only for blocks below a height. */
     public static Call<List<HistoryEntry>> historyBelow(Address address, int limit, long height) {
-        return new Call<>(
-                "getaddresshistory",
-                List.of(address.toString(), limit, height),
-                each(HistoryEntry::of));
+        return new Call<>("getaddresshistory", List.of(address.toString(), limit, height), each(HistoryEntry::of));
     }
 
     public static Call<KnownTransaction> transaction(Hash txid) {
@@ -162,9 +148,7 @@ public final class Calls {
 
     public static Call<OutputState> outputState(OutPoint output) {
         return new Call<>(
-                "getutxostate",
-                List.of(output.txid().toHex(), Integer.toUnsignedLong(output.vout())),
-                OutputState::of);
+                "getutxostate", List.of(output.txid().toHex(), Integer.toUnsignedLong(output.vout())), OutputState::of);
     }
 
     /** The IDs of the transactions in the mempool, oldest first. */
@@ -178,8 +162,7 @@ public final class Calls {
 
     /** Submits a signed transaction and returns its ID. The call is idempotent. */
     public static Call<Hash> send(Transaction transaction) {
-        return new Call<>(
-                "sendrawtransaction", List.of(Bincode.encode(transaction).toHex()), Results::hash);
+        return new Call<>("sendrawtransaction", List.of(Bincode.encode(transaction).toHex()), Results::hash);
     }
 
     /**
@@ -190,9 +173,7 @@ public final class Calls {
     public static Call<String> subscribeToFinality(List<Hash> txids) {
         List<String> subjects = txids.stream().map(Hash::toHex).toList();
         return new Call<>(
-                "subscribe",
-                txids.isEmpty() ? List.of("finality") : List.of("finality", subjects),
-                JsonNode::asText);
+                "subscribe", txids.isEmpty() ? List.of("finality") : List.of("finality", subjects), JsonNode::asText);
     }
 
     private static <T> Function<JsonNode, List<T>> each(Function<JsonNode, T> element) {

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A parsed join string, which identifies a chain and its peers. It has no spaces and needs no shell quoting:
- * {@code time-join:testnet/fc8b…/120000/5f2b…/seed.example:24100}.
+ * A parsed join string, which identifies a chain and its peers. It has no spaces and needs no shell quoting: {@code
+ * time-join:testnet/fc8b…/120000/5f2b…/seed.example:24100}.
  *
  * @param network {@code testnet} or {@code mainnet}
  * @param genesisHash the chain ID, 64 lower-case hexadecimal digits
@@ -19,12 +19,7 @@ import java.util.regex.Pattern;
  * @param recoveries IDs of the chain's recoveries, which a joining node accepts
  */
 public record JoinLine(
-        String network,
-        String genesisHash,
-        long height,
-        String hash,
-        List<String> addresses,
-        List<String> recoveries) {
+        String network, String genesisHash, long height, String hash, List<String> addresses, List<String> recoveries) {
 
     private static final String PREFIX = JoinString.PREFIX;
     private static final List<String> NETWORKS = List.of("testnet", "mainnet");
@@ -49,8 +44,7 @@ public record JoinLine(
     private static final Pattern DECORATION =
             Pattern.compile("[\"'`\u2018\u2019\u201c\u201d\u201e\u00ab\u00bb<>*\\\\\\p{Cf}]");
 
-    private static final Pattern RECOVERIES =
-            Pattern.compile(JoinString.RECOVERED + "([-0-9a-z]*(?:,[-0-9a-z]+)*)");
+    private static final Pattern RECOVERIES = Pattern.compile(JoinString.RECOVERED + "([-0-9a-z]*(?:,[-0-9a-z]+)*)");
     private static final Pattern RECOVERY_ID = Pattern.compile("[1-9][0-9]{0,17}(-[0-9a-f]{64})+");
 
     private static final int MAX_PORT = 65_535;
@@ -64,8 +58,7 @@ public record JoinLine(
         check(!addresses.isEmpty(), "", "an address");
         addresses.forEach(address -> check(isAddress(address), address, "host:port"));
         recoveries = List.copyOf(recoveries);
-        recoveries.forEach(record ->
-                check(RECOVERY_ID.matcher(record).matches(), record, "a whole recovery ID"));
+        recoveries.forEach(record -> check(RECOVERY_ID.matcher(record).matches(), record, "a whole recovery ID"));
     }
 
     /**
@@ -74,8 +67,7 @@ public record JoinLine(
      * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
      */
     @Deprecated(since = "1.5.0")
-    public JoinLine(
-            String network, String genesisHash, long height, String hash, List<String> addresses) {
+    public JoinLine(String network, String genesisHash, long height, String hash, List<String> addresses) {
         this(network, genesisHash, height, hash, addresses, List.of());
     }
 
@@ -123,9 +115,7 @@ public record JoinLine(
                             + ": copy all of it, and put it into quotes if it has line breaks");
         }
         List<String> fixed =
-                Arrays.stream(parts)
-                        .map(part -> BLANK.matcher(part).replaceAll("").toLowerCase(Locale.ROOT))
-                        .toList();
+                Arrays.stream(parts).map(part -> BLANK.matcher(part).replaceAll("").toLowerCase(Locale.ROOT)).toList();
         check(HEIGHT.matcher(fixed.get(2)).matches(), fixed.get(2), "the height of a block");
         String tail = BLANK.split(last, 2)[0];
         return new JoinLine(
@@ -154,9 +144,7 @@ public record JoinLine(
     private static String bracketIpv6(String address) {
         int port = address.lastIndexOf(':');
         String host = address.substring(0, port);
-        return host.indexOf(':') >= 0 && !host.startsWith("[")
-                ? "[" + host + "]" + address.substring(port)
-                : address;
+        return host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" + address.substring(port) : address;
     }
 
     /** Returns the join string. */

@@ -25,8 +25,8 @@ import javax.net.ssl.TrustManagerFactory;
  * A node's JSON-RPC endpoint and the credentials for it.
  *
  * @param uri the HTTP or HTTPS address, such as {@code http://127.0.0.1:24101}; behind a reverse proxy, with the path
- *     that leads to the node's {@code /}. Its user and password are sent as Basic authentication if there is no
- *     {@code secret}
+ *     that leads to the node's {@code /}. Its user and password are sent as Basic authentication if there is no {@code
+ *     secret}
  * @param secret the content of the node's cookie or token file
  * @param authorities the CA certificates to trust for an {@code https} address; if empty, the JDK's are used
  */
@@ -89,8 +89,7 @@ public record NodeAccess(URI uri, Optional<String> secret, List<X509Certificate>
             for (X509Certificate authority : authorities) {
                 store.setCertificateEntry("ca-" + store.size(), authority);
             }
-            TrustManagerFactory trust =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);

@@ -29,8 +29,7 @@ public final class OpenRpc {
 
     /** Loads the document bundled with this build. */
     public static OpenRpc read() {
-        try (InputStream in =
-                Objects.requireNonNull(OpenRpc.class.getResourceAsStream(RESOURCE), RESOURCE)) {
+        try (InputStream in = Objects.requireNonNull(OpenRpc.class.getResourceAsStream(RESOURCE), RESOURCE)) {
             return new OpenRpc((ObjectNode) new YAMLMapper().readTree(in));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -46,16 +46,13 @@ public final class RecoveryCalls {
                         new State(
                                 json.path("declared").asBoolean(),
                                 json.path("signed").asBoolean(),
-                                Results.list(
-                                        json.path("completed"),
-                                        id -> RecoveryId.parse(id.asText()))));
+                                Results.list(json.path("completed"), id -> RecoveryId.parse(id.asText()))));
     }
 
     /** The statement that {@link #declare} would sign; changes nothing. */
     public static Statement preview(RpcClient node, Collection<NodeId> survivors)
             throws RpcException, InterruptedException {
-        return Statement.fromBytes(
-                inParts(node, "previewrecovery", offset -> List.of(hex(survivors), offset)));
+        return Statement.fromBytes(inParts(node, "previewrecovery", offset -> List.of(hex(survivors), offset)));
     }
 
     /**
@@ -63,31 +60,25 @@ public final class RecoveryCalls {
      *
      * @param renew forces a new statement, which encloses any record that the node has signed
      */
-    public static SignedStatement declare(
-            RpcClient node, Collection<NodeId> survivors, boolean renew)
+    public static SignedStatement declare(RpcClient node, Collection<NodeId> survivors, boolean renew)
             throws RpcException, InterruptedException {
         return SignedStatement.fromBytes(
                 inParts(node, "declarerecovery", offset -> List.of(hex(survivors), offset, renew)));
     }
 
-    private static Bytes inParts(
-            RpcClient node, String method, IntFunction<List<Object>> parameters)
+    private static Bytes inParts(RpcClient node, String method, IntFunction<List<Object>> parameters)
             throws RpcException, InterruptedException {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         Bytes part;
         do {
-            part =
-                    node.call(
-                            new Call<>(
-                                    method, parameters.apply(whole.size()), RecoveryCalls::bytes));
+            part = node.call(new Call<>(method, parameters.apply(whole.size()), RecoveryCalls::bytes));
             whole.writeBytes(part.toArray());
         } while (part.length() == PART_BYTES);
         return Bytes.of(whole.toByteArray());
     }
 
     /** Uploads a record for the next {@link #sign} or {@link #complete} call. */
-    public static void stage(RpcClient node, RecoveryRecord record)
-            throws RpcException, InterruptedException {
+    public static void stage(RpcClient node, RecoveryRecord record) throws RpcException, InterruptedException {
         Bytes bytes = record.toBytes();
         for (int offset = 0; offset < bytes.length(); offset += PART_BYTES) {
             Bytes part = bytes.slice(offset, Math.min(bytes.length(), offset + PART_BYTES));
@@ -101,10 +92,7 @@ public final class RecoveryCalls {
      * @param acceptLoss signs even if too few voters survive to keep every block and final payment
      */
     public static Call<RecoverySignature> sign(boolean acceptLoss) {
-        return new Call<>(
-                "signrecovery",
-                List.of(acceptLoss),
-                json -> RecoverySignature.fromBytes(bytes(json)));
+        return new Call<>("signrecovery", List.of(acceptLoss), json -> RecoverySignature.fromBytes(bytes(json)));
     }
 
     /** Commits the blocks of the staged record, given the signature of every survivor. */

@@ -74,8 +74,7 @@ public final class Results {
      * @param confirmations the number of blocks since and including its own; 0 while it is in the mempool
      * @param time the block time, or the transaction's own timestamp while it is in the mempool
      */
-    public record KnownTransaction(
-            Transaction transaction, State state, long confirmations, Instant time) {
+    public record KnownTransaction(Transaction transaction, State state, long confirmations, Instant time) {
         /** The status of a transaction: awaiting approval, final, or in a block. */
         public enum State {
             PENDING,
@@ -88,9 +87,7 @@ public final class Results {
                     Bincode.decodeTransaction(Bytes.fromHex(json.path("hex").asText())),
                     State.valueOf(json.path("state").asText().toUpperCase(Locale.ROOT)),
                     json.path("confirmations").longValue(),
-                    Instant.ofEpochSecond(
-                            json.path(json.has("blocktime") ? "blocktime" : "timestamp")
-                                    .longValue()));
+                    Instant.ofEpochSecond(json.path(json.has("blocktime") ? "blocktime" : "timestamp").longValue()));
         }
     }
 
@@ -105,8 +102,7 @@ public final class Results {
             String state = json.path("state").asText();
             boolean isFinal = state.equals("SpentFinalized") || state.equals("Confirmed");
             return new OutputState(
-                    state.equals("Unspent"),
-                    isFinal ? Optional.of(hash(json.path("spender"))) : Optional.empty());
+                    state.equals("Unspent"), isFinal ? Optional.of(hash(json.path("spender"))) : Optional.empty());
         }
     }
 
@@ -137,8 +133,7 @@ public final class Results {
                         json.path("signatures"),
                         signed ->
                                 new CommitSignature(
-                                        voter(signed),
-                                        Signature.fromHex(signed.path("signature").asText()))));
+                                        voter(signed), Signature.fromHex(signed.path("signature").asText()))));
     }
 
     static NodeStatus.Rules rules(JsonNode json) {
@@ -174,9 +169,7 @@ public final class Results {
     private static void require(boolean holds, String expected, JsonNode found) {
         if (!holds) {
             throw new IllegalArgumentException(
-                    "expected %s, found %s"
-                            .formatted(
-                                    expected, found.getNodeType().name().toLowerCase(Locale.ROOT)));
+                    "expected %s, found %s".formatted(expected, found.getNodeType().name().toLowerCase(Locale.ROOT)));
         }
     }
 }

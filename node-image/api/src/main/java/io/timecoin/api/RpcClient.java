@@ -29,11 +29,7 @@ public final class RpcClient implements AutoCloseable {
 
     public RpcClient(NodeAccess node) {
         this.node = node;
-        this.http =
-                node.client()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(CONNECT_TIMEOUT)
-                        .build();
+        this.http = node.client().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build();
     }
 
     /** Returns the endpoint that this client calls. */
@@ -55,7 +51,9 @@ public final class RpcClient implements AutoCloseable {
         return callOrEmpty(call, failure -> failure.reason().equals(RpcException.NOT_FOUND));
     }
 
-    /** Like {@link #call(Call)}, but returns empty if the call {@linkplain WalletCalls#isUnsupported is unsupported}. */
+    /**
+     * Like {@link #call(Call)}, but returns empty if the call {@linkplain WalletCalls#isUnsupported is unsupported}.
+     */
     public <T> Optional<T> callIfSupported(Call<T> call) throws RpcException, InterruptedException {
         return callOrEmpty(call, WalletCalls::isUnsupported);
     }
@@ -78,14 +76,12 @@ public final class RpcClient implements AutoCloseable {
      * @param parameters positional strings, numbers, booleans, lists of them or JSON trees; null counts as omitted
      * @throws RpcException if the node returns an error or does not respond
      */
-    public JsonNode call(String method, @Nullable Object... parameters)
-            throws RpcException, InterruptedException {
+    public JsonNode call(String method, @Nullable Object... parameters) throws RpcException, InterruptedException {
         return callWith(method, Arrays.asList(parameters));
     }
 
     /** Like {@link #call(String, Object...)}, with the parameters in a list. */
-    public JsonNode callWith(String method, List<?> parameters)
-            throws RpcException, InterruptedException {
+    public JsonNode callWith(String method, List<?> parameters) throws RpcException, InterruptedException {
         JsonNode answer = RpcJson.parse(post(RpcJson.request(1, method, parameters).toString()));
         if (answer.has("error")) {
             throw RpcException.of(answer.path("error"));
@@ -108,16 +104,12 @@ public final class RpcClient implements AutoCloseable {
     }
 
     private String post(String body) throws RpcException, InterruptedException {
-        return send(
-                node.request()
-                        .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(body)));
+        return send(node.request().header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
     }
 
     private String send(HttpRequest.Builder request) throws RpcException, InterruptedException {
         try {
-            HttpResponse<String> response =
-                    http.send(request.timeout(ANSWER_TIMEOUT).build(), BodyHandlers.ofString());
+            HttpResponse<String> response = http.send(request.timeout(ANSWER_TIMEOUT).build(), BodyHandlers.ofString());
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 throw RpcException.ofStatus(node, response);
             }

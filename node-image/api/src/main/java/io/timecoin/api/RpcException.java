@@ -74,10 +74,7 @@ public final class RpcException extends Exception {
     static RpcException malformed(String method, IllegalArgumentException cause) {
         RpcException failure =
                 new RpcException(
-                        0,
-                        MALFORMED,
-                        "the node's answer to %s is malformed: %s"
-                                .formatted(method, cause.getMessage()));
+                        0, MALFORMED, "the node's answer to %s is malformed: %s".formatted(method, cause.getMessage()));
         failure.initCause(cause);
         return failure;
     }

@@ -22,16 +22,14 @@ final class RpcJson {
         try {
             return MAPPER.readTree(text);
         } catch (JacksonException e) {
-            RpcException failure =
-                    new RpcException(0, "NOT_JSON", "the node's answer is not JSON-RPC");
+            RpcException failure = new RpcException(0, "NOT_JSON", "the node's answer is not JSON-RPC");
             failure.initCause(e);
             throw failure;
         }
     }
 
     static ObjectNode request(long id, String method, List<?> parameters) {
-        ObjectNode request =
-                MAPPER.createObjectNode().put("jsonrpc", "2.0").put("id", id).put("method", method);
+        ObjectNode request = MAPPER.createObjectNode().put("jsonrpc", "2.0").put("id", id).put("method", method);
         request.set("params", MAPPER.valueToTree(parameters));
         return request;
     }

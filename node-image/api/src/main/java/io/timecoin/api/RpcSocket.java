@@ -55,10 +55,7 @@ public final class RpcSocket implements AutoCloseable {
         HttpClient http = node.client().connectTimeout(TIMEOUT).build();
         Listener listener = new Listener(node, notices);
         try {
-            WebSocket socket =
-                    node.authorize(http.newWebSocketBuilder())
-                            .buildAsync(node.socketUri(), listener)
-                            .get();
+            WebSocket socket = node.authorize(http.newWebSocketBuilder()).buildAsync(node.socketUri(), listener).get();
             return new RpcSocket(node, http, socket, listener);
         } catch (ExecutionException e) {
             http.shutdownNow();
@@ -74,14 +71,11 @@ public final class RpcSocket implements AutoCloseable {
     }
 
     /** Calls a method by name and waits up to 15 seconds for its JSON result. A null parameter counts as omitted. */
-    public JsonNode call(String method, @Nullable Object... parameters)
-            throws RpcException, InterruptedException {
+    public JsonNode call(String method, @Nullable Object... parameters) throws RpcException, InterruptedException {
         try {
             return send(method, parameters).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RpcException refused
-                    ? refused
-                    : RpcException.unreachable(node, e);
+            throw e.getCause() instanceof RpcException refused ? refused : RpcException.unreachable(node, e);
         } catch (TimeoutException e) {
             throw RpcException.unreachable(node, e);
         }
@@ -170,8 +164,7 @@ public final class RpcSocket implements AutoCloseable {
         }
 
         @Override
-        public @Nullable CompletionStage<?> onText(
-                WebSocket from, CharSequence part, boolean last) {
+        public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
             message.append(part);
             if (last) {
                 String whole = message.toString();
@@ -217,9 +210,7 @@ public final class RpcSocket implements AutoCloseable {
 
         @Override
         public @Nullable CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-            failAll(
-                    new IllegalStateException(
-                            "the node closed the connection: " + status + " " + reason));
+            failAll(new IllegalStateException("the node closed the connection: " + status + " " + reason));
             return null;
         }
 

@@ -35,15 +35,12 @@ public final class WalletCalls {
      * @param masternode the masternode whose collateral it is, if any
      * @param spend the pending transaction that spends it, if any
      */
-    public record HeldOutput(
-            Results.Unspent output, Optional<Member> masternode, Optional<OpenSpend> spend) {
+    public record HeldOutput(Results.Unspent output, Optional<Member> masternode, Optional<OpenSpend> spend) {
         static HeldOutput of(JsonNode json) {
             return new HeldOutput(
                     Results.Unspent.of(json),
                     field(json, "masternode").map(WalletCalls::member),
-                    field(json, "spender")
-                            .map(txid ->
-                                    new OpenSpend(Results.hash(txid), time(json.path("since")))));
+                    field(json, "spender").map(txid -> new OpenSpend(Results.hash(txid), time(json.path("since")))));
         }
     }
 
@@ -54,8 +51,7 @@ public final class WalletCalls {
     public record Total(long units, long coins) {
 
         static Total of(JsonNode json) {
-            return new Total(
-                    Results.units(json.path("amount")), Results.number(json.path("coins")));
+            return new Total(Results.units(json.path("amount")), Results.number(json.path("coins")));
         }
     }
 
@@ -65,8 +61,7 @@ public final class WalletCalls {
      * @param confirmed the outputs in blocks, whatever the mempool holds
      * @param locked the outputs, including collateral, that a transaction that is not final spends or has locked
      */
-    public record AddressSummary(
-            Address address, Total confirmed, Total spendable, Total collateral, Total locked) {
+    public record AddressSummary(Address address, Total confirmed, Total spendable, Total collateral, Total locked) {
 
         static AddressSummary of(JsonNode json) {
             return new AddressSummary(
@@ -84,11 +79,7 @@ public final class WalletCalls {
      * @param held up to {@link #MAX_HELD} outputs that are not spendable: collateral, then the oldest locks
      * @param isHeldComplete whether {@code held} lists all of them; the totals always count all
      */
-    public record Summary(
-            long height,
-            List<AddressSummary> addresses,
-            List<HeldOutput> held,
-            boolean isHeldComplete) {
+    public record Summary(long height, List<AddressSummary> addresses, List<HeldOutput> held, boolean isHeldComplete) {
 
         public Summary {
             addresses = List.copyOf(addresses);
@@ -111,8 +102,7 @@ public final class WalletCalls {
      * @param collateral the output whose spending ends that registration; a masternode of the genesis has none
      * @param awaitsBlock whether a final transaction that changes the registration is in no block yet
      */
-    public record NewestRegistration(
-            Optional<Member> masternode, Optional<OutPoint> collateral, boolean awaitsBlock) {
+    public record NewestRegistration(Optional<Member> masternode, Optional<OutPoint> collateral, boolean awaitsBlock) {
 
         static NewestRegistration of(JsonNode json) {
             if (!json.path("awaits_block").isBoolean()) {
@@ -137,8 +127,7 @@ public final class WalletCalls {
         public static Cursor parse(String text) {
             Matcher parts = FORM.matcher(text);
             if (!parts.matches()) {
-                throw new IllegalArgumentException(
-                        "a cursor has the form HEIGHT:POSITION, not \"" + text + "\"");
+                throw new IllegalArgumentException("a cursor has the form HEIGHT:POSITION, not \"" + text + "\"");
             }
             return new Cursor(Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)));
         }
@@ -221,8 +210,7 @@ public final class WalletCalls {
      * @param cursor the cursor for the next call
      * @param completeFrom transfers below this height may be missing on this node
      */
-    public record TransferPage(
-            List<Transfer> transfers, Optional<Cursor> cursor, boolean more, long completeFrom) {
+    public record TransferPage(List<Transfer> transfers, Optional<Cursor> cursor, boolean more, long completeFrom) {
         public TransferPage {
             transfers = List.copyOf(transfers);
         }
@@ -241,14 +229,12 @@ public final class WalletCalls {
      *
      * @param after the last output of the previous page
      */
-    public static Call<List<HeldOutput>> outputs(
-            Collection<Address> owners, Optional<OutPoint> after) {
+    public static Call<List<HeldOutput>> outputs(Collection<Address> owners, Optional<OutPoint> after) {
         return outputs(owners, after, Calls.UNSPENT_PAGE);
     }
 
     /** Like {@link #outputs(Collection, Optional)}, for a page of at most {@code limit} outputs. */
-    public static Call<List<HeldOutput>> outputs(
-            Collection<Address> owners, Optional<OutPoint> after, int limit) {
+    public static Call<List<HeldOutput>> outputs(Collection<Address> owners, Optional<OutPoint> after, int limit) {
         return new Call<>(
                 "listunspent",
                 List.of(0, Long.MAX_VALUE, texts(owners), limit, orNull(after), true),
@@ -266,10 +252,7 @@ public final class WalletCalls {
     /** A page of transfers that follow a cursor, forwards or backwards. */
     public static Call<TransferPage> transfers(
             Collection<Address> owners, Optional<Cursor> after, int limit, boolean newestFirst) {
-        return new Call<>(
-                "listtransfers",
-                List.of(texts(owners), orNull(after), limit, newestFirst),
-                TransferPage::of);
+        return new Call<>("listtransfers", List.of(texts(owners), orNull(after), limit, newestFirst), TransferPage::of);
     }
 
     /** The registration of a key. Fails with {@link RpcException#NOT_FOUND} if the key is not registered. */
@@ -285,8 +268,7 @@ public final class WalletCalls {
     /** Whether a call failed because the node lacks or does not serve the method, or one of its parameters. */
     public static boolean isUnsupported(RpcException failure) {
         return failure.isUnknownMethod()
-                || (failure.code() == -32_602
-                        && String.valueOf(failure.getMessage()).contains("too many"));
+                || (failure.code() == -32_602 && String.valueOf(failure.getMessage()).contains("too many"));
     }
 
     private static Member member(JsonNode json) {

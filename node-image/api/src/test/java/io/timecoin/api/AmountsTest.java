@@ -50,8 +50,7 @@ class AmountsTest {
     @ParameterizedTest
     @ValueSource(strings = {"1e11", "1e500000000", "1e2147483647", "1e-500000000"})
     void aJsonNumberWithAHugeExponentIsRefused(String number) {
-        assertThatThrownBy(() -> Amounts.units(new BigDecimal(number)))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Amounts.units(new BigDecimal(number))).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

@@ -13,27 +13,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JoinLineTest {
     private static final String GENESIS = "fc8b".repeat(16);
     private static final String BLOCK = "5f2b".repeat(16);
-    private static final String TEXT =
-            "time-join:testnet/" + GENESIS + "/120000/" + BLOCK + "/seed.example:24100";
+    private static final String TEXT = "time-join:testnet/" + GENESIS + "/120000/" + BLOCK + "/seed.example:24100";
     private static final JoinLine LINE =
-            new JoinLine(
-                    "testnet", GENESIS, 120_000, BLOCK, List.of("seed.example:24100"), List.of());
+            new JoinLine("testnet", GENESIS, 120_000, BLOCK, List.of("seed.example:24100"), List.of());
 
     @Test
     void itIsOneTextThatAShellLeavesAsItIs() {
         JoinLine several =
-                new JoinLine(
-                        "mainnet",
-                        GENESIS,
-                        0,
-                        GENESIS,
-                        List.of("[2001:db8::1]:24000", "b:24001"),
-                        List.of());
+                new JoinLine("mainnet", GENESIS, 0, GENESIS, List.of("[2001:db8::1]:24000", "b:24001"), List.of());
 
         assertThat(LINE).hasToString(TEXT);
-        assertThat(several.toString())
-                .endsWith("/2001:db8::1:24000,b:24001")
-                .matches("[A-Za-z0-9:/.,-]+");
+        assertThat(several.toString()).endsWith("/2001:db8::1:24000,b:24001").matches("[A-Za-z0-9:/.,-]+");
         assertThat(JoinLine.parse(several.toString())).isEqualTo(several);
     }
 

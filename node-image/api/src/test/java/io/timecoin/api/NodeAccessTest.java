@@ -25,8 +25,8 @@ class NodeAccessTest {
         "/a/b%20c/,     /a/b%20c/,   /a/b%20c/status,   /a/b%20c/ws",
         "/node/?k=1#x,  /node/?k=1,  /node/status?k=1,  /node/ws?k=1"
     })
-    void everyRequestStaysBelowThePathOfTheUrl(
-            String path, String call, String status, String socket) throws IOException {
+    void everyRequestStaysBelowThePathOfTheUrl(String path, String call, String status, String socket)
+            throws IOException {
         List<String> requested = new CopyOnWriteArrayList<>();
         HttpServer proxy =
                 HttpServer.create(
@@ -46,8 +46,7 @@ class NodeAccessTest {
         try (RpcClient client = new RpcClient(node)) {
             assertThatThrownBy(() -> client.call("uptime")).hasMessageContaining("HTTP 404");
             assertThatThrownBy(client::status).hasMessageContaining("HTTP 404");
-            assertThatThrownBy(() -> RpcSocket.open(node, _ -> {}))
-                    .hasMessageContaining("HTTP 404");
+            assertThatThrownBy(() -> RpcSocket.open(node, _ -> {})).hasMessageContaining("HTTP 404");
         } finally {
             proxy.stop(0);
         }
@@ -59,17 +58,14 @@ class NodeAccessTest {
     void aTokenThatNoHeaderCanCarryIsSentAsAPassword() {
         URI url = URI.create("http://shop:other@127.0.0.1:1");
 
-        assertThat(new NodeAccess(url, Optional.of("token\n")).authorization())
-                .hasValue("Bearer token");
-        assertThat(new NodeAccess(url, Optional.of("a\nb")).authorization())
-                .hasValue("Basic OmEKYg==");
+        assertThat(new NodeAccess(url, Optional.of("token\n")).authorization()).hasValue("Bearer token");
+        assertThat(new NodeAccess(url, Optional.of("a\nb")).authorization()).hasValue("Basic OmEKYg==");
     }
 
     @Test
     void itsTextHasNoSecret() {
         URI url = URI.create("https://shop:secret@node.example/rpc?key=secret");
 
-        assertThat(new NodeAccess(url, Optional.of("secret")))
-                .hasToString("https://***@node.example/rpc?***");
+        assertThat(new NodeAccess(url, Optional.of("secret"))).hasToString("https://***@node.example/rpc?***");
     }
 }

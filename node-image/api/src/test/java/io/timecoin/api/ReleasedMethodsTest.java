@@ -63,10 +63,7 @@ class ReleasedMethodsTest {
         if (schema.has("items")) {
             add(place + "[]", schema.path("items"));
         }
-        schema.path("required")
-                .forEach(field -> today.add(place + "." + field.asText() + " is always there"));
-        schema.path("properties")
-                .properties()
-                .forEach(field -> add(place + "." + field.getKey(), field.getValue()));
+        schema.path("required").forEach(field -> today.add(place + "." + field.asText() + " is always there"));
+        schema.path("properties").properties().forEach(field -> add(place + "." + field.getKey(), field.getValue()));
     }
 }

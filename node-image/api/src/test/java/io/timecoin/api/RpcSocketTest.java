@@ -28,14 +28,10 @@ class RpcSocketTest {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             FutureTask<Socket> connection = new FutureTask<>(() -> echoParameters(server.accept()));
             Thread.startVirtualThread(connection);
-            NodeAccess node =
-                    new NodeAccess(
-                            URI.create("http://127.0.0.1:" + server.getLocalPort()),
-                            Optional.empty());
+            NodeAccess node = new NodeAccess(URI.create("http://127.0.0.1:" + server.getLocalPort()), Optional.empty());
 
             try (RpcSocket socket = RpcSocket.open(node, _ -> {})) {
-                assertThat(socket.call("listunspent", 1, null, "last"))
-                        .hasToString("[1,null,\"last\"]");
+                assertThat(socket.call("listunspent", 1, null, "last")).hasToString("[1,null,\"last\"]");
             }
             connection.get().close();
         }
@@ -57,16 +53,14 @@ class RpcSocketTest {
         return client;
     }
 
-    private static void handshake(DataInputStream in, OutputStream out)
-            throws IOException, NoSuchAlgorithmException {
+    private static void handshake(DataInputStream in, OutputStream out) throws IOException, NoSuchAlgorithmException {
         StringBuilder request = new StringBuilder();
         while (!request.toString().endsWith("\r\n\r\n")) {
             request.append((char) in.readUnsignedByte());
         }
         String key = request.toString().replaceFirst("(?is).*Sec-WebSocket-Key: (\\S+).*", "$1");
         byte[] accept =
-                MessageDigest.getInstance("SHA-1")
-                        .digest((key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII));
+                MessageDigest.getInstance("SHA-1").digest((key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII));
         String response =
                 String.join(
                         "\r\n",

@@ -16,8 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WalletQueriesTest {
-    private static final String BUSY =
-            "{'error':{'code':-32004,'message':'busy','data':{'reason':'BUSY'%s}}}";
+    private static final String BUSY = "{'error':{'code':-32004,'message':'busy','data':{'reason':'BUSY'%s}}}";
 
     private final List<String> progress = new ArrayList<>();
 
@@ -30,9 +29,7 @@ class WalletQueriesTest {
                                 "{'result':{'height':7,'addresses':[],'held':[],'held_complete':true}}"))
                 .map(WalletCalls.Summary::height)
                 .contains(7L);
-        assertThat(progress)
-                .containsExactly(
-                        "the node counts the coins: 40 %", "the node counts the coins: 80 %");
+        assertThat(progress).containsExactly("the node counts the coins: 40 %", "the node counts the coins: 80 %");
     }
 
     @Test
@@ -49,14 +46,12 @@ class WalletQueriesTest {
     private Optional<WalletCalls.Summary> summary(String... answers)
             throws IOException, RpcException, InterruptedException {
         Iterator<String> next = List.of(answers).iterator();
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
                 "/",
                 exchange -> {
                     try (exchange) {
-                        byte[] body =
-                                next.next().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+                        byte[] body = next.next().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
                         exchange.sendResponseHeaders(200, body.length);
                         exchange.getResponseBody().write(body);
                     }

@@ -35,9 +35,7 @@ public final class CommandException extends RuntimeException {
      */
     public static CommandException refused(String source, List<String> reasons) {
         return new CommandException(
-                ExitCode.BAD_INPUT,
-                source + " is refused; nothing was started or changed:\n  ",
-                reasons);
+                ExitCode.BAD_INPUT, source + " is refused; nothing was started or changed:\n  ", reasons);
     }
 
     /** Reports invalid input. */

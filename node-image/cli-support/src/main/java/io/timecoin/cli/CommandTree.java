@@ -7,14 +7,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** Holds a command and its subcommands, and builds their parsers on demand. Building all would slow every command. */
-public record CommandTree(
-        String name, Supplier<CommandLine> parser, List<CommandTree> subcommands) {
+public record CommandTree(String name, Supplier<CommandLine> parser, List<CommandTree> subcommands) {
     /** A command, annotated with {@link Command}, and its subcommands. */
     public static CommandTree of(Object command, List<CommandTree> subcommands) {
         return new CommandTree(
-                command.getClass().getAnnotation(Command.class).name(),
-                () -> new CommandLine(command),
-                subcommands);
+                command.getClass().getAnnotation(Command.class).name(), () -> new CommandLine(command), subcommands);
     }
 
     /** Commands without subcommands, each annotated with {@link Command}. */
@@ -27,8 +24,7 @@ public record CommandTree(
         if (arguments.isEmpty() || !List.of("help", "version").contains(arguments.getFirst())) {
             return arguments;
         }
-        return Stream.concat(arguments.stream().skip(1), Stream.of("--" + arguments.getFirst()))
-                .toList();
+        return Stream.concat(arguments.stream().skip(1), Stream.of("--" + arguments.getFirst())).toList();
     }
 
     /**

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Prompts on the terminal that is both standard input and standard output. It need not be the controlling terminal:
- * a command under {@code su -c} has none.
+ * Prompts on the terminal that is both standard input and standard output. It need not be the controlling terminal: a
+ * command under {@code su -c} has none.
  */
 record ConsolePrompter(Console console) implements Prompter {
     @Override
@@ -26,7 +26,9 @@ record ConsolePrompter(Console console) implements Prompter {
         }
     }
 
-    /** Empty in a container without stty, which has no shell to suspend to either. The console hides the input itself. */
+    /**
+     * Empty in a container without stty, which has no shell to suspend to either. The console hides the input itself.
+     */
     private static Optional<SecretInput> guard() {
         try {
             return Optional.of(SecretInput.on(ProcessBuilder.Redirect.INHERIT));

@@ -74,9 +74,7 @@ final class ControllingTerminal implements Prompter {
     @Override
     public boolean isStandardInput() throws IOException {
         Process test =
-                new ProcessBuilder("/bin/sh", "-c", "test -t 0")
-                        .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+                new ProcessBuilder("/bin/sh", "-c", "test -t 0").redirectInput(ProcessBuilder.Redirect.INHERIT).start();
         return test.onExit().join().exitValue() == 0;
     }
 

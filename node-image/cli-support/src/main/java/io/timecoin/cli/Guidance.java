@@ -5,7 +5,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** What the running command adds to its messages: its last words after Ctrl-C, and the paths and options that its hints need. */
+/**
+ * What the running command adds to its messages: its last words after Ctrl-C, and the paths and options that its hints
+ * need.
+ */
 public final class Guidance {
     private final ProgramPaths programs;
 
@@ -29,8 +32,8 @@ public final class Guidance {
     }
 
     /**
-     * Once the process is interrupted, this never returns to the command's thread: the notice that was printed must stay true
-     * until the process has ended. Other threads may be shutdown hooks, for which the process waits.
+     * Once the process is interrupted, this never returns to the command's thread: the notice that was printed must
+     * stay true until the process has ended. Other threads may be shutdown hooks, for which the process waits.
      */
     void setNotice(Supplier<String> next) {
         synchronized (this) {

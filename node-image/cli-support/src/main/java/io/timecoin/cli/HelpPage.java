@@ -27,8 +27,7 @@ public record HelpPage(List<Entry> mainJob, List<Task> tasks, List<String> examp
     /** The first word of each command that the page names. */
     public List<String> commands() {
         return Stream.concat(
-                        mainJob.stream().map(Entry::usage),
-                        tasks.stream().flatMap(task -> task.commands().stream()))
+                        mainJob.stream().map(Entry::usage), tasks.stream().flatMap(task -> task.commands().stream()))
                 .map(usage -> usage.split(" ", -1)[0])
                 .distinct()
                 .toList();
@@ -50,8 +49,7 @@ public record HelpPage(List<Entry> mainJob, List<Task> tasks, List<String> examp
         lines.add("");
         tasks.forEach(task -> lines.addAll(list(row.formatted(task.title()), task.commands())));
         lines.add("");
-        lines.add(
-                "COMMAND --help explains one; --help-all lists all, and the exit codes. Examples:");
+        lines.add("COMMAND --help explains one; --help-all lists all, and the exit codes. Examples:");
         examples.forEach(example -> lines.add("  " + example));
         return lines;
     }

@@ -18,8 +18,7 @@ public final class InputParser {
     /** The URI scheme of payment links. */
     private static final Pattern SCHEME = Pattern.compile("^time:(//)?", Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern UNIT =
-            Pattern.compile("^TIME\\s*|\\s*TIME$", Pattern.CASE_INSENSITIVE);
+    private static final Pattern UNIT = Pattern.compile("^TIME\\s*|\\s*TIME$", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern PLAIN = Pattern.compile("[0-9]+(\\.[0-9]+)?");
 
@@ -46,8 +45,7 @@ public final class InputParser {
     public static Hash transactionId(String text) {
         String id = token(text);
         if (!TRANSACTION.matcher(id).matches()) {
-            throw CommandException.badInput(
-                    "\"" + text + "\" is not a transaction ID: expected 64 hex digits");
+            throw CommandException.badInput("\"" + text + "\" is not a transaction ID: expected 64 hex digits");
         }
         return Hash.fromHex(id);
     }
@@ -58,8 +56,7 @@ public final class InputParser {
      * @throws CommandException if it is invalid
      */
     public static Address address(String text) {
-        return CommandException.validate(
-                "\"" + text + "\" is no address: ", () -> Address.parse(token(text)));
+        return CommandException.validate("\"" + text + "\" is no address: ", () -> Address.parse(token(text)));
     }
 
     /**
@@ -93,9 +90,7 @@ public final class InputParser {
         }
         if (grouped.matches()) {
             String whole = grouped.group("whole").replaceAll("[^0-9]", "");
-            return Optional.ofNullable(grouped.group("decimals"))
-                    .map(decimals -> whole + "." + decimals)
-                    .orElse(whole);
+            return Optional.ofNullable(grouped.group("decimals")).map(decimals -> whole + "." + decimals).orElse(whole);
         }
         return number;
     }

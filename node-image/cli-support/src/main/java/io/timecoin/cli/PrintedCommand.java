@@ -7,16 +7,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A command that a message tells the user to run, such as {@code timenet start gold-0} in "down until timenet start gold-0, or
- * until a rollout". It ends with the last argument before a punctuation mark or the next command. A word of small letters is
- * taken for prose unless it is the subcommand, follows an option, or comes shortly before another argument.
+ * A command that a message tells the user to run, such as {@code timenet start gold-0} in "down until timenet start
+ * gold-0, or until a rollout". It ends with the last argument before a punctuation mark or the next command. A word of
+ * small letters is taken for prose unless it is the subcommand, follows an option, or comes shortly before another
+ * argument.
  *
  * @param start the index in the message of its first character
  * @param words the program, the subcommand and the arguments
  */
 public record PrintedCommand(int start, List<String> words) {
-    private static final String PROGRAM =
-            "(?:timenet|time-cli|time-node|kubectl|docker|curl|export)";
+    private static final String PROGRAM = "(?:timenet|time-cli|time-node|kubectl|docker|curl|export)";
 
     /** A word without the punctuation that follows it. */
     private static final String WORD = "[^\\s,;()`]*[^\\s,;()`.:]";
@@ -57,14 +57,12 @@ public record PrintedCommand(int start, List<String> words) {
      *
      * @param options returns the words to add to a command, or none
      */
-    public static String addOptions(
-            String message, Function<PrintedCommand, List<String>> options) {
+    public static String addOptions(String message, Function<PrintedCommand, List<String>> options) {
         StringBuilder completed = new StringBuilder(message);
         for (PrintedCommand command : in(message).reversed()) {
             List<String> added = options.apply(command);
             if (!added.isEmpty()) {
-                completed.insert(
-                        command.start + command.name().length(), " " + String.join(" ", added));
+                completed.insert(command.start + command.name().length(), " " + String.join(" ", added));
             }
         }
         return completed.toString();
@@ -72,9 +70,7 @@ public record PrintedCommand(int start, List<String> words) {
 
     /** Returns an argument as a shell needs it: in quotes if it has a space or another special character. */
     public static String quote(String argument) {
-        return argument.matches("[\\w./:=@%+,-]+")
-                ? argument
-                : "'" + argument.replace("'", "'\\''") + "'";
+        return argument.matches("[\\w./:=@%+,-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 
     /** The program and its subcommand, such as {@code timenet up} or {@code time-cli wallet balance}. */

@@ -5,14 +5,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How the user's shell reaches the programs that messages suggest: by name if they are in its PATH, and otherwise by a path such
- * as {@code ./timenet}.
+ * How the user's shell reaches the programs that messages suggest: by name if they are in its PATH, and otherwise by a
+ * path such as {@code ./timenet}.
  */
 public record ProgramPaths(String timenet, String timeCli) {
     /** Both programs are in the PATH. */
     public static final ProgramPaths IN_PATH = new ProgramPaths("timenet", "time-cli");
 
-    /** These tell a command from prose, as in "another timenet is building" and "kind cluster timenet with one node". */
+    /**
+     * These tell a command from prose, as in "another timenet is building" and "kind cluster timenet with one node".
+     */
     private static final List<String> TIMENET_COMMANDS =
             List.of(
                     """
@@ -38,16 +40,13 @@ public record ProgramPaths(String timenet, String timeCli) {
     public String apply(String message) {
         return SUGGESTED
                 .matcher(message)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(
-                                quoted(found.group().equals("timenet") ? timenet : timeCli)));
+                .replaceAll(
+                        found -> Matcher.quoteReplacement(quoted(found.group().equals("timenet") ? timenet : timeCli)));
     }
 
     /** Only the folder is quoted, so that the command is still found as a {@link PrintedCommand}. */
     private static String quoted(String path) {
         int slash = path.lastIndexOf('/');
-        return slash <= 0
-                ? path
-                : PrintedCommand.quote(path.substring(0, slash)) + path.substring(slash);
+        return slash <= 0 ? path : PrintedCommand.quote(path.substring(0, slash)) + path.substring(slash);
     }
 }

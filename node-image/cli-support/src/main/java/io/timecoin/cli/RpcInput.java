@@ -15,8 +15,7 @@ public final class RpcInput {
     /** Precedes the secret in the {@code .cookie} that a node writes for Bitcoin Core clients. */
     private static final Pattern COOKIE_USER = Pattern.compile("^__cookie__:");
 
-    private static final Pattern UNDERSCORE_IN_HOST =
-            Pattern.compile("https?://([^/]*@)?[^/@:?]*_[^@]*");
+    private static final Pattern UNDERSCORE_IN_HOST = Pattern.compile("https?://([^/]*@)?[^/@:?]*_[^@]*");
 
     private RpcInput() {}
 
@@ -41,9 +40,7 @@ public final class RpcInput {
 
     private static CommandException notAUrl(String text, String cause) {
         // Without a scheme, nothing marks where a password begins.
-        String shown =
-                Secrets.maskUrls(
-                        text.contains("://") ? text : text.replaceFirst("(?s).*@", "***@"));
+        String shown = Secrets.maskUrls(text.contains("://") ? text : text.replaceFirst("(?s).*@", "***@"));
         return CommandException.badInput(
                 "\"%s\" is not the URL of a node, such as http://127.0.0.1:24101%s%s"
                         .formatted(shown, cause, advice(text.strip())));
@@ -71,8 +68,7 @@ public final class RpcInput {
             throw CommandException.failed(file + " cannot be read: " + e.getMessage());
         }
         if (token.contains("\n")) {
-            throw CommandException.badInput(
-                    file + " has more than one line; a token file holds only the token");
+            throw CommandException.badInput(file + " has more than one line; a token file holds only the token");
         }
         if (!token.isEmpty() && !Secrets.fitsHeader(token)) {
             throw CommandException.badInput(

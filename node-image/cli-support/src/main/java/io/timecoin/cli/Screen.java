@@ -41,8 +41,7 @@ public final class Screen implements AutoCloseable {
                 return Optional.empty();
             }
             String[] numbers = text.strip().split(" ", -1);
-            return Optional.of(
-                    new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
+            return Optional.of(new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
         }
     }
 
@@ -55,28 +54,25 @@ public final class Screen implements AutoCloseable {
         return measure(stty, Process::getInputStream).orElse(Size.DEFAULT);
     }
 
-    /** Returns the width of standard output (1) or standard error (2); empty unless it is a terminal that knows its size. */
+    /**
+     * Returns the width of standard output (1) or standard error (2); empty unless it is a terminal that knows its
+     * size.
+     */
     static Optional<Integer> columnsOf(int descriptor) {
         // The stream that is measured is inherited, so the answer comes through the other one.
         ProcessBuilder stty =
                 new ProcessBuilder(
                         "/bin/sh",
                         "-c",
-                        "test -t %1$d && stty size <&%1$d >&%2$d 2>/dev/null"
-                                .formatted(descriptor, 3 - descriptor));
+                        "test -t %1$d && stty size <&%1$d >&%2$d 2>/dev/null".formatted(descriptor, 3 - descriptor));
         Optional<Size> size =
                 descriptor == 1
-                        ? measure(
-                                stty.redirectOutput(ProcessBuilder.Redirect.INHERIT),
-                                Process::getErrorStream)
-                        : measure(
-                                stty.redirectError(ProcessBuilder.Redirect.INHERIT),
-                                Process::getInputStream);
+                        ? measure(stty.redirectOutput(ProcessBuilder.Redirect.INHERIT), Process::getErrorStream)
+                        : measure(stty.redirectError(ProcessBuilder.Redirect.INHERIT), Process::getInputStream);
         return size.map(Size::columns);
     }
 
-    private static Optional<Size> measure(
-            ProcessBuilder stty, Function<Process, InputStream> answer) {
+    private static Optional<Size> measure(ProcessBuilder stty, Function<Process, InputStream> answer) {
         try (InputStream printed = answer.apply(stty.start())) {
             return Size.parse(new String(printed.readAllBytes(), StandardCharsets.US_ASCII));
         } catch (IOException withoutStty) {

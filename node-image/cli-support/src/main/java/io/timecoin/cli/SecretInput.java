@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns off a terminal's echo and its suspend key until it is closed. After Ctrl-Z the shell would turn the echo on again,
- * and leave it on after {@code fg}. Java has no way to set either, so this runs {@code stty}.
+ * Turns off a terminal's echo and its suspend key until it is closed. After Ctrl-Z the shell would turn the echo on
+ * again, and leave it on after {@code fg}. Java has no way to set either, so this runs {@code stty}.
  */
 final class SecretInput implements AutoCloseable {
     private static final Pattern SUSPEND_KEY = Pattern.compile("\\bsusp = (\\^.)");
@@ -23,7 +23,9 @@ final class SecretInput implements AutoCloseable {
         this.terminal = terminal;
     }
 
-    /** @throws IOException if stty is missing or fails */
+    /**
+     * @throws IOException if stty is missing or fails
+     */
     static SecretInput on(ProcessBuilder.Redirect terminal) throws IOException {
         SecretInput input = new SecretInput(terminal);
         // The hook stays, because removing it fails during a shutdown.
@@ -66,8 +68,7 @@ final class SecretInput implements AutoCloseable {
 
     /** Passes the terminal as standard input, because Linux and macOS have different options to name it. */
     private String stty(List<String> arguments) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder("stty").redirectInput(terminal).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder("stty").redirectInput(terminal).redirectErrorStream(true);
         builder.command().addAll(arguments);
         Process stty = builder.start();
         String printed = new String(stty.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

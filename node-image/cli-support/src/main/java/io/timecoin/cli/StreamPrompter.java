@@ -24,9 +24,7 @@ record StreamPrompter(InputStream in, PrintStream out, Charset charset) implemen
             line.write(next);
             next = in.read();
         }
-        return next < 0 && line.size() == 0
-                ? Optional.empty()
-                : Optional.of(line.toString(charset));
+        return next < 0 && line.size() == 0 ? Optional.empty() : Optional.of(line.toString(charset));
     }
 
     @Override

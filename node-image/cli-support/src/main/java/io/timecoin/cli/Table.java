@@ -46,8 +46,8 @@ public record Table(List<String> header, List<List<String>> rows, List<String> o
     }
 
     /**
-     * The lines within a width in characters. If need be, the widest columns move below their rows. Optional columns fill
-     * the room that is left. No word is cut, so that an ID can be copied.
+     * The lines within a width in characters. If need be, the widest columns move below their rows. Optional columns
+     * fill the room that is left. No word is cut, so that an ID can be copied.
      */
     public List<String> lines(int maxWidth) {
         List<Integer> widths = IntStream.range(0, header.size()).mapToObj(this::width).toList();
@@ -59,9 +59,7 @@ public record Table(List<String> header, List<List<String>> rows, List<String> o
         TreeSet<Integer> below = new TreeSet<>();
         while (columns.size() > 1 && total(columns, widths) > maxWidth) {
             Integer widest =
-                    Collections.max(
-                            columns.tailSet(columns.first(), false),
-                            Comparator.comparing(widths::get));
+                    Collections.max(columns.tailSet(columns.first(), false), Comparator.comparing(widths::get));
             columns.remove(widest);
             below.add(widest);
         }
@@ -77,16 +75,13 @@ public record Table(List<String> header, List<List<String>> rows, List<String> o
             lines.add(line(row, columns, widths));
             below.stream()
                     .filter(column -> !EMPTY.contains(row.get(column)))
-                    .forEach(column ->
-                            lines.addAll(detail(header.get(column), row.get(column), maxWidth)));
+                    .forEach(column -> lines.addAll(detail(header.get(column), row.get(column), maxWidth)));
         }
         return List.copyOf(lines);
     }
 
     private int width(int column) {
-        return rows.stream()
-                .mapToInt(row -> row.get(column).length())
-                .reduce(header.get(column).length(), Math::max);
+        return rows.stream().mapToInt(row -> row.get(column).length()).reduce(header.get(column).length(), Math::max);
     }
 
     private static int total(Set<Integer> columns, List<Integer> widths) {

@@ -58,21 +58,14 @@ public record Terminal(
     }
 
     /** Creates a terminal that prompts on these streams if it is interactive, and never on that of the process. */
-    public Terminal(
-            PrintStream out,
-            PrintStream err,
-            boolean interactive,
-            InputStream in,
-            Capabilities capabilities) {
+    public Terminal(PrintStream out, PrintStream err, boolean interactive, InputStream in, Capabilities capabilities) {
         this(
                 out,
                 err,
                 interactive,
                 in,
                 capabilities,
-                interactive
-                        ? Optional.of(new StreamPrompter(in, err, StandardCharsets.UTF_8))
-                        : Optional.empty(),
+                interactive ? Optional.of(new StreamPrompter(in, err, StandardCharsets.UTF_8)) : Optional.empty(),
                 new Guidance(ProgramPaths.IN_PATH));
     }
 
@@ -88,8 +81,7 @@ public record Terminal(
 
     /** The streams of this process. */
     public static Terminal ofProcess() {
-        Optional<Console> console =
-                Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        Optional<Console> console = Optional.ofNullable(System.console()).filter(Console::isTerminal);
         boolean watched = console.isPresent();
         Capabilities capabilities = watched ? Capabilities.of(System.getenv()) : Capabilities.NONE;
         return new Terminal(
@@ -105,16 +97,13 @@ public record Terminal(
     /** Returns a terminal for the same command that prints everything to standard error, and redraws nothing. */
     public Terminal onlyErr() {
         return new Terminal(
-                err,
-                err,
-                false,
-                InputStream.nullInputStream(),
-                Capabilities.NONE,
-                Optional.empty(),
-                guidance);
+                err, err, false, InputStream.nullInputStream(), Capabilities.NONE, Optional.empty(), guidance);
     }
 
-    /** Like {@link #execute(CommandLine, String...)}, with this page for {@code --help} and the parser's for {@code --help-all}. */
+    /**
+     * Like {@link #execute(CommandLine, String...)}, with this page for {@code --help} and the parser's for {@code
+     * --help-all}.
+     */
     public int execute(CommandLine program, HelpPage page, List<String> arguments) {
         if (arguments.equals(List.of(HELP_ALL))) {
             return execute(program, "--help");
@@ -123,11 +112,8 @@ public record Terminal(
             return execute(program, arguments.toArray(String[]::new));
         }
         String name = program.getCommandName();
-        List<String> lines =
-                page.lines(name, program.getCommandSpec().usageMessage().description()[0]);
-        lines.stream()
-                .map(this::withHints)
-                .forEach(arguments.isEmpty() ? err::println : out::println);
+        List<String> lines = page.lines(name, program.getCommandSpec().usageMessage().description()[0]);
+        lines.stream().map(this::withHints).forEach(arguments.isEmpty() ? err::println : out::println);
         return checked(name, (arguments.isEmpty() ? ExitCode.BAD_INPUT : ExitCode.OK).number());
     }
 
@@ -171,14 +157,17 @@ public record Terminal(
     }
 
     /**
-     * Sets what the command says if Ctrl-C or SIGTERM ends it from now on: what was done, what continues, and how to check.
-     * Call it before the step that makes the previous notice untrue. It does not return once that one is being printed.
+     * Sets what the command says if Ctrl-C or SIGTERM ends it from now on: what was done, what continues, and how to
+     * check. Call it before the step that makes the previous notice untrue. It does not return once that one is being
+     * printed.
      */
     public void onInterrupt(String notice) {
         onInterrupt(() -> notice);
     }
 
-    /** Like {@link #onInterrupt(String)}, for a notice that another thread computes at the interrupt. It must not block. */
+    /**
+     * Like {@link #onInterrupt(String)}, for a notice that another thread computes at the interrupt. It must not block.
+     */
     public void onInterrupt(Supplier<String> notice) {
         guidance.setNotice(notice);
     }
@@ -193,7 +182,10 @@ public record Terminal(
         return guidance.notice().map(Supplier::get);
     }
 
-    /** Passes the further messages of this command through a function, which adds options to their {@link PrintedCommand}s. */
+    /**
+     * Passes the further messages of this command through a function, which adds options to their {@link
+     * PrintedCommand}s.
+     */
     public void completeHints(UnaryOperator<String> completion) {
         guidance.setCompletion(completion);
     }
@@ -250,9 +242,7 @@ public record Terminal(
 
     private String fit(String message, PrintStream stream, int descriptor) {
         String text = withHints(message);
-        if (text.length() <= SHORT_MESSAGE
-                || prompter.isEmpty()
-                || !(stream instanceof CheckedOutput)) {
+        if (text.length() <= SHORT_MESSAGE || prompter.isEmpty() || !(stream instanceof CheckedOutput)) {
             return text;
         }
         return Screen.columnsOf(descriptor).map(width -> WordWrap.wrap(text, width)).orElse(text);
@@ -287,8 +277,7 @@ public record Terminal(
         }
         guidance.setPrompting(true);
         try {
-            String answer =
-                    prompter.get().readLine(withHints(question) + " [y/N] ").orElse("").strip();
+            String answer = prompter.get().readLine(withHints(question) + " [y/N] ").orElse("").strip();
             return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
         } finally {
             guidance.setPrompting(false);

@@ -14,8 +14,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /**
  * Reports a wrong command line as the error, a suggestion and a pointer to the help.
  *
- * @param habits maps words that people try, such as {@code backup} or {@code wallet pay}, to the command that does the job;
- *     neither has the program's name
+ * @param habits maps words that people try, such as {@code backup} or {@code wallet pay}, to the command that does the
+ *     job; neither has the program's name
  */
 public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, String> habits)
         implements IParameterExceptionHandler {
@@ -43,9 +43,7 @@ public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, Strin
         if (!command.subcommands().isEmpty() && message.contains("subcommand")) {
             return List.of(
                     "%s needs a command: %s"
-                            .formatted(
-                                    command.name(),
-                                    String.join(", ", command.subcommands().keySet())));
+                            .formatted(command.name(), String.join(", ", command.subcommands().keySet())));
         }
         String error = message.replaceFirst("^Error: ", "");
         return List.of(Character.toLowerCase(error.charAt(0)) + error.substring(1));
@@ -56,21 +54,16 @@ public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, Strin
             // The value may be a secret.
             String option = word.split("=", 2)[0];
             List<String> known =
-                    command.options().stream()
-                            .filter(one -> !one.hidden())
-                            .map(one -> one.longestName())
-                            .toList();
+                    command.options().stream().filter(one -> !one.hidden()).map(one -> one.longestName()).toList();
             return withSuggestions(
-                    "%s has no option %s".formatted(command.name(), option),
-                    Spelling.closest(option, known));
+                    "%s has no option %s".formatted(command.name(), option), Spelling.closest(option, known));
         }
         if (command.subcommands().isEmpty()) {
             return List.of(
                     word.length() >= MIN_SECRET_LENGTH && Secrets.mayBeSecret(word)
                             ? "%s does not expect the argument of %d characters, which is not shown because it may be secret"
                                     .formatted(command.name(), word.length())
-                            : "%s does not expect the argument \"%s\""
-                                    .formatted(command.name(), word));
+                            : "%s does not expect the argument \"%s\"".formatted(command.name(), word));
         }
         String group = (command.qualifiedName() + " ").substring(tree.name().length() + 1);
         return withSuggestions(
@@ -85,19 +78,13 @@ public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, Strin
             return List.of(habit);
         }
         Map<String, List<String>> byName =
-                paths(tree)
-                        .collect(
-                                Collectors.groupingBy(
-                                        path -> path.substring(path.lastIndexOf(' ') + 1)));
+                paths(tree).collect(Collectors.groupingBy(path -> path.substring(path.lastIndexOf(' ') + 1)));
         List<String> close =
                 Spelling.closest(word, byName.keySet().stream().sorted().toList()).stream()
                         .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
                         .toList();
         List<String> inGroup =
-                close.stream()
-                        .filter(path ->
-                                path.startsWith(group) && path.indexOf(' ', group.length()) < 0)
-                        .toList();
+                close.stream().filter(path -> path.startsWith(group) && path.indexOf(' ', group.length()) < 0).toList();
         return inGroup.isEmpty() ? close : inGroup;
     }
 
@@ -105,8 +92,7 @@ public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, Strin
         return group.subcommands().stream()
                 .flatMap(command ->
                         Stream.concat(
-                                Stream.of(command.name()),
-                                paths(command).map(path -> command.name() + " " + path)));
+                                Stream.of(command.name()), paths(command).map(path -> command.name() + " " + path)));
     }
 
     private static List<String> withSuggestions(String error, List<String> suggestions) {

@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Breaks the lines of a message between words. A word or a {@link PrintedCommand} that is longer than a line stays whole, so
- * that it can be pasted. A broken line keeps its last space, and continues with a deeper indent.
+ * Breaks the lines of a message between words. A word or a {@link PrintedCommand} that is longer than a line stays
+ * whole, so that it can be pasted. A broken line keeps its last space, and continues with a deeper indent.
  */
 public final class WordWrap {
     private static final String INDENT = "  ";

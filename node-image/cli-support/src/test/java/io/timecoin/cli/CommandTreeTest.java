@@ -19,8 +19,7 @@ class CommandTreeTest {
     @Command(name = "list")
     private static final class ListAll {}
 
-    private final CommandTree tree =
-            CommandTree.of(new Root(), CommandTree.leaves(new Pay(), new ListAll()));
+    private final CommandTree tree = CommandTree.of(new Root(), CommandTree.leaves(new Pay(), new ListAll()));
 
     @Test
     void onlyTheNamedSubcommandIsBuilt() {
@@ -42,7 +41,6 @@ class CommandTreeTest {
         assertThat(CommandTree.withHelpAsOption(List.of("help", "image", "ls")))
                 .containsExactly("image", "ls", "--help");
         assertThat(CommandTree.withHelpAsOption(List.of("version"))).containsExactly("--version");
-        assertThat(CommandTree.withHelpAsOption(List.of("logs", "help")))
-                .containsExactly("logs", "help");
+        assertThat(CommandTree.withHelpAsOption(List.of("logs", "help"))).containsExactly("logs", "help");
     }
 }

@@ -59,8 +59,7 @@ class InputParserTest {
     void anAmbiguousAmountIsRefusedWithBothReadings(String text, String one, String other) {
         assertThatThrownBy(() -> InputParser.amount(text))
                 .isInstanceOfSatisfying(
-                        CommandException.class,
-                        refused -> assertThat(refused.exitCode()).isEqualTo(ExitCode.BAD_INPUT))
+                        CommandException.class, refused -> assertThat(refused.exitCode()).isEqualTo(ExitCode.BAD_INPUT))
                 .hasMessageContaining("can be " + one + " or " + other + " TIME");
     }
 

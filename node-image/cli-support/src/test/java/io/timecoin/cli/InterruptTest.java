@@ -62,8 +62,7 @@ class InterruptTest {
     private String interrupted(String command) throws IOException {
         PseudoTerminal.launcher(home.resolve("pay"), Program.class);
         try (PseudoTerminal terminal =
-                new PseudoTerminal(
-                        home, "stty cols 40 rows 24; trap : INT; " + command + "; echo exit $?")) {
+                new PseudoTerminal(home, "stty cols 40 rows 24; trap : INT; " + command + "; echo exit $?")) {
             terminal.answer("Passphrase: ", PseudoTerminal.CTRL_C);
             return terminal.finish();
         }

@@ -53,8 +53,7 @@ class MessageTextsTest {
                         command -> command.words().contains("-n") ? List.of() : List.of("-n", "b"));
 
         assertThat(completed)
-                .isEqualTo(
-                        "run timenet stop -n b NODE and timenet up -n a, then time-cli wallet balance -n b");
+                .isEqualTo("run timenet stop -n b NODE and timenet up -n a, then time-cli wallet balance -n b");
     }
 
     @Test
@@ -65,10 +64,7 @@ class MessageTextsTest {
 
         assertThat(wrapped.lines())
                 .containsExactly(
-                        "gold-0 is down until ",
-                        "  timenet start -n joined gold-0, ",
-                        "  or later",
-                        "  short");
+                        "gold-0 is down until ", "  timenet start -n joined gold-0, ", "  or later", "  short");
         assertThat(WordWrap.unwrap(wrapped)).isEqualTo(message);
     }
 }

@@ -11,11 +11,9 @@ class ProgramPathsTest {
 
     @Test
     void eachCommandGetsItsPathOnce() {
-        String completed =
-                CHECKOUT.apply("timenet up starts it; then time-cli send, or see timenet --help");
+        String completed = CHECKOUT.apply("timenet up starts it; then time-cli send, or see timenet --help");
 
-        assertThat(completed)
-                .isEqualTo("./timenet up starts it; then ./time-cli send, or see ./timenet --help");
+        assertThat(completed).isEqualTo("./timenet up starts it; then ./time-cli send, or see ./timenet --help");
         assertThat(CHECKOUT.apply(completed)).isEqualTo(completed);
     }
 

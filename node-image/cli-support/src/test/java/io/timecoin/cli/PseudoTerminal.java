@@ -43,8 +43,7 @@ public final class PseudoTerminal implements AutoCloseable {
         assumeInstalled("perl");
         // A build that a script starts in the background ignores SIGINT, and no shell can undo
         // that.
-        ProcessBuilder builder =
-                new ProcessBuilder("perl", "-e", "$SIG{INT} = 'DEFAULT'; exec @ARGV");
+        ProcessBuilder builder = new ProcessBuilder("perl", "-e", "$SIG{INT} = 'DEFAULT'; exec @ARGV");
         builder.command()
                 .addAll(
                         OS.MAC.isCurrentOs()
@@ -107,7 +106,9 @@ public final class PseudoTerminal implements AutoCloseable {
         type(keys);
     }
 
-    /** Waits until the terminal's last text is one of these prompts, and returns what it has shown since the last one. */
+    /**
+     * Waits until the terminal's last text is one of these prompts, and returns what it has shown since the last one.
+     */
     public String await(Collection<String> prompts) throws IOException {
         while (prompts.stream().noneMatch(this::isLast)) {
             assertThat(readMore()).as("one of the prompts %s after: %s", prompts, shown).isTrue();

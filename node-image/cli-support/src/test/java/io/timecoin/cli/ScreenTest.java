@@ -37,14 +37,8 @@ class ScreenTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "xterm-256color, '', COLOURED",
-        "xterm-256color, 1, PLAIN",
-        "dumb, '', NONE",
-        "'', '', NONE"
-    })
+    @CsvSource({"xterm-256color, '', COLOURED", "xterm-256color, 1, PLAIN", "dumb, '', NONE", "'', '', NONE"})
     void variablesSayWhatMayBeDrawn(String type, String noColour, Terminal.Capabilities expected) {
-        assertThat(Terminal.Capabilities.of(Map.of("TERM", type, "NO_COLOR", noColour)))
-                .isEqualTo(expected);
+        assertThat(Terminal.Capabilities.of(Map.of("TERM", type, "NO_COLOR", noColour))).isEqualTo(expected);
     }
 }

@@ -13,8 +13,7 @@ class TableTest {
                         List.of("NODE", "TIER", "PID"),
                         List.of(List.of("gold-0", "Gold", "7"), List.of("free-0", "Free", "")));
 
-        assertThat(table.lines())
-                .containsExactly("NODE    TIER  PID", "gold-0  Gold  7", "free-0  Free");
+        assertThat(table.lines()).containsExactly("NODE    TIER  PID", "gold-0  Gold  7", "free-0  Free");
     }
 
     @Test
@@ -28,10 +27,8 @@ class TableTest {
                         List.of("RPC", "PID"));
 
         assertThat(table.lines(80)).isEqualTo(table.lines());
-        assertThat(table.lines(50).getFirst().split(" +", -1))
-                .containsExactly("NODE", "STATE", "RPC");
-        assertThat(table.lines(45).getFirst().split(" +", -1))
-                .containsExactly("NODE", "PID", "STATE");
+        assertThat(table.lines(50).getFirst().split(" +", -1)).containsExactly("NODE", "STATE", "RPC");
+        assertThat(table.lines(45).getFirst().split(" +", -1)).containsExactly("NODE", "PID", "STATE");
         assertThat(table.lines(24))
                 .containsExactly(
                         "NODE  PID  RPC",

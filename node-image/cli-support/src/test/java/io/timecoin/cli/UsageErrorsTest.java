@@ -97,8 +97,7 @@ class UsageErrorsTest {
                                 CommandTree.of(new Wallet(), CommandTree.leaves(new Resend()))));
         return terminal.execute(
                 tree.commandLine(List.of(arguments))
-                        .setParameterExceptionHandler(
-                                new UsageErrors(terminal, tree, Map.of("pay", "send AMOUNT"))),
+                        .setParameterExceptionHandler(new UsageErrors(terminal, tree, Map.of("pay", "send AMOUNT"))),
                 PAGE,
                 List.of(arguments));
     }

@@ -90,10 +90,6 @@ class CorePurityTest {
 
     @Test
     void theCoreHasNoCollectionWhoseOrderDependsOnTheProcess() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .belongToAnyOf(HashMap.class, HashSet.class)
-                .check(CORE);
+        noClasses().should().dependOnClassesThat().belongToAnyOf(HashMap.class, HashSet.class).check(CORE);
     }
 }

@@ -5,8 +5,8 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Installs the node's native SHA-256 and AES for tests, because Java's own take half of a simulation's time under C1. This applies to every
- * module that depends on these fixtures.
+ * Installs the node's native SHA-256 and AES for tests, because Java's own take half of a simulation's time under C1.
+ * This applies to every module that depends on these fixtures.
  */
 public final class NativeCryptography implements LauncherSessionListener {
     @Override

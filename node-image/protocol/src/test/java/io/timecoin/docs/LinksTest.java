@@ -38,15 +38,13 @@ class LinksTest {
     private static final Pattern NEXT_LINE = Pattern.compile("\\s*\\R\\s*(?:\\*|//|#)?\\s*");
 
     /** Matches a page name, and the text after it if that looks like a section name. */
-    private static final Pattern CITATION =
-            Pattern.compile("([\\w/-]+\\.md)\\b(?:, (?=\\p{Lu})([^.;:)]+))?");
+    private static final Pattern CITATION = Pattern.compile("([\\w/-]+\\.md)\\b(?:, (?=\\p{Lu})([^.;:)]+))?");
 
     /** Matches a class name with an optional method. */
     private static final Pattern NAME_OF_CODE = Pattern.compile("`(\\p{Lu}\\w+(?:\\.\\w+)?)`");
 
     /** Matches the manifest paths in the manual's commands. */
-    private static final Pattern MANIFEST =
-            Pattern.compile("\\bmanifests/[\\w/-]+(?:\\.yaml|\\.json)?");
+    private static final Pattern MANIFEST = Pattern.compile("\\bmanifests/[\\w/-]+(?:\\.yaml|\\.json)?");
 
     private static final Pattern DECISION = Pattern.compile("\\b[Dd]ecision (\\d+)");
 
@@ -88,10 +86,7 @@ class LinksTest {
         String[] parts = target.split("#", 2);
         Path file = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
         return Files.exists(file)
-                && (parts.length == 1
-                        || headings(file).stream()
-                                .map(LinksTest::anchor)
-                                .anyMatch(parts[1]::equals));
+                && (parts.length == 1 || headings(file).stream().map(LinksTest::anchor).anyMatch(parts[1]::equals));
     }
 
     @Test
@@ -119,9 +114,7 @@ class LinksTest {
         for (Path page : files(".md")) {
             MANIFEST.matcher(Files.readString(page)).results().forEach(m -> named.add(m.group()));
         }
-        assertThat(named)
-                .hasSizeGreaterThan(2)
-                .allMatch(name -> Files.exists(PROJECT.resolve(name)));
+        assertThat(named).hasSizeGreaterThan(2).allMatch(name -> Files.exists(PROJECT.resolve(name)));
     }
 
     @Test
@@ -166,15 +159,13 @@ class LinksTest {
                         .filter(Files::exists)
                         .findFirst()
                         .orElse(null);
-        return file != null
-                && (section == null || headings(file).stream().anyMatch(section::startsWith));
+        return file != null && (section == null || headings(file).stream().anyMatch(section::startsWith));
     }
 
     private List<String> headings(Path page) throws IOException {
         List<String> headings = headingsOfPages.get(page);
         if (headings == null) {
-            headings =
-                    HEADING.matcher(Files.readString(page)).results().map(m -> m.group(1)).toList();
+            headings = HEADING.matcher(Files.readString(page)).results().map(m -> m.group(1)).toList();
             headingsOfPages.put(page, headings);
         }
         return headings;
@@ -182,9 +173,7 @@ class LinksTest {
 
     /** The anchor that Markdown renderers generate for a heading. */
     private static String anchor(String heading) {
-        return heading.toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                .replace(' ', '-');
+        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
     }
 
     private static String withoutCode(Path page) throws IOException {
@@ -197,8 +186,7 @@ class LinksTest {
                 PROJECT,
                 new SimpleFileVisitor<Path>() {
                     @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path folder, BasicFileAttributes attributes) {
+                    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
                         return LEFT_OUT.contains(folder.getFileName().toString())
                                 ? FileVisitResult.SKIP_SUBTREE
                                 : FileVisitResult.CONTINUE;

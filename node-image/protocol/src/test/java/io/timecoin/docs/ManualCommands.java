@@ -34,10 +34,7 @@ public final class ManualCommands {
     /** Returns every documented command of a program, such as {@code time-cli}. */
     public static List<Written> of(Path project, String program) throws IOException {
         Pattern line =
-                Pattern.compile(
-                        "(?m)^(?: {4}(?:\\$ )?(?:sudo )?(?:\\S*/)?|\\./)"
-                                + program
-                                + " (.*?)(?:\\s+#.*)?$");
+                Pattern.compile("(?m)^(?: {4}(?:\\$ )?(?:sudo )?(?:\\S*/)?|\\./)" + program + " (.*?)(?:\\s+#.*)?$");
         Pattern span = Pattern.compile("`(?:\\./)?" + program + " ([^`\n]+)`");
         List<Written> commands = new ArrayList<>();
         for (Path page : pages(project)) {
@@ -63,8 +60,7 @@ public final class ManualCommands {
     private static List<Path> pages(Path project) throws IOException {
         try (Stream<Path> docs = Files.walk(project.resolve("docs"))) {
             return Stream.concat(
-                            docs.filter(file -> file.toString().endsWith(".md"))
-                                    .filter(file -> !file.endsWith(TOUR)),
+                            docs.filter(file -> file.toString().endsWith(".md")).filter(file -> !file.endsWith(TOUR)),
                             Stream.of("README.md", "node-image/FAULTS.md").map(project::resolve))
                     .toList();
         }
@@ -77,9 +73,7 @@ public final class ManualCommands {
 
     private static List<String> words(String command) {
         String typed =
-                command.replaceAll("[\\[\\]]", "")
-                        .replaceAll("\\$\\([^)]*\\)", "RESULT")
-                        .replaceAll(" [<>|].*", "");
+                command.replaceAll("[\\[\\]]", "").replaceAll("\\$\\([^)]*\\)", "RESULT").replaceAll(" [<>|].*", "");
         String plain = NUMBER.matcher(typed).replaceAll("1");
         return List.of(plain.strip().split("\\s+"));
     }

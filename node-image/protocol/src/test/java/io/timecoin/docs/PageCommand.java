@@ -88,13 +88,9 @@ public record PageCommand(String text, String output, int line) {
      */
     public String run(Path folder) throws IOException, InterruptedException {
         Process shell =
-                new ProcessBuilder("bash", "-c", text)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
+                new ProcessBuilder("bash", "-c", text).directory(folder.toFile()).redirectErrorStream(true).start();
         shell.getOutputStream().close();
-        String printed =
-                new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         shell.waitFor();
         return printed;
     }
@@ -102,9 +98,7 @@ public record PageCommand(String text, String output, int line) {
     /** A pattern for the documented output, in which {@code …} matches anything. */
     public Pattern expected() {
         return Pattern.compile(
-                Arrays.stream(output.split(ANYTHING, -1))
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining(".*")),
+                Arrays.stream(output.split(ANYTHING, -1)).map(Pattern::quote).collect(Collectors.joining(".*")),
                 Pattern.DOTALL);
     }
 }

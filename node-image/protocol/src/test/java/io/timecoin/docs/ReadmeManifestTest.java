@@ -28,8 +28,6 @@ class ReadmeManifestTest {
     }
 
     private static List<String> withoutComments(Stream<String> yaml) {
-        return yaml.map(line -> line.replaceFirst("\\s*#.*", ""))
-                .filter(line -> !line.isEmpty())
-                .toList();
+        return yaml.map(line -> line.replaceFirst("\\s*#.*", "")).filter(line -> !line.isEmpty()).toList();
     }
 }

@@ -43,9 +43,7 @@ public final class JsonRpcStub {
             JsonNode request = JSON.readTree(exchange.getRequestBody());
             ObjectNode response = JSON.createObjectNode().put("jsonrpc", "2.0").put("id", 1);
             try {
-                response.set(
-                        "result",
-                        methods.call(request.path("method").asText(), request.path("params")));
+                response.set("result", methods.call(request.path("method").asText(), request.path("params")));
             } catch (Refusal e) {
                 response.set("error", JSON.readTree(e.error));
             }

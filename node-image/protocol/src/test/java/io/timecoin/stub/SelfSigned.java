@@ -18,26 +18,12 @@ public record SelfSigned(KeyStore store) {
     private static final String PASSWORD = "password";
 
     /** Generates it with the JDK's keytool, in this folder. */
-    public static SelfSigned in(Path folder)
-            throws IOException, InterruptedException, GeneralSecurityException {
+    public static SelfSigned in(Path folder) throws IOException, InterruptedException, GeneralSecurityException {
         Path file = folder.resolve("self-signed.p12");
         ProcessBuilder keytool =
-                new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        keytool.command()
-                .addAll(
-                        List.of(
-                                "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1"
-                                        .split(" ")));
-        keytool.command()
-                .addAll(
-                        List.of(
-                                "-alias",
-                                ALIAS,
-                                "-storepass",
-                                PASSWORD,
-                                "-keystore",
-                                file.toString()));
+                new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        keytool.command().addAll(List.of("-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1".split(" ")));
+        keytool.command().addAll(List.of("-alias", ALIAS, "-storepass", PASSWORD, "-keystore", file.toString()));
         assertThat(keytool.start().waitFor()).isZero();
         return new SelfSigned(KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray()));
     }

@@ -15,12 +15,7 @@ public final class StubServer implements AutoCloseable {
 
     /** Starts a server that passes every request to the handler, unless a {@link #route} matches. */
     public StubServer(HttpHandler handler) throws IOException {
-        server =
-                HttpServer.create(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        0,
-                        "/",
-                        handler);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", handler);
         server.start();
     }
 

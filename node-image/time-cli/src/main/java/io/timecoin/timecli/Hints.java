@@ -15,9 +15,11 @@ record Hints(CliContext context, ParseResult typed) implements UnaryOperator<Str
     private static final List<String> WALLET = List.of("-w", "--passphrase-file");
     private static final List<String> NODE = List.of("-n", "--rpc-url", "--rpc-cookie", "--rpc-ca");
 
-    /** A pipe from process substitution is gone when the command has ended, and a URL's user part or query may be secret. */
-    private static final Pattern NOT_REPEATED =
-            Pattern.compile("/dev/fd/.*|/dev/stdin|/proc/.*|\\s*https?://.*[@?].*");
+    /**
+     * A pipe from process substitution is gone when the command has ended, and a URL's user part or query may be
+     * secret.
+     */
+    private static final Pattern NOT_REPEATED = Pattern.compile("/dev/fd/.*|/dev/stdin|/proc/.*|\\s*https?://.*[@?].*");
 
     @Override
     public String apply(String message) {
@@ -41,8 +43,7 @@ record Hints(CliContext context, ParseResult typed) implements UnaryOperator<Str
                 continue;
             }
             for (String name : group) {
-                if (given.hasMatchedOption(name)
-                        && target.getCommandSpec().optionsMap().containsKey(name)) {
+                if (given.hasMatchedOption(name) && target.getCommandSpec().optionsMap().containsKey(name)) {
                     String value = given.matchedOption(name).originalStringValues().getLast();
                     if (!NOT_REPEATED.matcher(value).matches()) {
                         added.addAll(List.of(name, PrintedCommand.quote(value)));

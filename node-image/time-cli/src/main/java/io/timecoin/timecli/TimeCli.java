@@ -64,19 +64,15 @@ public final class TimeCli {
                         && refused.reason().equals(RpcException.UNREACHABLE)
                         && describe(refused).contains(LocalNodes.DEFAULT_URI.toString())
                         && !new LocalNodes(context).isAnyRunning();
-        return lacksNetwork
-                ? "\nno local network runs: timenet up starts one, and --rpc-url names another node"
-                : "";
+        return lacksNetwork ? "\nno local network runs: timenet up starts one, and --rpc-url names another node" : "";
     }
 
     private static String describe(Exception failure) {
         return switch (failure) {
             case RpcException refused when refused.code() != 0 ->
                     refused.getMessage() + " (" + refused.code() + " " + refused.reason() + ")";
-            case CommandException _, RpcException _, WalletException _ ->
-                    String.valueOf(failure.getMessage());
-            case UncheckedIOException wrapped ->
-                    describe(Objects.requireNonNull(wrapped.getCause()));
+            case CommandException _, RpcException _, WalletException _ -> String.valueOf(failure.getMessage());
+            case UncheckedIOException wrapped -> describe(Objects.requireNonNull(wrapped.getCause()));
             case AccessDeniedException denied -> "no permission for " + denied.getFile();
             case NoSuchFileException missing -> "there is no " + missing.getFile();
             case IOException disk -> String.valueOf(disk.getMessage());
@@ -89,8 +85,7 @@ public final class TimeCli {
 
     private static ExitCode codeOf(RpcException refused) {
         return switch (refused.reason()) {
-            case RpcException.NOT_FOUND, RpcException.UNREACHABLE, RpcException.UNAUTHORIZED ->
-                    ExitCode.NOT_FOUND;
+            case RpcException.NOT_FOUND, RpcException.UNREACHABLE, RpcException.UNAUTHORIZED -> ExitCode.NOT_FOUND;
             case "INVALID_PARAMETER", "OUT_OF_RANGE" -> ExitCode.BAD_INPUT;
             default -> ExitCode.FAILED;
         };

@@ -41,16 +41,10 @@ public final class TimeCliCommand {
     static final HelpPage HELP =
             new HelpPage(
                     List.of(
-                            new HelpPage.Entry(
-                                    "wallet create",
-                                    "Creates a wallet and shows its recovery phrase"),
+                            new HelpPage.Entry("wallet create", "Creates a wallet and shows its recovery phrase"),
                             new HelpPage.Entry("wallet balance", "Shows what the wallet holds"),
-                            new HelpPage.Entry(
-                                    "send ADDRESS AMOUNT",
-                                    "Pays, and waits until the payment is final"),
-                            new HelpPage.Entry(
-                                    "request AMOUNT",
-                                    "Prints a link and a QR code to be paid with")),
+                            new HelpPage.Entry("send ADDRESS AMOUNT", "Pays, and waits until the payment is final"),
+                            new HelpPage.Entry("request AMOUNT", "Prints a link and a QR code to be paid with")),
                     List.of(
                             new HelpPage.Task(
                                     "Follow payments",
@@ -67,10 +61,7 @@ public final class TimeCliCommand {
                                     "wallet import",
                                     "wallet merge"),
                             new HelpPage.Task(
-                                    "Run a masternode",
-                                    "masternode join",
-                                    "masternode leave",
-                                    "masternode-list"),
+                                    "Run a masternode", "masternode join", "masternode leave", "masternode-list"),
                             new HelpPage.Task(
                                     "Ask a node",
                                     "get-blockchain-info",
@@ -115,18 +106,16 @@ public final class TimeCliCommand {
                                 .handleParseException(error, typed));
     }
 
-    /** Leaves out the JSON-RPC commands if the arguments start with another one, because parsing their document is slow. */
+    /**
+     * Leaves out the JSON-RPC commands if the arguments start with another one, because parsing their document is slow.
+     */
     private static CommandTree tree(CliContext context, List<String> arguments) {
         List<CommandTree> commands = new ArrayList<>();
         commands.add(WalletCommand.tree(context));
         commands.addAll(
-                CommandTree.leaves(
-                        new Send(context),
-                        new RequestPayment(context),
-                        new FinalityCommand(context)));
+                CommandTree.leaves(new Send(context), new RequestPayment(context), new FinalityCommand(context)));
         commands.add(MasternodeCommand.tree(context));
-        if (arguments.isEmpty()
-                || commands.stream().noneMatch(one -> one.name().equals(arguments.getFirst()))) {
+        if (arguments.isEmpty() || commands.stream().noneMatch(one -> one.name().equals(arguments.getFirst()))) {
             commands.addAll(methodCommands(context));
         }
         return CommandTree.of(new TimeCliCommand(), commands);
@@ -138,11 +127,7 @@ public final class TimeCliCommand {
         JsonNode schemas = document.document().at("/components/schemas");
         for (ApiMethod method : document.methods()) {
             method.command()
-                    .map(name ->
-                            new CommandTree(
-                                    name,
-                                    () -> MethodCommand.of(context, method, schemas),
-                                    List.of()))
+                    .map(name -> new CommandTree(name, () -> MethodCommand.of(context, method, schemas), List.of()))
                     .ifPresent(commands::add);
         }
         return commands;

@@ -33,8 +33,7 @@ class ContainerCookieTest extends WithStubNode {
 
     /** Only selects the credentials; nothing connects to these hosts. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {"node.example", "192.0.2.1", "127.0.0.1.example", "localhost@node.example"})
+    @ValueSource(strings = {"node.example", "192.0.2.1", "127.0.0.1.example", "localhost@node.example"})
     void anyOtherHostGetsNoCookie(String host) {
         URI remote = URI.create(node.url().replace("127.0.0.1", host));
 

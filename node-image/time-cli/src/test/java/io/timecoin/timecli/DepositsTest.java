@@ -39,8 +39,7 @@ class DepositsTest {
     void aDepositToAnAddressThatAnotherCopyHandedOutIsListed() {
         assertThat(deposits()).isZero();
 
-        assertThat(shell.out().lines())
-                .containsExactly("7:1:%s %s:0 %s 70".formatted(BLOCK, TXID, customer));
+        assertThat(shell.out().lines()).containsExactly("7:1:%s %s:0 %s 70".formatted(BLOCK, TXID, customer));
     }
 
     @Test
@@ -117,8 +116,7 @@ class DepositsTest {
         assertThat(deposits("-o", "json")).as(shell.err()).isZero();
 
         JsonNode printed = new JsonMapper().readTree(shell.out());
-        assertThat(printed.path("deposits").findValuesAsText("cursor"))
-                .containsExactly("6:1:" + BLOCK, "7:1:" + BLOCK);
+        assertThat(printed.path("deposits").findValuesAsText("cursor")).containsExactly("6:1:" + BLOCK, "7:1:" + BLOCK);
         assertThat(printed.path("cursor").asText()).isEqualTo("7:1:" + BLOCK);
     }
 
@@ -148,14 +146,12 @@ class DepositsTest {
 
     private String transfers(JsonNode parameters) {
         boolean isAsked =
-                parameters.path(0).toString().contains(customer)
-                        && !parameters.path(1).asText().equals("7:1");
+                parameters.path(0).toString().contains(customer) && !parameters.path(1).asText().equals("7:1");
         String transfer =
                 """
                 {"cursor":"7:1","txid":"%s","received":[{"address":"%s","vout":0,"amount":70%s}]}
                 """
                         .formatted(TXID, customer, receivedAs);
-        return "{\"transfers\":[%s],\"cursor\":\"7:1\",\"complete_from\":0}"
-                .formatted(isAsked ? transfer : "");
+        return "{\"transfers\":[%s],\"cursor\":\"7:1\",\"complete_from\":0}".formatted(isAsked ? transfer : "");
     }
 }

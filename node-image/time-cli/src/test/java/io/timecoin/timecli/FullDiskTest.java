@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A command that cannot write its output fails, but still reports what it did. */
 class FullDiskTest {
     private static final String RECEIVER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
-    private static final String LOST =
-            "time-cli: cannot write to standard output: No space left on device";
+    private static final String LOST = "time-cli: cannot write to standard output: No space left on device";
 
     private final WalletShell shell;
 

@@ -69,32 +69,21 @@ class GuidanceOfCommandsTest {
     void aHintWorksOnTheSameWalletAndNodeWhenItIsPasted() {
         shell.node().acceptAs("pending");
         assertThat(shell.run("send", OTHER, "1", "--timeout", "0")).isEqualTo(4);
-        List<String> hint =
-                PrintedCommand.in(shell.err().lines().toList().getLast()).getLast().words();
+        List<String> hint = PrintedCommand.in(shell.err().lines().toList().getLast()).getLast().words();
         shell.node().acceptAs("final");
 
-        assertThat(shell.alone(hint.stream().skip(1).toArray(String[]::new)))
-                .as("%s", hint)
-                .isZero();
+        assertThat(shell.alone(hint.stream().skip(1).toArray(String[]::new))).as("%s", hint).isZero();
 
-        assertThat(shell.out().strip())
-                .isEqualTo(shell.node().submitted().getFirst().txid() + "  final");
+        assertThat(shell.out().strip()).isEqualTo(shell.node().submitted().getFirst().txid() + "  final");
     }
 
     @Test
     void aBalanceSaysAtATerminalWhoseItIs() {
         shell.node().answer("getbalance", "7");
-        List<String> node =
-                List.of(
-                        "get-balance",
-                        "--rpc-url",
-                        shell.node().url(),
-                        "--rpc-cookie",
-                        folder + "/cookie");
+        List<String> node = List.of("get-balance", "--rpc-url", shell.node().url(), "--rpc-cookie", folder + "/cookie");
 
         shell.execute(Optional.of(""), node);
-        assertThat(shell.err())
-                .contains("the node's own address", "time-cli wallet balance --rpc-url");
+        assertThat(shell.err()).contains("the node's own address", "time-cli wallet balance --rpc-url");
         shell.execute(Optional.empty(), node);
         assertThat(shell.out() + shell.err()).isEqualToIgnoringNewLines("7");
 
@@ -127,9 +116,7 @@ class GuidanceOfCommandsTest {
         Path keys = Files.createDirectory(folder.resolve("keys"));
         assertThat(shell.offline("wallet", "import", keys.toString())).isEqualTo(3);
         for (int i = 1; i <= 2; i++) {
-            Files.writeString(
-                    keys.resolve(i + ".pem"),
-                    PrivateKeyText.format(Bytes.fromHex("%064x".formatted(i))));
+            Files.writeString(keys.resolve(i + ".pem"), PrivateKeyText.format(Bytes.fromHex("%064x".formatted(i))));
         }
 
         assertThat(shell.offline("wallet", "import", keys.toString())).isZero();
@@ -148,11 +135,7 @@ class GuidanceOfCommandsTest {
                 "change-passphrase --new-passphrase-file FOLDER/passphrase"
             })
     void aChangeOfTheWalletNoLongerClaimsThatNothingWasChanged(String command) {
-        assertThat(
-                        shell.offline(
-                                ("wallet " + command.replace("FOLDER", folder.toString()))
-                                        .split(" ", -1)))
-                .isZero();
+        assertThat(shell.offline(("wallet " + command.replace("FOLDER", folder.toString())).split(" ", -1))).isZero();
 
         assertThat(shell.interruptNotice()).startsWith("the change may have been saved; ");
     }
@@ -163,9 +146,7 @@ class GuidanceOfCommandsTest {
         shell.node().acceptAs("pending");
         PseudoTerminal.launcher(folder.resolve("time-cli"), TimeCli.class);
         String options =
-                "-w wallet --passphrase-file passphrase --rpc-url "
-                        + shell.node().url()
-                        + " --rpc-cookie cookie";
+                "-w wallet --passphrase-file passphrase --rpc-url " + shell.node().url() + " --rpc-cookie cookie";
 
         try (PseudoTerminal terminal =
                 new PseudoTerminal(
@@ -175,9 +156,7 @@ class GuidanceOfCommandsTest {
                                 + " 1 --yes --timeout 600 "
                                 + options
                                 + "; echo exit $?")) {
-            terminal.answer(
-                    "to become final: no quorum of masternodes has approved it yet",
-                    PseudoTerminal.CTRL_C);
+            terminal.answer("to become final: no quorum of masternodes has approved it yet", PseudoTerminal.CTRL_C);
 
             assertThat(terminal.finish())
                     .contains(

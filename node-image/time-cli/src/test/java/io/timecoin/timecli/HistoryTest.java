@@ -43,9 +43,7 @@ class HistoryTest {
             out = spend(own, in.txid(), 0, 20 * TIME, output(12, THEM), output(7, us));
             coming = spend(OTHER, Hash.ZERO, 1, 4 * TIME, output(3, us));
             unsent = spend(own, out.txid(), 1, 7 * TIME, output(6, us));
-            file.update(content ->
-                    content.withPending(unsent)
-                            .withBook(AddressBook.EMPTY.withLabel(THEM, "=shop")));
+            file.update(content -> content.withPending(unsent).withBook(AddressBook.EMPTY.withLabel(THEM, "=shop")));
         }
     }
 
@@ -55,16 +53,12 @@ class HistoryTest {
         shell.node().answer("getblockcount", "8");
         PendingSpend foreign = spend(OTHER, Hash.ZERO, 2, 4 * TIME, output(3, THEM));
         shell.node().refuse("gettransaction[\"" + unsent.txid() + "\"]", StubNode.NOT_FOUND);
-        shell.node()
-                .answer(
-                        "getrawmempool",
-                        "[\"%s\",\"%s\"]".formatted(foreign.txid(), coming.txid()));
+        shell.node().answer("getrawmempool", "[\"%s\",\"%s\"]".formatted(foreign.txid(), coming.txid()));
         shell.node()
                 .answerWith(
                         "getaddresshistory",
                         parameters ->
-                                List.of(shell.address(), THEM.toString())
-                                                .contains(parameters.path(0).asText())
+                                List.of(shell.address(), THEM.toString()).contains(parameters.path(0).asText())
                                         ? "[{\"txid\":\"%s\",\"height\":8},{\"txid\":\"%s\",\"height\":7}]"
                                                 .formatted(out.txid(), in.txid())
                                         : "[]");
@@ -88,21 +82,9 @@ class HistoryTest {
                 .containsExactly(
                         "time,state,received,sent,fee,with,label,txid,note",
                         "1970-01-01T00:01:30Z,pending,0,0,1,,," + unsent.txid() + ",",
-                        "1970-01-01T00:01:40Z,final,3,0,0,"
-                                + THEM
-                                + ",'=shop,"
-                                + coming.txid()
-                                + ",",
-                        "1970-01-01T00:01:20Z,confirmed,0,12,1,"
-                                + THEM
-                                + ",'=shop,"
-                                + out.txid()
-                                + ",",
-                        "1970-01-01T00:01:10Z,confirmed,20,0,0,"
-                                + THEM
-                                + ",'=shop,"
-                                + in.txid()
-                                + ",");
+                        "1970-01-01T00:01:40Z,final,3,0,0," + THEM + ",'=shop," + coming.txid() + ",",
+                        "1970-01-01T00:01:20Z,confirmed,0,12,1," + THEM + ",'=shop," + out.txid() + ",",
+                        "1970-01-01T00:01:10Z,confirmed,20,0,0," + THEM + ",'=shop," + in.txid() + ",");
     }
 
     @Test
@@ -125,9 +107,7 @@ class HistoryTest {
         assertThat(shell.run("wallet", "history", "--watched", "-o", "csv")).isZero();
 
         assertThat(shell.out().lines())
-                .contains(
-                        "1970-01-01T00:01:20Z,confirmed,12,0,0,%s,,%s,"
-                                .formatted(shell.address(), out.txid()))
+                .contains("1970-01-01T00:01:20Z,confirmed,12,0,0,%s,,%s,".formatted(shell.address(), out.txid()))
                 .noneMatch(line -> line.contains(unsent.txid().toHex()));
     }
 
@@ -147,23 +127,17 @@ class HistoryTest {
         shell.node()
                 .answer(
                         "gettransaction[\"" + spend.txid() + "\"]",
-                        "{\"hex\":\"%s\",%s}"
-                                .formatted(Bincode.encode(spend.transaction()).toHex(), more));
+                        "{\"hex\":\"%s\",%s}".formatted(Bincode.encode(spend.transaction()).toHex(), more));
     }
 
     private static TxOutput output(long time, Address to) {
         return Spending.output(time * TIME, to);
     }
 
-    private static PendingSpend spend(
-            OwnedKey owner, Hash from, int vout, long value, TxOutput... outputs) {
+    private static PendingSpend spend(OwnedKey owner, Hash from, int vout, long value, TxOutput... outputs) {
         return Spending.sign(
                 WithStubNode.GENESIS.hash(),
-                List.of(
-                        new Coin(
-                                new OutPoint(from, vout),
-                                value,
-                                owner.address(NetworkType.TESTNET))),
+                List.of(new Coin(new OutPoint(from, vout), value, owner.address(NetworkType.TESTNET))),
                 List.of(outputs),
                 _ -> owner.signer(),
                 Instant.ofEpochSecond(90));

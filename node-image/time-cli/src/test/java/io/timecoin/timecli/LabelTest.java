@@ -45,8 +45,7 @@ class LabelTest {
         shell.node().answer("listunspent", "[]");
         shell.node()
                 .answer(
-                        "listunspent[0,%d,[\"%s\"],1000,null,true]"
-                                .formatted(Long.MAX_VALUE, OTHER),
+                        "listunspent[0,%d,[\"%s\"],1000,null,true]".formatted(Long.MAX_VALUE, OTHER),
                         "[{\"txid\":\"%064x\",\"vout\":0,\"amount\":20,\"spendable\":true,\"address\":\"%s\"}]"
                                 .formatted(1, OTHER));
         shell.run("wallet", "balance");
@@ -55,11 +54,7 @@ class LabelTest {
         shell.offline("wallet", "watch", OTHER);
         assertThat(shell.run("wallet", "balance")).isZero();
         assertThat(shell.out().lines())
-                .containsExactly(
-                        "balance    0.0",
-                        "spendable  0.0",
-                        "coins      0",
-                        "watched    20.00000000");
+                .containsExactly("balance    0.0", "spendable  0.0", "coins      0", "watched    20.00000000");
 
         shell.offline("wallet", "watch", OTHER, "--stop");
         shell.run("wallet", "balance");

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Wallets with more addresses, coins and transactions than one call to a node covers, and coins that are not spendable. */
+/**
+ * Wallets with more addresses, coins and transactions than one call to a node covers, and coins that are not spendable.
+ */
 @Tag("slow")
 class LargeWalletTest {
     private static final String OTHER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
@@ -46,9 +48,7 @@ class LargeWalletTest {
                         "listunspent",
                         parameters -> {
                             assertThat(parameters.path(2)).hasSizeLessThanOrEqualTo(1_000);
-                            return parameters.toString().contains(last)
-                                    ? "[" + coin(1, 5, last, "") + "]"
-                                    : "[]";
+                            return parameters.toString().contains(last) ? "[" + coin(1, 5, last, "") + "]" : "[]";
                         });
         shell.node().acceptAs("final");
 
@@ -62,20 +62,13 @@ class LargeWalletTest {
         shell.node()
                 .answer(
                         "listunspent",
-                        IntStream.range(0, REWARDS)
-                                .mapToObj(i -> coin(i, 1, shell.address(), ""))
-                                .toList()
-                                .toString());
+                        IntStream.range(0, REWARDS).mapToObj(i -> coin(i, 1, shell.address(), "")).toList().toString());
         shell.node().acceptAs("final");
 
         assertThat(shell.run("send", OTHER, "all")).isZero();
 
         assertThat(shell.out().lines()).hasSize(3);
-        assertThat(
-                        shell.node().submitted().stream()
-                                .flatMap(one -> one.spends().stream())
-                                .distinct())
-                .hasSize(REWARDS);
+        assertThat(shell.node().submitted().stream().flatMap(one -> one.spends().stream()).distinct()).hasSize(REWARDS);
     }
 
     @Test
@@ -88,10 +81,7 @@ class LargeWalletTest {
         shell.node()
                 .answerWith(
                         "listunspent",
-                        parameters ->
-                                parameters.toString().contains(paid)
-                                        ? "[" + coin(1, 5, paid, "") + "]"
-                                        : "[]");
+                        parameters -> parameters.toString().contains(paid) ? "[" + coin(1, 5, paid, "") + "]" : "[]");
 
         assertThat(shell.run("wallet", "rescan", "--gap", "20")).isZero();
         assertThat(shell.err()).contains("0 more addresses found");
@@ -108,17 +98,7 @@ class LargeWalletTest {
         assertThat(shell.run("wallet", "history", "-o", "csv")).isZero();
         assertThat(shell.out().lines()).hasSize(1 + REWARDS).doesNotHaveDuplicates();
 
-        assertThat(
-                        shell.run(
-                                "wallet",
-                                "history",
-                                "-o",
-                                "csv",
-                                "--from",
-                                "1970-01-03",
-                                "--to",
-                                "1970-01-04"))
-                .isZero();
+        assertThat(shell.run("wallet", "history", "-o", "csv", "--from", "1970-01-03", "--to", "1970-01-04")).isZero();
         assertThat(shell.out().lines().skip(1).map(line -> line.substring(0, 10)))
                 .containsExactly("1970-01-04", "1970-01-03");
 
@@ -150,9 +130,7 @@ class LargeWalletTest {
         shell.node()
                 .answerWith(
                         "listtransfers",
-                        parameters ->
-                                dailyRewards(parameters)
-                                        .replace("from\":0", "from\":" + (REWARDS - 10)));
+                        parameters -> dailyRewards(parameters).replace("from\":0", "from\":" + (REWARDS - 10)));
 
         assertThat(shell.run("wallet", "history", "--limit", "5")).isZero();
         assertThat(shell.err()).isEmpty();
@@ -176,8 +154,7 @@ class LargeWalletTest {
 
         assertThat(shell.out()).contains("spendable  7000000.0", "coins      1000000");
         assertThat(shell.node().calls())
-                .noneMatch(
-                        call -> call.startsWith("listunspent") && call.contains(shell.address()));
+                .noneMatch(call -> call.startsWith("listunspent") && call.contains(shell.address()));
     }
 
     @Test
@@ -198,17 +175,11 @@ class LargeWalletTest {
 
         assertThat(shell.run("wallet", "balance")).isZero();
         assertThat(shell.out())
-                .contains(
-                        "balance    1023.0",
-                        "spendable  3.0",
-                        "locked     1000.0",
-                        "frozen     20.0")
+                .contains("balance    1023.0", "spendable  3.0", "locked     1000.0", "frozen     20.0")
                 .contains("collateral of the masternode mine", "abc has had no quorum");
 
         assertThat(shell.run("wallet", "history")).isZero();
-        assertThat(shell.out())
-                .contains(
-                        "1000 TIME locked: collateral of the masternode mine", "20 TIME frozen: ");
+        assertThat(shell.out()).contains("1000 TIME locked: collateral of the masternode mine", "20 TIME frozen: ");
     }
 
     @Test
@@ -216,8 +187,7 @@ class LargeWalletTest {
         shell.node().answer("listunspent", "[" + coin(1, 5, shell.address(), "") + "]");
         shell.node()
                 .refuse(
-                        "listunspent[0,%d,[\"%s\"],1000,null,true]"
-                                .formatted(Long.MAX_VALUE, shell.address()),
+                        "listunspent[0,%d,[\"%s\"],1000,null,true]".formatted(Long.MAX_VALUE, shell.address()),
                         "{\"code\":-32602,\"message\":\"6 parameters are too many\"}");
 
         assertThat(shell.run("wallet", "balance")).isZero();
@@ -246,7 +216,6 @@ class LargeWalletTest {
     }
 
     private static String coin(int txid, int time, String owner, String more) {
-        return "{\"txid\":\"%064x\",\"vout\":0,\"amount\":%d,\"address\":\"%s\"%s}"
-                .formatted(txid, time, owner, more);
+        return "{\"txid\":\"%064x\",\"vout\":0,\"amount\":%d,\"address\":\"%s\"%s}".formatted(txid, time, owner, more);
     }
 }

@@ -83,8 +83,7 @@ class MasternodeCommandsTest {
         chain(2, 6, 1, 2, 3, 4);
 
         assertThat(join()).isEqualTo(2);
-        assertThat(shell.err())
-                .contains("4 of 7 voters would be live, and a block needs 5", "--force");
+        assertThat(shell.err()).contains("4 of 7 voters would be live, and a block needs 5", "--force");
         assertThat(shell.node().submitted()).isEmpty();
 
         assertThat(join("--force")).isZero();
@@ -95,10 +94,7 @@ class MasternodeCommandsTest {
     void aRegistrationInTheMempoolCountsAsAVoter() throws IOException {
         chain(2, 5, 1, 2, 3, 4);
         assertThat(run(6, List.of("join", "--tier", "Free", "--name", "earlier"))).isZero();
-        shell.node()
-                .answer(
-                        "getrawmempool",
-                        "[\"%s\"]".formatted(shell.node().submitted().getFirst().txid()));
+        shell.node().answer("getrawmempool", "[\"%s\"]".formatted(shell.node().submitted().getFirst().txid()));
 
         assertThat(join()).isEqualTo(2);
         assertThat(shell.err()).contains("4 of 7 voters would be live");
@@ -117,8 +113,7 @@ class MasternodeCommandsTest {
         chain(2, 6, 1, 2, 3, 4);
 
         assertThat(leave(4)).isEqualTo(2);
-        assertThat(shell.err())
-                .contains("3 of 5 voters would be live, and a block needs 4", "--force");
+        assertThat(shell.err()).contains("3 of 5 voters would be live, and a block needs 4", "--force");
         assertThat(shell.node().submitted()).isEmpty();
 
         assertThat(leave(4, "--force")).isZero();
@@ -156,17 +151,7 @@ class MasternodeCommandsTest {
         assertThat(join()).isEqualTo(2);
         assertThat(shell.err()).contains("already registered", "takes effect after the next block");
 
-        assertThat(
-                        run(
-                                NEWCOMER,
-                                List.of(
-                                        "join",
-                                        "--tier",
-                                        "Free",
-                                        "--name",
-                                        "renamed",
-                                        "--dry-run")))
-                .isZero();
+        assertThat(run(NEWCOMER, List.of("join", "--tier", "Free", "--name", "renamed", "--dry-run"))).isZero();
         assertThat(shell.out()).contains("re-register renamed as Free, with rewards to " + changed);
         assertThat(join("--reward", shell.address())).isZero();
     }
@@ -185,9 +170,7 @@ class MasternodeCommandsTest {
                         """
                                 .formatted(1, shell.address(), key(4).toHex()));
 
-        assertThat(run(4, List.of("join", "--tier", "Bronze", "--name", "mine")))
-                .as(shell.err())
-                .isZero();
+        assertThat(run(4, List.of("join", "--tier", "Bronze", "--name", "mine"))).as(shell.err()).isZero();
 
         assertThat(shell.node().submitted().getFirst().spends()).hasSize(2);
     }
@@ -196,10 +179,7 @@ class MasternodeCommandsTest {
     void withAnOlderNodeASecondChangeWaitsForTheBlock() throws IOException {
         chain(3, 4, 1, 2, 3, 4, NEWCOMER);
         assertThat(join()).isZero();
-        shell.node()
-                .answer(
-                        "getrawmempool",
-                        "[\"%s\"]".formatted(shell.node().submitted().getFirst().txid()));
+        shell.node().answer("getrawmempool", "[\"%s\"]".formatted(shell.node().submitted().getFirst().txid()));
 
         assertThat(join("--reward", shell.address())).isEqualTo(2);
 
@@ -252,14 +232,9 @@ class MasternodeCommandsTest {
     }
 
     private int run(int number, List<String> command, String... options) throws IOException {
-        Path key =
-                Files.writeString(folder.resolve("key.pem"), PrivateKeyText.format(seed(number)));
+        Path key = Files.writeString(folder.resolve("key.pem"), PrivateKeyText.format(seed(number)));
         return shell.run(
-                Stream.of(
-                                List.of("masternode"),
-                                command,
-                                List.of("--key", key.toString()),
-                                List.of(options))
+                Stream.of(List.of("masternode"), command, List.of("--key", key.toString()), List.of(options))
                         .flatMap(List::stream)
                         .toArray(String[]::new));
     }

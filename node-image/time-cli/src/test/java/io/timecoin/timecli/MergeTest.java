@@ -46,9 +46,7 @@ class MergeTest {
     void aFeeThatRisesFarAboveTheConfirmedOneEndsTheMerge() {
         shell.node().answer("listunspent", StubNode.coins(shell.address(), 50));
         shell.node()
-                .answerWith(
-                        "getmempoolinfo",
-                        _ -> "{\"sizefee\":%d}".formatted(shell.err().contains("[y/N]") ? 1 : 0));
+                .answerWith("getmempoolinfo", _ -> "{\"sizefee\":%d}".formatted(shell.err().contains("[y/N]") ? 1 : 0));
 
         assertThat(shell.typing("y\n", "wallet", "merge", "--timeout", "0")).isEqualTo(1);
 
@@ -65,18 +63,14 @@ class MergeTest {
         shell.node()
                 .answer(
                         "gettransaction[\"" + stuck.txid() + "\"]",
-                        "{\"state\":\"pending\",\"hex\":\"%s\"}"
-                                .formatted(Bincode.encode(stuck).toHex()));
+                        "{\"state\":\"pending\",\"hex\":\"%s\"}".formatted(Bincode.encode(stuck).toHex()));
         shell.node().answer("listunspent", StubNode.coins(shell.address(), 5));
 
         assertThat(shell.typing("y\n", "wallet", "merge", "--timeout", "0")).isZero();
 
         assertThat(shell.err())
                 .containsSubsequence(
-                        stuck.txid() + " are left out",
-                        "wallet pending",
-                        "[y/N]",
-                        "merged away 1 coin in");
+                        stuck.txid() + " are left out", "wallet pending", "[y/N]", "merged away 1 coin in");
     }
 
     @Test
@@ -101,8 +95,7 @@ class MergeTest {
     void aDryRunAndAFeeAboveTheMostSendNothing() {
         assertThat(shell.run("wallet", "merge", "--dry-run", "-o", "json")).isZero();
         assertThat(shell.out())
-                .isEqualToIgnoringWhitespace(
-                        "{\"fewer_coins\":2,\"transactions\":1,\"fee\":0.00100000}");
+                .isEqualToIgnoringWhitespace("{\"fewer_coins\":2,\"transactions\":1,\"fee\":0.00100000}");
 
         assertThat(shell.run("wallet", "merge", "--max-fee", "0.0009")).isEqualTo(2);
         assertThat(shell.node().submitted()).isEmpty();
@@ -117,8 +110,7 @@ class MergeTest {
 
         assertThat(shell.run("wallet", "merge", "--timeout", "0")).isEqualTo(4);
 
-        assertThat(shell.err())
-                .contains("the merge is not complete", "no quorum", "run the same command again");
+        assertThat(shell.err()).contains("the merge is not complete", "no quorum", "run the same command again");
         assertThat(shell.node().submitted()).hasSize(1);
     }
 }

@@ -28,11 +28,7 @@ class PassphraseLocaleTest {
     @Test
     void lettersOfAVariableAreTheSameInTheLocaleC() throws Exception {
         Path file = folder.resolve("wallet");
-        Wallet wallet =
-                Wallet.create(
-                        NetworkType.TESTNET,
-                        Hash.ZERO,
-                        new Mnemonic(Bytes.fromHex("00".repeat(32))));
+        Wallet wallet = Wallet.create(NetworkType.TESTNET, Hash.ZERO, new Mnemonic(Bytes.fromHex("00".repeat(32))));
         CheapWallets.create(file, wallet, PASSPHRASE);
 
         assertThat(inLocaleC(OCTAL, "wallet", "addresses", "-w", file.toString()))
@@ -56,8 +52,7 @@ class PassphraseLocaleTest {
         shell.command().addAll(List.of(command));
         shell.environment().put("LC_ALL", "C");
         Process process = shell.start();
-        String printed =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
         return printed;
     }

@@ -117,16 +117,13 @@ class PassphrasePromptTest {
 
     @Test
     void aPassphraseThatIsSetThroughAPipeOpensTheWalletWithoutOne() throws Exception {
-        try (PseudoTerminal terminal =
-                start("./time-cli wallet change-passphrase -w wallet | cat; " + ADDRESSES)) {
+        try (PseudoTerminal terminal = start("./time-cli wallet change-passphrase -w wallet | cat; " + ADDRESSES)) {
             terminal.answer("Passphrase: ", PASSPHRASE + "\n");
             terminal.answer("New passphrase: ", NON_ASCII + "\n");
             terminal.answer("Repeat the passphrase: ", NON_ASCII + "\n");
             terminal.answer("Passphrase: ", NON_ASCII + "\n");
 
-            assertThat(terminal.finish())
-                    .contains(shell.address())
-                    .doesNotContain(NON_ASCII, "re-encrypt");
+            assertThat(terminal.finish()).contains(shell.address()).doesNotContain(NON_ASCII, "re-encrypt");
         }
     }
 
@@ -139,8 +136,7 @@ class PassphrasePromptTest {
 
             assertThat(terminal.finish()).doesNotContain("Type or paste");
         }
-        try (WalletFile restored =
-                WalletFile.open(folder.resolve("restored"), NON_ASCII.toCharArray())) {
+        try (WalletFile restored = WalletFile.open(folder.resolve("restored"), NON_ASCII.toCharArray())) {
             assertThat(restored.renewed()).isFalse();
             assertThat(restored.wallet().mnemonic().words()).isEqualTo(phrase());
         }
@@ -165,9 +161,7 @@ class PassphrasePromptTest {
             terminal.answer("Passphrase: ", PASSPHRASE + "\n");
             terminal.answer("Send it? [y/N] ", "n\n");
 
-            assertThat(terminal.finish())
-                    .containsPattern("amount +12.50000000")
-                    .endsWith("n\nexit 2\n");
+            assertThat(terminal.finish()).containsPattern("amount +12.50000000").endsWith("n\nexit 2\n");
         }
         assertThat(shell.node().submitted()).isEmpty();
     }
@@ -210,8 +204,7 @@ class PassphrasePromptTest {
 
     @Test
     void aBackgroundJobFailsInsteadOfWaiting() throws IOException {
-        try (PseudoTerminal terminal =
-                start("set -m; " + ADDRESSES + " > out & wait $!; echo exit $?")) {
+        try (PseudoTerminal terminal = start("set -m; " + ADDRESSES + " > out & wait $!; echo exit $?")) {
             assertThat(terminal.finish()).contains("no passphrase: give", "exit 2");
         }
     }
@@ -221,9 +214,7 @@ class PassphrasePromptTest {
     void withoutAControllingTerminalItFailsAtOnce() throws Exception {
         PseudoTerminal.assumeInstalled("setsid");
         Process process =
-                PseudoTerminal.inHome(
-                                new ProcessBuilder("setsid", "-w", "sh", "-c", ADDRESSES), folder)
-                        .start();
+                PseudoTerminal.inHome(new ProcessBuilder("setsid", "-w", "sh", "-c", ADDRESSES), folder).start();
 
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .startsWith("time-cli: no passphrase: give --passphrase-file");

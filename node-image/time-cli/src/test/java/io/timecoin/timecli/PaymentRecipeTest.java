@@ -18,7 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PaymentRecipeTest {
     private static final Pattern SCRIPT = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
-    /** Limits files to one block, which is 512 or 1,024 bytes, by shell; writing more then fails instead of killing the shell. */
+    /**
+     * Limits files to one block, which is 512 or 1,024 bytes, by shell; writing more then fails instead of killing the
+     * shell.
+     */
     private static final String FULL_DISK = "trap '' XFSZ; ulimit -f 1; ";
 
     /** Leaves room for three bytes. */
@@ -56,10 +59,7 @@ class PaymentRecipeTest {
 
     @Test
     void reconcilingNamesTheDroppedDepositsOnce() throws Exception {
-        Path deposits =
-                Files.writeString(
-                        folder.resolve("deposits"),
-                        "5:0 tx:0 address 1250\n9:0 gone:0 address 7\n");
+        Path deposits = Files.writeString(folder.resolve("deposits"), "5:0 tx:0 address 1250\n9:0 gone:0 address 7\n");
 
         assertThat(run("reconcile_deposits && reconcile_deposits")).isZero();
 
@@ -81,14 +81,11 @@ class PaymentRecipeTest {
 
     @Test
     void blankLinesCrLfAndAByteOrderMarkChangeNoId() throws Exception {
-        Files.writeString(
-                folder.resolve("withdrawals"),
-                "\ufeffw-1 TIME0a 5\r\n\r\n\n \nw-2\tTIME0a 7.5 \r\n");
+        Files.writeString(folder.resolve("withdrawals"), "\ufeffw-1 TIME0a 5\r\n\r\n\n \nw-2\tTIME0a 7.5 \r\n");
 
         assertThat(run("pay_withdrawals && pay_withdrawals")).isZero();
 
-        assertThat(folder.resolve("paid"))
-                .hasContent("w-1 tx-of-w-1 TIME0a 5\nw-2 tx-of-w-2 TIME0a 7.5\n");
+        assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1 TIME0a 5\nw-2 tx-of-w-2 TIME0a 7.5\n");
     }
 
     @Test
@@ -122,15 +119,12 @@ class PaymentRecipeTest {
     @ParameterizedTest
     @ValueSource(strings = {"TIME0b 15", "TIME0a 5", "TIME0a 15 000", "TIME0a *", "15"})
     void aPaidIdWithAnotherAddressOrAmountIsNamedAndEndsThePayments(String other) throws Exception {
-        Files.writeString(
-                folder.resolve("withdrawals"), "w-1 TIME0a 15\nw-1 " + other + "\nw-2 TIME0a 1\n");
+        Files.writeString(folder.resolve("withdrawals"), "w-1 TIME0a 15\nw-1 " + other + "\nw-2 TIME0a 1\n");
 
         assertThat(run("pay_withdrawals 2> errors")).isNotZero();
 
         assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1 TIME0a 15\n");
-        assertThat(folder.resolve("errors"))
-                .content()
-                .contains("line 2", "another address or amount");
+        assertThat(folder.resolve("errors")).content().contains("line 2", "another address or amount");
     }
 
     @Test
@@ -144,11 +138,7 @@ class PaymentRecipeTest {
 
     private int run(String commands) throws IOException, InterruptedException {
         String page = Files.readString(Path.of("../..", "docs", "accepting-payments.md"), UTF_8);
-        String recipe =
-                SCRIPT.matcher(page)
-                        .results()
-                        .map(found -> found.group(1))
-                        .collect(Collectors.joining());
+        String recipe = SCRIPT.matcher(page).results().map(found -> found.group(1)).collect(Collectors.joining());
         return new ProcessBuilder("sh", "-c", recipe + commands)
                 .directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -185,9 +185,7 @@ class ProvenFinalityTest {
 
     @Test
     void aKeptCertificateProvesNothingAfterARewindUnlessTheChainHasItsPayment() throws IOException {
-        String file =
-                Files.writeString(folder.resolve("certificate"), certify(SIGNERS).toBytes().toHex())
-                        .toString();
+        String file = Files.writeString(folder.resolve("certificate"), certify(SIGNERS).toBytes().toHex()).toString();
         node.status("{\"seats\":{\"set\":1}}");
         assertThat(run("--certificate", file)).isZero();
 
@@ -198,8 +196,7 @@ class ProvenFinalityTest {
 
         node.answer(
                 "gettransaction",
-                "{\"state\":\"confirmed\",\"hex\":\"%s\"}"
-                        .formatted(Bincode.encode(joining(signer(5))).toHex()));
+                "{\"state\":\"confirmed\",\"hex\":\"%s\"}".formatted(Bincode.encode(joining(signer(5))).toHex()));
         assertThat(run("--certificate", file)).isZero();
     }
 
@@ -239,11 +236,7 @@ class ProvenFinalityTest {
     private FinalityCertificate certify(List<Signer> approvers) {
         Hash root = Sha256.hash(Bytes.of((byte) 0), TXID.bytes());
         Bytes message =
-                Sha256.hash(
-                                Bytes.utf8("TIME approval/1\n"),
-                                GENESIS.hash().bytes(),
-                                LittleEndian.u64(1),
-                                root.bytes())
+                Sha256.hash(Bytes.utf8("TIME approval/1\n"), GENESIS.hash().bytes(), LittleEndian.u64(1), root.bytes())
                         .bytes();
         FinalityCertificate certificate =
                 new FinalityCertificate(
@@ -252,42 +245,28 @@ class ProvenFinalityTest {
                         approvers.stream()
                                 .map(signer ->
                                         new Approval(
-                                                signer.publicKey(),
-                                                signer.sign(message),
-                                                new MerklePath(List.of())))
+                                                signer.publicKey(), signer.sign(message), new MerklePath(List.of())))
                                 .toList());
-        node.answer(
-                "getfinalityproof", "{\"certificate\":\"%s\"}".formatted(certificate.toBytes()));
+        node.answer("getfinalityproof", "{\"certificate\":\"%s\"}".formatted(certificate.toBytes()));
         return certificate;
     }
 
     private void show(Block block, List<Signer> signers) {
         Bytes message =
                 SignedBytes.vote(
-                        GENESIS.hash(),
-                        block.height(),
-                        0,
-                        VoteStep.PRECOMMIT,
-                        Optional.of(block.hash()),
-                        Hash.ZERO);
+                        GENESIS.hash(), block.height(), 0, VoteStep.PRECOMMIT, Optional.of(block.hash()), Hash.ZERO);
         String signatures =
                 signers.stream()
                         .map(signer ->
                                 "{\"voter\":\"%s\",\"signature\":\"%s\"}"
-                                        .formatted(
-                                                signer.publicKey().toHex(),
-                                                signer.sign(message).bytes().toHex()))
+                                        .formatted(signer.publicKey().toHex(), signer.sign(message).bytes().toHex()))
                         .collect(Collectors.joining(",", "[", "]"));
         String call = "[" + block.height() + "]";
         node.answer("getrawblock" + call, "\"" + Bincode.encode(block).toHex() + "\"");
         node.answer(
                 "getblockproof" + call,
                 "{\"height\":%d,\"round\":0,\"block\":\"%s\",\"utxo\":\"%s\",\"signatures\":%s}"
-                        .formatted(
-                                block.height(),
-                                block.hash().toHex(),
-                                Hash.ZERO.toHex(),
-                                signatures));
+                        .formatted(block.height(), block.hash().toHex(), Hash.ZERO.toHex(), signatures));
     }
 
     private static ChainState after(Block block) {
@@ -297,8 +276,7 @@ class ProvenFinalityTest {
     private static Transaction joining(Signer masternode) {
         OutPoint coin = new OutPoint(Hash.ZERO, 0);
         Address owner = Address.of(masternode.publicKey(), NetworkType.TESTNET);
-        MembershipRecord record =
-                MembershipRecord.join(member(masternode), owner, GENESIS.hash(), coin, masternode);
+        MembershipRecord record = MembershipRecord.join(member(masternode), owner, GENESIS.hash(), coin, masternode);
         return new Transaction(
                 1,
                 List.of(new TxInput(coin, Bytes.EMPTY, 0)),

@@ -52,13 +52,11 @@ class ReadOnlyWalletTest {
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
     }
 
-    private Result run(WalletShell shell, String... arguments)
-            throws IOException, InterruptedException {
+    private Result run(WalletShell shell, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         if (Files.isWritable(folder)) {
             // Root obeys permissions only without this capability.
-            command.addAll(
-                    List.of("setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"));
+            command.addAll(List.of("setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"));
         }
         command.addAll(
                 List.of(
@@ -78,11 +76,7 @@ class ReadOnlyWalletTest {
                         "cookie",
                         "--rpc-url",
                         shell.node().url()));
-        Process cli =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
+        Process cli = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
         String output = new String(cli.getInputStream().readAllBytes(), UTF_8);
         return new Result(cli.waitFor(), output);
     }

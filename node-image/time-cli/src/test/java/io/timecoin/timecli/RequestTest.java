@@ -33,8 +33,7 @@ class RequestTest {
 
         assertThat(shell.run("send", link, "--dry-run")).as(shell.err()).isZero();
 
-        assertThat(shell.out())
-                .contains(shell.address(), "amount  12.50000000", "left    19.98001999");
+        assertThat(shell.out()).contains(shell.address(), "amount  12.50000000", "left    19.98001999");
     }
 
     @Test
@@ -69,13 +68,7 @@ class RequestTest {
 
     @Test
     void onlyAnOwnAddressIsAskedFor() {
-        assertThat(
-                        shell.offline(
-                                "request",
-                                "1",
-                                "--address",
-                                "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm"))
-                .isEqualTo(2);
+        assertThat(shell.offline("request", "1", "--address", "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm")).isEqualTo(2);
 
         assertThat(shell.err()).contains("is not an address of this wallet");
     }

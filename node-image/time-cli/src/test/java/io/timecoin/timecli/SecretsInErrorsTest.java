@@ -71,8 +71,7 @@ class SecretsInErrorsTest extends WithStubNode {
                 })) {
             String url = proxy.uri().toString().replace("//", "//shop:" + SECRET + "%2F@");
 
-            assertThat(TimeCli.run(context, "get-block-count", "--rpc-url", url + "?key=" + SECRET))
-                    .isEqualTo(3);
+            assertThat(TimeCli.run(context, "get-block-count", "--rpc-url", url + "?key=" + SECRET)).isEqualTo(3);
         }
         byte[] pair = ("shop:" + SECRET + "/").getBytes(StandardCharsets.UTF_8);
         assertThat(sent).containsExactly("Basic " + Base64.getEncoder().encodeToString(pair));
@@ -91,8 +90,7 @@ class SecretsInErrorsTest extends WithStubNode {
         "http://time_node:24101/?key=%s, underscore"
     })
     void aMalformedUrlIsRefusedWithItsCause(String form, String cause) {
-        assertThat(TimeCli.run(context, "get-block-count", "--rpc-url", form.formatted(SECRET)))
-                .isEqualTo(2);
+        assertThat(TimeCli.run(context, "get-block-count", "--rpc-url", form.formatted(SECRET))).isEqualTo(2);
         assertThat(err()).contains(cause);
     }
 

@@ -95,8 +95,7 @@ class SendTest {
     @Test
     void aFeeAboveTheMostIsRefused() {
         assertThat(shell.run("send", RECEIVER, "12.5", "--max-fee", "0.01998000")).isEqualTo(2);
-        assertThat(shell.err())
-                .contains("the fee would be 0.01998001 TIME, and --max-fee allows 0.01998;");
+        assertThat(shell.err()).contains("the fee would be 0.01998001 TIME, and --max-fee allows 0.01998;");
         assertThat(shell.node().submitted()).isEmpty();
 
         shell.run("send", RECEIVER, "12.5", "--max-fee", "0.01998001");
@@ -136,8 +135,7 @@ class SendTest {
 
         assertThat(shell.run("send", RECEIVER, "12.5", "--timeout", "0")).isEqualTo(4);
         String txid = shell.out().strip();
-        assertThat(shell.err())
-                .contains(txid + "  pending: refused (-32004 " + reason + ")", "Do not pay again");
+        assertThat(shell.err()).contains(txid + "  pending: refused (-32004 " + reason + ")", "Do not pay again");
 
         assertThat(shell.run("send", RECEIVER, "12.5")).isEqualTo(2);
         assertThat(shell.err()).contains("an equal payment is pending as " + txid);
@@ -202,10 +200,7 @@ class SendTest {
         FutureTask<Integer> send = new FutureTask<>(() -> shell.run("send", RECEIVER, "1"));
         try (WalletFile _ = shell.open()) {
             Thread.ofPlatform().start(send);
-            assertThat(
-                            Poller.until(
-                                    Duration.ofMinutes(1),
-                                    () -> shell.err().contains("waiting for another program")))
+            assertThat(Poller.until(Duration.ofMinutes(1), () -> shell.err().contains("waiting for another program")))
                     .isTrue();
             assertThat(shell.node().submitted()).isEmpty();
         }
@@ -217,8 +212,7 @@ class SendTest {
         shell.node()
                 .refuse(
                         "sendrawtransaction",
-                        "{\"code\":-32004,\"message\":\"refused\",\"data\":{\"reason\":\"%s\"}}"
-                                .formatted(reason));
+                        "{\"code\":-32004,\"message\":\"refused\",\"data\":{\"reason\":\"%s\"}}".formatted(reason));
         shell.node().refuse("gettransaction", StubNode.NOT_FOUND);
     }
 }

@@ -98,27 +98,20 @@ class SeveralNetworksTest {
 
     /** Creates a network of one node, which this process simulates. */
     private StubNode run(String name) throws IOException {
-        Genesis genesis =
-                new Genesis(
-                        name, NetworkType.TESTNET, 2, 1, WithStubNode.GENESIS.members(), List.of());
+        Genesis genesis = new Genesis(name, NetworkType.TESTNET, 2, 1, WithStubNode.GENESIS.members(), List.of());
         StubNode node = new StubNode();
-        node.answer(
-                "getgenesis",
-                "{\"hash\":\"%s\",\"settings\":%s}".formatted(genesis.hash(), genesis.toJson()));
+        node.answer("getgenesis", "{\"hash\":\"%s\",\"settings\":%s}".formatted(genesis.hash(), genesis.toJson()));
         node.answer("getblockcount", "7");
         node.answer("listunspent", "[]");
         Path network = context.directories().networks().resolve(name);
         StateFiles.writeText(network.resolve("network.yaml"), "kind: TimeNetwork");
         StateFiles.writeText(network.resolve("genesis.json"), genesis.toJson());
-        StateFiles.write(
-                network.resolve("ports.json"), new PortBlock(URI.create(node.url()).getPort() - 1));
+        StateFiles.write(network.resolve("ports.json"), new PortBlock(URI.create(node.url()).getPort() - 1));
         Path free = network.resolve("nodes/free-0");
         StateFiles.writeText(free.resolve("assignment.json"), "{\"slot\": 0, \"pool\": \"free\"}");
         ProcessHandle self = ProcessHandle.current();
         Instant started = self.info().startInstant().orElseThrow();
-        StateFiles.write(
-                free.resolve("process.json"),
-                new ProcessRecord(self.pid(), started, "1", 0, null, null));
+        StateFiles.write(free.resolve("process.json"), new ProcessRecord(self.pid(), started, "1", 0, null, null));
         StateFiles.writeText(free.resolve("data/rpc.cookie"), StubNode.SECRET);
         return node;
     }

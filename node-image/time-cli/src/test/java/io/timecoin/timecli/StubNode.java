@@ -26,13 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Answers JSON-RPC over HTTP with prepared responses, and records the calls. Like a node behind some proxies, it has no WebSocket support.
+ * Answers JSON-RPC over HTTP with prepared responses, and records the calls. Like a node behind some proxies, it has no
+ * WebSocket support.
  */
 final class StubNode implements AutoCloseable {
     static final String SECRET = "a secret of the stub node";
 
-    static final String NOT_FOUND =
-            "{\"code\":-5,\"message\":\"unknown\",\"data\":{\"reason\":\"NOT_FOUND\"}}";
+    static final String NOT_FOUND = "{\"code\":-5,\"message\":\"unknown\",\"data\":{\"reason\":\"NOT_FOUND\"}}";
 
     static final String SYNCED = "{\"synced\":true}";
 
@@ -113,9 +113,7 @@ final class StubNode implements AutoCloseable {
                 .filter(call -> call.startsWith("sendrawtransaction"))
                 .map(call ->
                         Bincode.decodeTransaction(
-                                Bytes.fromHex(
-                                        call.substring(
-                                                call.indexOf('"') + 1, call.lastIndexOf('"')))))
+                                Bytes.fromHex(call.substring(call.indexOf('"') + 1, call.lastIndexOf('"')))))
                 .distinct()
                 .toList();
     }
@@ -151,9 +149,7 @@ final class StubNode implements AutoCloseable {
             throw new Refusal(error);
         }
         String prepared = results.containsKey(call) ? call : method;
-        JsonNode result =
-                JSON.readTree(
-                        Objects.requireNonNull(results.get(prepared), call).apply(parameters));
+        JsonNode result = JSON.readTree(Objects.requireNonNull(results.get(prepared), call).apply(parameters));
         if (method.equals("listunspent")) {
             String asked = parameters.path(2).toString();
             ((ArrayNode) result).removeIf(coin -> !asked.contains(coin.path("address").asText()));
@@ -164,14 +160,11 @@ final class StubNode implements AutoCloseable {
 
     /** Applies the order, {@code limit} and {@code after} of {@code listunspent}. */
     private static JsonNode page(JsonNode coins, JsonNode parameters) {
-        Optional<OutPoint> after =
-                Optional.ofNullable(parameters.path(4).textValue()).map(OutPoint::parse);
+        Optional<OutPoint> after = Optional.ofNullable(parameters.path(4).textValue()).map(OutPoint::parse);
         return JSON.createArrayNode()
                 .addAll(
                         coins.valueStream()
-                                .filter(coin ->
-                                        after.isEmpty()
-                                                || outpoint(coin).compareTo(after.get()) > 0)
+                                .filter(coin -> after.isEmpty() || outpoint(coin).compareTo(after.get()) > 0)
                                 .sorted(Comparator.comparing(StubNode::outpoint))
                                 .limit(parameters.path(3).asInt(Integer.MAX_VALUE))
                                 .toList());

@@ -21,10 +21,7 @@ class TimeCliTest extends WithStubNode {
     @Test
     void everyMethodWithACommandIsThere() {
         List<String> commands =
-                OpenRpc.read().methods().stream()
-                        .map(ApiMethod::command)
-                        .flatMap(Optional::stream)
-                        .toList();
+                OpenRpc.read().methods().stream().map(ApiMethod::command).flatMap(Optional::stream).toList();
 
         assertThat(TimeCliCommand.commandLine(context).getSubcommands().keySet())
                 .containsAll(commands)
@@ -42,9 +39,7 @@ class TimeCliTest extends WithStubNode {
 
     @Test
     void listsAreShownAsTables() {
-        node.answer(
-                "getaddresshistory",
-                "[{\"txid\":\"aa\",\"received\":1.5},{\"txid\":\"b\",\"received\":null}]");
+        node.answer("getaddresshistory", "[{\"txid\":\"aa\",\"received\":1.5},{\"txid\":\"b\",\"received\":null}]");
 
         assertThat(run("get-address-history", LEGACY_ADDRESS, "2")).isZero();
 
@@ -77,16 +72,14 @@ class TimeCliTest extends WithStubNode {
         run("get-block", "7");
         run("get-block", "ab".repeat(32));
 
-        assertThat(node.calls())
-                .containsExactly("getblock[7]", "getblock[\"" + "ab".repeat(32) + "\"]");
+        assertThat(node.calls()).containsExactly("getblock[7]", "getblock[\"" + "ab".repeat(32) + "\"]");
     }
 
     @Test
     void refusalHasItsCodeAndReasonAndTheExitCodeOfItsKind() {
         node.refuse(
                 "getblock",
-                "{\"code\":-5,\"message\":\"Block not found:"
-                        + " 9\",\"data\":{\"reason\":\"NOT_FOUND\"}}");
+                "{\"code\":-5,\"message\":\"Block not found:" + " 9\",\"data\":{\"reason\":\"NOT_FOUND\"}}");
 
         assertThat(run("get-block", "9")).isEqualTo(3);
 
@@ -98,8 +91,7 @@ class TimeCliTest extends WithStubNode {
         assertThat(run("get-block-hash", "high")).isEqualTo(2);
         assertThat(run("send", LEGACY_ADDRESS, "1.123456789")).isEqualTo(2);
         assertThat(run("send", "TIME0nobody", "1")).isEqualTo(2);
-        assertThat(err())
-                .contains("height", "must be integer", "at most 8 places", "is no address");
+        assertThat(err()).contains("height", "must be integer", "at most 8 places", "is no address");
         assertThat(node.calls()).isEmpty();
     }
 
@@ -127,14 +119,7 @@ class TimeCliTest extends WithStubNode {
         String owner = createWallet().addresses(0, 1).getFirst().toString();
         node.answer("listunspent", StubNode.coins(owner, 11_007));
 
-        assertThat(
-                        run(
-                                "wallet",
-                                "balance",
-                                "-w",
-                                file("wallet"),
-                                "--passphrase-file",
-                                file("passphrase")))
+        assertThat(run("wallet", "balance", "-w", file("wallet"), "--passphrase-file", file("passphrase")))
                 .as(err())
                 .isZero();
 
@@ -156,8 +141,7 @@ class TimeCliTest extends WithStubNode {
         assertThat(node.calls())
                 .contains(
                         "getblock[\"" + "ab".repeat(32) + "\"]",
-                        "listunspent[0,9,[\"%s\",\"%s\"]]"
-                                .formatted(LEGACY_ADDRESS, LEGACY_ADDRESS));
+                        "listunspent[0,9,[\"%s\",\"%s\"]]".formatted(LEGACY_ADDRESS, LEGACY_ADDRESS));
     }
 
     @Test
@@ -166,8 +150,6 @@ class TimeCliTest extends WithStubNode {
 
         assertThat(run("finality", "ab".repeat(32), "--genesis", file("other.json"))).isEqualTo(2);
 
-        assertThat(err())
-                .contains("other.json is not a genesis", "get-genesis")
-                .doesNotContain("\tat ");
+        assertThat(err()).contains("other.json is not a genesis", "get-genesis").doesNotContain("\tat ");
     }
 }

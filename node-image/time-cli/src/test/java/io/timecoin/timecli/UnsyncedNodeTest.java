@@ -57,11 +57,7 @@ class UnsyncedNodeTest {
 
     @Test
     void aNodeOnADroppedBranchListsNoDeposits() {
-        shell.node()
-                .status(
-                        status(
-                                false,
-                                "is on a dropped branch: its chain conflicts with that of its voters"));
+        shell.node().status(status(false, "is on a dropped branch: its chain conflicts with that of its voters"));
 
         assertThat(shell.run("wallet", "deposits")).isEqualTo(3);
 
@@ -70,8 +66,7 @@ class UnsyncedNodeTest {
 
     @Test
     void laggingBlockTimesAreNamedOnlyByASyncedNode() {
-        String head =
-                "{\"synced\":%b,\"readiness\":{\"ready\":true},\"chain\":{\"headTime\":\"%s\"}}";
+        String head = "{\"synced\":%b,\"readiness\":{\"ready\":true},\"chain\":{\"headTime\":\"%s\"}}";
         String warning = "block times lag: the newest block is dated 2020-01-03T18:00:00Z";
 
         shell.node().status(head.formatted(true, Instant.now()));
@@ -111,7 +106,6 @@ class UnsyncedNodeTest {
     }
 
     private static String status(boolean synced, String reason) {
-        return "{\"synced\":%b,\"readiness\":{\"ready\":false,\"reason\":\"%s\"}}"
-                .formatted(synced, reason);
+        return "{\"synced\":%b,\"readiness\":{\"ready\":false,\"reason\":\"%s\"}}".formatted(synced, reason);
     }
 }

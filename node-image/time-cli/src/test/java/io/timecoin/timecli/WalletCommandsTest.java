@@ -83,14 +83,7 @@ class WalletCommandsTest extends WithStubNode {
         byte[] before = Files.readAllBytes(folder.resolve("wallet"));
 
         int code =
-                TimeCli.run(
-                        context,
-                        "wallet",
-                        "new-address",
-                        "-w",
-                        file("wallet"),
-                        "--passphrase-file",
-                        file("wrong"));
+                TimeCli.run(context, "wallet", "new-address", "-w", file("wallet"), "--passphrase-file", file("wrong"));
 
         assertThat(code).isEqualTo(2);
         assertThat(err()).contains("the passphrase is wrong");
@@ -112,11 +105,8 @@ class WalletCommandsTest extends WithStubNode {
     @Test
     void walletOfAnotherNetworkIsRefusedBeforeAnythingIsSigned() throws IOException {
         createWallet();
-        Genesis other =
-                new Genesis("other", NetworkType.TESTNET, 2, 1, GENESIS.members(), List.of());
-        node.answer(
-                "getgenesis",
-                "{\"hash\":\"%s\",\"settings\":%s}".formatted(other.hash(), other.toJson()));
+        Genesis other = new Genesis("other", NetworkType.TESTNET, 2, 1, GENESIS.members(), List.of());
+        node.answer("getgenesis", "{\"hash\":\"%s\",\"settings\":%s}".formatted(other.hash(), other.toJson()));
 
         assertThat(send(LEGACY_ADDRESS, "1")).isEqualTo(2);
 
@@ -138,19 +128,14 @@ class WalletCommandsTest extends WithStubNode {
     @Test
     void whatIsFinalIsNotPending() throws Exception {
         createWallet();
-        try (WalletFile wallet =
-                WalletFile.open(folder.resolve("wallet"), "correct horse".toCharArray())) {
+        try (WalletFile wallet = WalletFile.open(folder.resolve("wallet"), "correct horse".toCharArray())) {
             wallet.update(content -> content.withPending(spend(1)).withPending(spend(2)));
         }
-        String known =
-                "{\"hex\":\""
-                        + Bincode.encode(spend(1).transaction()).toHex()
-                        + "\",\"state\":\"%s\"}";
+        String known = "{\"hex\":\"" + Bincode.encode(spend(1).transaction()).toHex() + "\",\"state\":\"%s\"}";
         node.answer("gettransaction", known.formatted("pending"));
         node.answer("gettransaction[\"" + spend(1).txid() + "\"]", known.formatted("final"));
 
-        assertThat(wallet("pending", "--rpc-url", node.url(), "--rpc-cookie", file("cookie")))
-                .isZero();
+        assertThat(wallet("pending", "--rpc-url", node.url(), "--rpc-cookie", file("cookie"))).isZero();
 
         assertThat(out()).contains(spend(2).txid().toHex()).doesNotContain(spend(1).txid().toHex());
     }
@@ -158,14 +143,12 @@ class WalletCommandsTest extends WithStubNode {
     @Test
     void pendingSpendsAreShownWithoutANodeToo() throws Exception {
         createWallet();
-        try (WalletFile wallet =
-                WalletFile.open(folder.resolve("wallet"), "correct horse".toCharArray())) {
+        try (WalletFile wallet = WalletFile.open(folder.resolve("wallet"), "correct horse".toCharArray())) {
             wallet.update(content -> content.withPending(spend(1)));
         }
         node.close();
 
-        assertThat(wallet("pending", "--rpc-url", node.url(), "--rpc-cookie", file("cookie")))
-                .isZero();
+        assertThat(wallet("pending", "--rpc-url", node.url(), "--rpc-cookie", file("cookie"))).isZero();
 
         assertThat(out()).contains(spend(1).txid().toHex());
         assertThat(err()).contains("the list may include payments that are already final");
@@ -186,15 +169,7 @@ class WalletCommandsTest extends WithStubNode {
     @ParameterizedTest
     @ValueSource(strings = {"$HOME/wallet", "${DATA}/wallet", "~/wallet", "wallet\r"})
     void noWalletIsCreatedAtAPathThatWasWrittenForAShell(String path) {
-        assertThat(
-                        run(
-                                "wallet",
-                                "create",
-                                "-w",
-                                file(path),
-                                "--passphrase-file",
-                                file("passphrase")))
-                .isEqualTo(2);
+        assertThat(run("wallet", "create", "-w", file(path), "--passphrase-file", file("passphrase"))).isEqualTo(2);
 
         assertThat(err()).contains("the wallet's path");
         assertThat(folder.resolve(path)).doesNotExist();

@@ -10,12 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class WalletInUseTest {
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "send " + WithStubNode.LEGACY_ADDRESS + " 1",
-                "wallet merge",
-                "wallet resend"
-            })
+    @ValueSource(strings = {"send " + WithStubNode.LEGACY_ADDRESS + " 1", "wallet merge", "wallet resend"})
     void aTimeoutEndsTheWaitForTheFile(String command, @TempDir Path folder) throws Exception {
         try (WalletShell shell = new WalletShell(folder);
                 WalletFile _ = shell.open()) {

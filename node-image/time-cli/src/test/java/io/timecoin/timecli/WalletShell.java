@@ -123,7 +123,9 @@ final class WalletShell implements AutoCloseable {
         return all;
     }
 
-    /** @param typed the input, if the command runs at a terminal */
+    /**
+     * @param typed the input, if the command runs at a terminal
+     */
     int execute(Optional<String> typed, List<String> arguments) {
         results.reset();
         besides.reset();
@@ -137,8 +139,7 @@ final class WalletShell implements AutoCloseable {
                                 out,
                                 err,
                                 typed.isPresent(),
-                                new ByteArrayInputStream(
-                                        typed.orElse("").getBytes(StandardCharsets.UTF_8))));
+                                new ByteArrayInputStream(typed.orElse("").getBytes(StandardCharsets.UTF_8))));
         int code = TimeCli.run(context, arguments.toArray(String[]::new));
         interruptNotice = context.terminal().interruptNotice().orElse("");
         return code;

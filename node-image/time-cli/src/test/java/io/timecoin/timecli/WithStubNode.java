@@ -57,9 +57,7 @@ abstract class WithStubNode {
         Files.writeString(folder.resolve("passphrase"), "correct horse\n");
         Files.writeString(folder.resolve("wrong"), "correct horsf\n");
         Files.writeString(folder.resolve("genesis.json"), GENESIS.toJson());
-        node.answer(
-                "getgenesis",
-                "{\"hash\":\"%s\",\"settings\":%s}".formatted(GENESIS.hash(), GENESIS.toJson()));
+        node.answer("getgenesis", "{\"hash\":\"%s\",\"settings\":%s}".formatted(GENESIS.hash(), GENESIS.toJson()));
     }
 
     @AfterEach
@@ -107,9 +105,6 @@ abstract class WithStubNode {
         byte[] bytes = new byte[Ed25519.SEED_LENGTH];
         bytes[0] = (byte) seed;
         return new Member(
-                new Ed25519().signer(Bytes.of(bytes)).publicKey(),
-                MasternodeTier.FREE,
-                LEGACY_ADDRESS,
-                "free-" + seed);
+                new Ed25519().signer(Bytes.of(bytes)).publicKey(), MasternodeTier.FREE, LEGACY_ADDRESS, "free-" + seed);
     }
 }

@@ -3,7 +3,9 @@ package io.timecoin.wallet;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Wallet files that open quickly. Each command derives the key again, which takes half a second at the default cost. */
+/**
+ * Wallet files that open quickly. Each command derives the key again, which takes half a second at the default cost.
+ */
 public final class CheapWallets {
     private static final WalletCipher.Cost COST = new WalletCipher.Cost(64, 1);
 

@@ -26,7 +26,9 @@ public final class Account {
     /** How long a step of a merge holds a shared wallet before its first pause; finality takes milliseconds. */
     private static final Duration HOLD_FOR_STEP = Duration.ofSeconds(2);
 
-    /** Between the submissions of a step that stays pending. Programs that wait for the wallet try 20 times as often. */
+    /**
+     * Between the submissions of a step that stays pending. Programs that wait for the wallet try 20 times as often.
+     */
     private static final Duration STEP_PAUSE = Duration.ofSeconds(1);
 
     private final WalletFile file;
@@ -62,18 +64,17 @@ public final class Account {
     /** An order and the outcome of each of its transactions, in order. */
     public record Receipt(Order order, Map<Hash, SpendOutcome> outcomes) {}
 
-    /** @param progress receives progress messages during long operations, and notices */
+    /**
+     * @param progress receives progress messages during long operations, and notices
+     */
     public Account(WalletFile file, WalletNode node, Pace pace, Consumer<String> progress) {
         this(file, node, pace, progress, progress);
     }
 
-    /** @param notices receives what the user must read, such as why a fee is higher than usual */
-    public Account(
-            WalletFile file,
-            WalletNode node,
-            Pace pace,
-            Consumer<String> progress,
-            Consumer<String> notices) {
+    /**
+     * @param notices receives what the user must read, such as why a fee is higher than usual
+     */
+    public Account(WalletFile file, WalletNode node, Pace pace, Consumer<String> progress, Consumer<String> notices) {
         this.notices = notices;
         this.file = file;
         this.node = node;
@@ -94,17 +95,17 @@ public final class Account {
     }
 
     /**
-     * Sets the listener that receives the IDs of a payment's transactions once they are signed, before the wallet stores
-     * or submits them. From then on the payment may become final, whatever happens to this process.
+     * Sets the listener that receives the IDs of a payment's transactions once they are signed, before the wallet
+     * stores or submits them. From then on the payment may become final, whatever happens to this process.
      */
     public void beforeSending(Consumer<List<Hash>> listener) {
         beforeSending = listener;
     }
 
     /**
-     * Lets other programs open the wallet while a {@link #merge} waits for a block or for a pending step. The merge then
-     * leaves out the coins that they have spent. If it ends with an exception or a pending step, close the file: it may
-     * no longer be held, and then refuses changes.
+     * Lets other programs open the wallet while a {@link #merge} waits for a block or for a pending step. The merge
+     * then leaves out the coins that they have spent. If it ends with an exception or a pending step, close the file:
+     * it may no longer be held, and then refuses changes.
      *
      * @param longestWait for the file after each pause; empty for no limit
      */
@@ -131,14 +132,10 @@ public final class Account {
                         .flatMap(order -> order.txids().stream())
                         .collect(Collectors.toSet());
         List<TxOutput> outputs =
-                request.recipients().stream()
-                        .map(one -> Spending.output(one.amount(), one.address()))
-                        .toList();
+                request.recipients().stream().map(one -> Spending.output(one.amount(), one.address())).toList();
         // Release 1.0.0 kept no orders, so its transactions are recognized by their outputs.
         return wallet.pending().stream()
-                .filter(spend ->
-                        equal.contains(spend.txid())
-                                || spend.transaction().outputs().containsAll(outputs))
+                .filter(spend -> equal.contains(spend.txid()) || spend.transaction().outputs().containsAll(outputs))
                 .map(PendingSpend::txid)
                 .toList();
     }
@@ -148,10 +145,7 @@ public final class Account {
         Prepared prepared = prepare(request);
         Holdings holdings = holdings();
         return new Quote(
-                prepared.order(),
-                prepared.plan(),
-                holdings,
-                holdings.sum(Holdings.State.SPENDABLE) - prepared.cost());
+                prepared.order(), prepared.plan(), holdings, holdings.sum(Holdings.State.SPENDABLE) - prepared.cost());
     }
 
     /**
@@ -162,15 +156,12 @@ public final class Account {
      *     insufficient, the wallet file has no room for it, or the node does not confirm a previously final transaction
      *     of this ID
      */
-    public Prepared prepare(Order request)
-            throws WalletException, NodeException, InterruptedException {
+    public Prepared prepare(Order request) throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : request.recipients()) {
             if (recipient.address().network() != file.wallet().network()) {
                 throw new WalletException(
                         WalletException.Reason.BAD_INPUT,
-                        recipient.address()
-                                + " is an address of the "
-                                + recipient.address().network().wireName());
+                        recipient.address() + " is an address of the " + recipient.address().network().wireName());
             }
         }
         Order order = request.id().flatMap(file.wallet()::order).orElse(request);
@@ -186,19 +177,14 @@ public final class Account {
         CoinSearch search = search();
         PaymentPlan plan = plan(order, search);
         requireRoomForCoins(plan);
-        long away =
-                Recipient.total(
-                        plan.paid().stream()
-                                .filter(one -> !keys.containsKey(one.address()))
-                                .toList());
+        long away = Recipient.total(plan.paid().stream().filter(one -> !keys.containsKey(one.address())).toList());
         return new Prepared(order, plan, away + plan.fee(), search.spendable());
     }
 
     private void requireRoomForId(Order order) throws WalletException {
         if (order.id().isPresent()
                 && order.parts().isEmpty()
-                && file.wallet().paymentIds() + order.recipients().size()
-                        > Wallet.MAX_PAYMENT_IDS) {
+                && file.wallet().paymentIds() + order.recipients().size() > Wallet.MAX_PAYMENT_IDS) {
             throw new WalletException(
                     WalletException.Reason.BAD_INPUT,
                     "a wallet remembers the ids of at most %d payments, and this one has no room for another; nothing was sent. Drop the oldest with time-cli wallet forget-ids"
@@ -222,8 +208,7 @@ public final class Account {
     }
 
     /** Like {@link Registration#fund}, with as many of the wallet's spendable coins as that needs. */
-    public Registration.Funding fund(
-            Optional<Coin> deposit, long locked, UnaryOperator<Address> owner)
+    public Registration.Funding fund(Optional<Coin> deposit, long locked, UnaryOperator<Address> owner)
             throws WalletException, NodeException, InterruptedException {
         RuleSet rules = node.rules();
         return search().until(
@@ -233,8 +218,8 @@ public final class Account {
     }
 
     /**
-     * Merges the spendable coins; see {@link CoinMerge}. Coins are left as they are if the least fee would take over half
-     * of their value.
+     * Merges the spendable coins; see {@link CoinMerge}. Coins are left as they are if the least fee would take over
+     * half of their value.
      *
      * @param target the address for all coins; if empty, the coins of each address stay there
      * @param patience how long to wait for crowded blocks to clear, before a step pays for its size instead
@@ -252,8 +237,7 @@ public final class Account {
         return merging(target, Optional.empty(), CoinMerge.simulation(progress)).run();
     }
 
-    private CoinMerge merging(
-            Optional<Address> target, Optional<Duration> patience, CoinMerge.Step step)
+    private CoinMerge merging(Optional<Address> target, Optional<Duration> patience, CoinMerge.Step step)
             throws WalletException {
         if (target.isPresent() && !keys.containsKey(target.get())) {
             throw new WalletException(
@@ -274,13 +258,11 @@ public final class Account {
     }
 
     /** Never pays again automatically, because anyone who kept a dropped transaction can resubmit it. */
-    private void requireStillFinal(Order order)
-            throws WalletException, NodeException, InterruptedException {
+    private void requireStillFinal(Order order) throws WalletException, NodeException, InterruptedException {
         for (Order.Part part : order.parts()) {
             // One output for each recipient, and the change.
             int outputs = part.paid().size() + 1;
-            if (file.wallet().pending(part.txid()).isEmpty()
-                    && !outbox.isFinal(part.txid(), outputs)) {
+            if (file.wallet().pending(part.txid()).isEmpty() && !outbox.isFinal(part.txid(), outputs)) {
                 throw new WalletException(
                         WalletException.Reason.UNCONFIRMED,
                         "the payment %s was final as %s, but this node does not confirm it: %s. Nothing was sent; see accepting-payments.md, After a rewind"
@@ -330,11 +312,7 @@ public final class Account {
         List<Order.Part> parts = new ArrayList<>(earlier.parts());
         for (PaymentPlan.Draft draft : plan.drafts()) {
             if (!signed.isEmpty()) {
-                progress.accept(
-                        "signing transaction "
-                                + (signed.size() + 1)
-                                + " of "
-                                + plan.drafts().size());
+                progress.accept("signing transaction " + (signed.size() + 1) + " of " + plan.drafts().size());
             }
             signed.add(sign(draft.coins(), draft.outputs()));
             parts.add(new Order.Part(signed.getLast().txid(), draft.paid(), draft.fee()));
@@ -342,14 +320,10 @@ public final class Account {
         Order order = earlier.withParts(parts);
         beforeSending.accept(order.txids());
         Wallet wallet = file.update(content -> content.withOrder(order, signed));
-        List<PendingSpend> pending =
-                order.txids().stream().flatMap(txid -> wallet.pending(txid).stream()).toList();
-        Map<Hash, SpendOutcome> delivered =
-                outbox.deliver(pending, timeout, pending.equals(signed));
+        List<PendingSpend> pending = order.txids().stream().flatMap(txid -> wallet.pending(txid).stream()).toList();
+        Map<Hash, SpendOutcome> delivered = outbox.deliver(pending, timeout, pending.equals(signed));
         Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>();
-        order.txids()
-                .forEach(txid ->
-                        outcomes.put(txid, delivered.getOrDefault(txid, new SpendOutcome.Final())));
+        order.txids().forEach(txid -> outcomes.put(txid, delivered.getOrDefault(txid, new SpendOutcome.Final())));
         return new Receipt(order, Collections.unmodifiableMap(outcomes));
     }
 
@@ -382,11 +356,9 @@ public final class Account {
     }
 
     /** The step stays in the wallet file during each pause, so other programs leave its coins alone. */
-    private SpendOutcome awaitStep(Hash txid, SpendOutcome first, Instant deadline)
-            throws InterruptedException {
+    private SpendOutcome awaitStep(Hash txid, SpendOutcome first, Instant deadline) throws InterruptedException {
         SpendOutcome outcome = first;
-        while (outcome instanceof SpendOutcome.Pending(String reason)
-                && pace.now().isBefore(deadline)) {
+        while (outcome instanceof SpendOutcome.Pending(String reason) && pace.now().isBefore(deadline)) {
             progress.accept("waiting for %s to become final: %s".formatted(txid, reason));
             try {
                 pauses.during(() -> pace.sleep(STEP_PAUSE));
@@ -399,9 +371,7 @@ public final class Account {
                             : new SpendOutcome.Pending(
                                     "unknown, because another program has removed it from the wallet");
                 }
-                outcome =
-                        outbox.deliver(List.of(step.get()), Duration.ZERO, false)
-                                .getOrDefault(txid, outcome);
+                outcome = outbox.deliver(List.of(step.get()), Duration.ZERO, false).getOrDefault(txid, outcome);
             } catch (WalletException | NodeException | IOException e) {
                 return new SpendOutcome.Pending(reason + "; " + e.getMessage());
             }
@@ -410,20 +380,14 @@ public final class Account {
     }
 
     /** A double spend may freeze a coin permanently, so the node is queried again just before signing. */
-    private void requireNoConflict(List<Coin> coins)
-            throws WalletException, NodeException, InterruptedException {
+    private void requireNoConflict(List<Coin> coins) throws WalletException, NodeException, InterruptedException {
         Set<OutPoint> free =
                 OutputScan.find(
                                 node,
                                 coins.stream()
-                                        .collect(
-                                                Collectors.toMap(
-                                                        Coin::outpoint,
-                                                        Coin::owner,
-                                                        (first, _) -> first)))
+                                        .collect(Collectors.toMap(Coin::outpoint, Coin::owner, (first, _) -> first)))
                         .stream()
-                        .filter(output ->
-                                !(output.hold().orElse(null) instanceof WalletNode.Hold.Spend))
+                        .filter(output -> !(output.hold().orElse(null) instanceof WalletNode.Hold.Spend))
                         .map(output -> output.coin().outpoint())
                         .collect(Collectors.toSet());
         for (Coin coin : coins) {

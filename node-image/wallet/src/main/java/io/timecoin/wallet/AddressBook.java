@@ -21,20 +21,19 @@ public record AddressBook(Map<Address, String> labels, List<Address> watched) {
     private static final int MAX_LABEL = 64;
 
     /** A single line without control characters, safe to print on a terminal. */
-    private static final Pattern LABEL =
-            Pattern.compile("[^\\p{C}\\p{Zl}\\p{Zp}]{1," + MAX_LABEL + "}");
+    private static final Pattern LABEL = Pattern.compile("[^\\p{C}\\p{Zl}\\p{Zp}]{1," + MAX_LABEL + "}");
 
-    /** @throws IllegalArgumentException for an invalid label, or too many watched addresses */
+    /**
+     * @throws IllegalArgumentException for an invalid label, or too many watched addresses
+     */
     public AddressBook {
         labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
         watched = List.copyOf(watched);
         if (!labels.values().stream().allMatch(label -> LABEL.matcher(label).matches())) {
-            throw new IllegalArgumentException(
-                    "a label must be one line of 1 to " + MAX_LABEL + " characters");
+            throw new IllegalArgumentException("a label must be one line of 1 to " + MAX_LABEL + " characters");
         }
         if (watched.size() > Wallet.MAX_ADDRESSES) {
-            throw new IllegalArgumentException(
-                    "a wallet watches at most " + Wallet.MAX_ADDRESSES + " addresses");
+            throw new IllegalArgumentException("a wallet watches at most " + Wallet.MAX_ADDRESSES + " addresses");
         }
     }
 
@@ -66,7 +65,6 @@ public record AddressBook(Map<Address, String> labels, List<Address> watched) {
     }
 
     public AddressBook withoutWatched(Address address) {
-        return new AddressBook(
-                labels, watched.stream().filter(other -> !other.equals(address)).toList());
+        return new AddressBook(labels, watched.stream().filter(other -> !other.equals(address)).toList());
     }
 }

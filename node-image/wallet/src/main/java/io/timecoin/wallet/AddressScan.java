@@ -43,12 +43,9 @@ public record AddressScan(WalletNode node, Consumer<String> progress) {
      *
      * @param wanted the number of addresses about to be issued
      */
-    public int countIfOutdated(Wallet wallet, int wanted)
-            throws NodeException, InterruptedException {
+    public int countIfOutdated(Wallet wallet, int wanted) throws NodeException, InterruptedException {
         int quick = count(wallet, wanted + QUICK_GAP);
-        return quick == wallet.derived()
-                ? quick
-                : count(wallet.withDerived(quick), Math.max(GAP, wanted));
+        return quick == wallet.derived() ? quick : count(wallet.withDerived(quick), Math.max(GAP, wanted));
     }
 
     Result scan(Wallet wallet, int gap) throws NodeException, InterruptedException {
@@ -56,11 +53,7 @@ public record AddressScan(WalletNode node, Consumer<String> progress) {
         int from = count;
         List<Address> unused = new ArrayList<>();
         while (from < Math.min((long) count + gap, Wallet.MAX_ADDRESSES)) {
-            int to =
-                    (int)
-                            Math.min(
-                                    Math.min(from + BATCH, (long) count + gap),
-                                    Wallet.MAX_ADDRESSES);
+            int to = (int) Math.min(Math.min(from + BATCH, (long) count + gap), Wallet.MAX_ADDRESSES);
             progress.accept("scanning addresses " + (from + 1) + " to " + to);
             List<Address> batch = wallet.addresses(from, to);
             unused.addAll(batch);

@@ -45,8 +45,7 @@ public interface ChainHistory {
      *
      * @throws NodeException also if the node has pruned blocks after the cursor
      */
-    Page received(Collection<Address> owners, Optional<DepositCursor> after)
-            throws NodeException, InterruptedException;
+    Page received(Collection<Address> owners, Optional<DepositCursor> after) throws NodeException, InterruptedException;
 
     /** Like {@link #received}, but may stop early so that the page stays small. By default it does not. */
     default Part receivedNext(Collection<Address> owners, Optional<DepositCursor> after)

@@ -75,7 +75,9 @@ public final class CoinMerge {
                 throws WalletException, NodeException, InterruptedException, IOException;
     }
 
-    /** @param patience how long to wait while blocks are crowded; empty to plan as if they never were */
+    /**
+     * @param patience how long to wait while blocks are crowded; empty to plan as if they never were
+     */
     CoinMerge(
             WalletNode node,
             Pace pace,
@@ -116,8 +118,7 @@ public final class CoinMerge {
     }
 
     Tally run() throws WalletException, NodeException, InterruptedException, IOException {
-        for (List<Address> group :
-                owners.stream().gather(Gatherers.windowFixed(ADDRESSES_AT_ONCE)).toList()) {
+        for (List<Address> group : owners.stream().gather(Gatherers.windowFixed(ADDRESSES_AT_ONCE)).toList()) {
             if (!mergeFullSteps(group) || (target.isEmpty() && !mergeRest())) {
                 return tally;
             }
@@ -134,9 +135,7 @@ public final class CoinMerge {
             Set<OutPoint> taken = reserved.get();
             for (WalletNode.Output output : scan.next()) {
                 Coin coin = output.coin();
-                if (CoinSearch.isSpendable(output, taken)
-                        && !results.containsKey(coin.outpoint())
-                        && !enqueue(coin)) {
+                if (CoinSearch.isSpendable(output, taken) && !results.containsKey(coin.outpoint()) && !enqueue(coin)) {
                     return false;
                 }
             }
@@ -144,8 +143,7 @@ public final class CoinMerge {
         return true;
     }
 
-    private boolean enqueue(Coin coin)
-            throws WalletException, NodeException, InterruptedException, IOException {
+    private boolean enqueue(Coin coin) throws WalletException, NodeException, InterruptedException, IOException {
         Address to = target.orElse(coin.owner());
         List<Coin> coins = waiting.computeIfAbsent(to, _ -> new ArrayList<>());
         coins.add(coin);
@@ -157,8 +155,7 @@ public final class CoinMerge {
     }
 
     /** Merges the results with each other and with the coins that filled no step, until each address has one coin. */
-    private boolean mergeRest()
-            throws WalletException, NodeException, InterruptedException, IOException {
+    private boolean mergeRest() throws WalletException, NodeException, InterruptedException, IOException {
         while (!results.isEmpty()) {
             Coin result = results.values().iterator().next();
             results.remove(result.outpoint());
@@ -184,8 +181,7 @@ public final class CoinMerge {
         if (patience.isPresent() && listed.size() > SMALL_STEP) {
             awaitSpace(patience.get());
         }
-        List<Coin> coins =
-                patience.isPresent() && pauses.hasShared() ? stillSpendable(listed) : listed;
+        List<Coin> coins = patience.isPresent() && pauses.hasShared() ? stillSpendable(listed) : listed;
         if (!isWorthMerging(coins, to)) {
             return true;
         }
@@ -197,11 +193,7 @@ public final class CoinMerge {
         if (txid.isPresent()) {
             OutPoint result = new OutPoint(txid.get(), 0);
             results.put(result, new Coin(result, draft.paid().getFirst().amount(), to));
-            tally =
-                    new Tally(
-                            tally.transactions() + 1,
-                            tally.removed() + coins.size() - 1,
-                            tally.fee() + draft.fee());
+            tally = new Tally(tally.transactions() + 1, tally.removed() + coins.size() - 1, tally.fee() + draft.fee());
         }
         return txid.isPresent();
     }
@@ -212,22 +204,19 @@ public final class CoinMerge {
     }
 
     /**
-     * Leaves out the coins that another program has taken in any earlier pause. The wallet knows those of payments
-     * that no node may have yet, and the node those of final ones, which the wallet has dropped.
+     * Leaves out the coins that another program has taken in any earlier pause. The wallet knows those of payments that
+     * no node may have yet, and the node those of final ones, which the wallet has dropped.
      */
     private List<Coin> stillSpendable(List<Coin> coins) throws NodeException, InterruptedException {
         Set<OutPoint> taken = reserved.get();
-        return OutputScan.find(
-                        node, coins.stream().collect(Collectors.toMap(Coin::outpoint, Coin::owner)))
-                .stream()
+        return OutputScan.find(node, coins.stream().collect(Collectors.toMap(Coin::outpoint, Coin::owner))).stream()
                 .filter(output -> CoinSearch.isSpendable(output, taken))
                 .map(WalletNode.Output::coin)
                 .toList();
     }
 
     /** A few steps crowd the next block. Waiting for it saves the fee by size, and leaves room for other payers. */
-    private void awaitSpace(Duration longest)
-            throws WalletException, NodeException, InterruptedException, IOException {
+    private void awaitSpace(Duration longest) throws WalletException, NodeException, InterruptedException, IOException {
         Instant deadline = pace.now().plus(staysCrowded ? Duration.ZERO : longest);
         boolean isCrowded = node.needsFeeBySize();
         // The block may fill again while another program has the wallet.

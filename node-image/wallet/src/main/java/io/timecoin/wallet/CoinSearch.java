@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Reads a wallet's spendable coins for one payment, and only as many as that payment needs. Amounts are units of 10^-8 TIME. */
+/**
+ * Reads a wallet's spendable coins for one payment, and only as many as that payment needs. Amounts are units of 10^-8
+ * TIME.
+ */
 final class CoinSearch {
     private final WalletNode node;
     private final Collection<Address> owners;
@@ -28,12 +31,10 @@ final class CoinSearch {
         T with(List<Coin> coins) throws WalletException, NodeException, InterruptedException;
     }
 
-    /** @param reserved the inputs of the wallet's pending transactions, which the node may not know */
-    CoinSearch(
-            WalletNode node,
-            Collection<Address> owners,
-            Set<OutPoint> reserved,
-            Consumer<String> progress) {
+    /**
+     * @param reserved the inputs of the wallet's pending transactions, which the node may not know
+     */
+    CoinSearch(WalletNode node, Collection<Address> owners, Set<OutPoint> reserved, Consumer<String> progress) {
         this.node = node;
         this.owners = owners;
         this.reserved = reserved;
@@ -120,8 +121,7 @@ final class CoinSearch {
     }
 
     /** Spares a large wallet the rest of its listing if the node's totals show that it cannot pay. */
-    private void requireTotal(long needed)
-            throws WalletException, NodeException, InterruptedException {
+    private void requireTotal(long needed) throws WalletException, NodeException, InterruptedException {
         long total = 0;
         for (List<Address> batch : OutputScan.batches(owners)) {
             Optional<WalletNode.Summary> summary = node.summary(batch);

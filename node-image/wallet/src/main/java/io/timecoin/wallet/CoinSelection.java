@@ -37,16 +37,11 @@ public final class CoinSelection {
                                         .thenComparing(coin -> coin.outpoint().txid())
                                         .thenComparingInt(coin -> coin.outpoint().vout()))
                         .toList();
-        return Stream.of(
-                        single(ascending, amount),
-                        first(ascending, amount),
-                        first(ascending.reversed(), amount))
+        return Stream.of(single(ascending, amount), first(ascending, amount), first(ascending.reversed(), amount))
                 .flatMap(Optional::stream)
                 .map(chosen -> withoutRedundant(chosen, amount))
                 .flatMap(chosen -> settle(chosen, amount).stream())
-                .min(
-                        Comparator.comparingLong(Payment::fee)
-                                .thenComparingInt(payment -> payment.coins().size()))
+                .min(Comparator.comparingLong(Payment::fee).thenComparingInt(payment -> payment.coins().size()))
                 .orElseThrow(() -> insufficient(ascending, amount));
     }
 
@@ -83,17 +78,13 @@ public final class CoinSelection {
     static void requirePayable(long amount) throws WalletException {
         if (amount < Fees.DUST) {
             throw new WalletException(
-                    Reason.BAD_INPUT,
-                    "the smallest amount is " + time(Fees.DUST) + " TIME, not " + time(amount));
+                    Reason.BAD_INPUT, "the smallest amount is " + time(Fees.DUST) + " TIME, not " + time(amount));
         }
     }
 
     /** Selects the smallest coin that covers the payment alone. */
     private static Optional<List<Coin>> single(List<Coin> ascending, long amount) {
-        return ascending.stream()
-                .filter(coin -> covers(coin.value(), amount))
-                .findFirst()
-                .map(List::of);
+        return ascending.stream().filter(coin -> covers(coin.value(), amount)).findFirst().map(List::of);
     }
 
     /** Selects coins in order until they cover the payment. */
@@ -138,9 +129,7 @@ public final class CoinSelection {
         if (change < 0) {
             // Without change the outputs are smaller, and with them the fee.
             long rest = sum - amount;
-            return covers(sum, amount)
-                    ? Optional.of(new Payment(coins, amount, 0, rest))
-                    : Optional.empty();
+            return covers(sum, amount) ? Optional.of(new Payment(coins, amount, 0, rest)) : Optional.empty();
         }
         // Change too small to be an output goes to the fee.
         return Optional.of(

@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
  * @param block the block hash, used to detect a rewind; empty in a cursor of release 1.1.0, which cannot be checked
  */
 public record DepositCursor(long height, int position, Optional<Hash> block) {
-    private static final Pattern FORM =
-            Pattern.compile("([0-9]{1,18}):([0-9]{1,9})(?::([0-9a-f]{64}))?");
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,18}):([0-9]{1,9})(?::([0-9a-f]{64}))?");
 
     /**
      * Reads a cursor, with or without a hash.
@@ -25,9 +24,7 @@ public record DepositCursor(long height, int position, Optional<Hash> block) {
         Matcher parts = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "a cursor has the form HEIGHT:POSITION:HASH, as wallet deposits prints it, not \""
-                            + text
-                            + "\"");
+                    "a cursor has the form HEIGHT:POSITION:HASH, as wallet deposits prints it, not \"" + text + "\"");
         }
         return new DepositCursor(
                 Long.parseLong(parts.group(1)),

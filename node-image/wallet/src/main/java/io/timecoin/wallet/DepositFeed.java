@@ -75,8 +75,8 @@ public record DepositFeed(ChainHistory chain) {
     }
 
     /**
-     * Like {@link #ofAddresses}, for any number of deposits. Each page is checked against a rewind before the reader gets
-     * it, so the pages before a failure can be credited.
+     * Like {@link #ofAddresses}, for any number of deposits. Each page is checked against a rewind before the reader
+     * gets it, so the pages before a failure can be credited.
      */
     public void read(Set<Address> owners, Optional<DepositCursor> after, Reader reader)
             throws WalletException, NodeException, InterruptedException, IOException {
@@ -94,8 +94,7 @@ public record DepositFeed(ChainHistory chain) {
     /** The newest block before a query. If it is still there afterwards, no rewind came in between. */
     private record Head(long height, Optional<Hash> hash) {}
 
-    private Head headAfter(Optional<DepositCursor> cursor)
-            throws WalletException, NodeException, InterruptedException {
+    private Head headAfter(Optional<DepositCursor> cursor) throws WalletException, NodeException, InterruptedException {
         long height = chain.height();
         Head head = new Head(height, chain.blockHash(height));
         if (cursor.isPresent()) {

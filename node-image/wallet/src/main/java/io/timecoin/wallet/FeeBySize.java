@@ -12,7 +12,10 @@ import io.timecoin.wallet.PaymentPlan.Draft;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans transactions that pay for their size, so that they need not wait while blocks are crowded (finality.md, Admission). */
+/**
+ * Plans transactions that pay for their size, so that they need not wait while blocks are crowded (finality.md,
+ * Admission).
+ */
 final class FeeBySize {
     /** Waiting is better than paying more than a coin's value divided by this. */
     static final int VALUE_DIVISOR = 2;
@@ -48,7 +51,10 @@ final class FeeBySize {
                         draft.fee() + extra);
     }
 
-    /** Like {@link PaymentPlan#pay}, but every transaction pays for its size. Empty if the coins do not cover those fees. */
+    /**
+     * Like {@link PaymentPlan#pay}, but every transaction pays for its size. Empty if the coins do not cover those
+     * fees.
+     */
     static Optional<PaymentPlan> pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules)
             throws WalletException {
         try {
@@ -64,9 +70,7 @@ final class FeeBySize {
     private static PaymentPlan plan(List<Coin> coins, List<Recipient> recipients, RuleSet rules)
             throws WalletException {
         List<Coin> worthwhile =
-                coins.stream()
-                        .filter(coin -> coin.value() / VALUE_DIVISOR >= Fees.forSize(INPUT_BYTES))
-                        .toList();
+                coins.stream().filter(coin -> coin.value() / VALUE_DIVISOR >= Fees.forSize(INPUT_BYTES)).toList();
         // A plan with a larger reserve may need more coins. Each adds twice its cost, so this ends
         // soon.
         long reserve = 0;
@@ -82,12 +86,8 @@ final class FeeBySize {
 
     private static long shortfall(Draft draft) {
         Bytes proof = Bytes.of(new byte[SpendProof.LENGTH]);
-        List<TxInput> inputs =
-                draft.coins().stream().map(coin -> new TxInput(coin.outpoint(), proof, 0)).toList();
-        return Fees.forSize(
-                        Bincode.size(
-                                new Transaction(
-                                        TransactionRules.VERSION, inputs, draft.outputs(), 0, 0)))
+        List<TxInput> inputs = draft.coins().stream().map(coin -> new TxInput(coin.outpoint(), proof, 0)).toList();
+        return Fees.forSize(Bincode.size(new Transaction(TransactionRules.VERSION, inputs, draft.outputs(), 0, 0)))
                 - draft.fee();
     }
 }

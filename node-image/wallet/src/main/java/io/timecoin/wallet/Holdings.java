@@ -33,30 +33,19 @@ public record Holdings(List<Entry> entries) {
      * @param spender the transaction that holds a pending or frozen coin
      * @param masternode the masternode whose collateral it is, if any
      */
-    public record Entry(
-            Coin coin,
-            State state,
-            String cause,
-            Optional<Hash> spender,
-            Optional<Member> masternode) {}
+    public record Entry(Coin coin, State state, String cause, Optional<Hash> spender, Optional<Member> masternode) {}
 
     public Holdings {
         entries = List.copyOf(entries);
     }
 
     /** Combines what a node reports with what the wallet has signed. */
-    public static Holdings of(
-            List<WalletNode.Output> outputs, List<PendingSpend> signed, Instant now) {
+    public static Holdings of(List<WalletNode.Output> outputs, List<PendingSpend> signed, Instant now) {
         Map<OutPoint, Hash> own = new HashMap<>();
-        signed.forEach(spend ->
-                spend.transaction().spends().forEach(input -> own.put(input, spend.txid())));
+        signed.forEach(spend -> spend.transaction().spends().forEach(input -> own.put(input, spend.txid())));
         return new Holdings(
                 outputs.stream()
-                        .map(output ->
-                                entry(
-                                        output,
-                                        Optional.ofNullable(own.get(output.coin().outpoint())),
-                                        now))
+                        .map(output -> entry(output, Optional.ofNullable(own.get(output.coin().outpoint())), now))
                         .toList());
     }
 
@@ -68,10 +57,7 @@ public record Holdings(List<Entry> entries) {
                         coin,
                         State.FROZEN,
                         own.get(),
-                        "two transactions spend the same coins and neither is final: "
-                                + own.get()
-                                + " and "
-                                + txid);
+                        "two transactions spend the same coins and neither is final: " + own.get() + " and " + txid);
             }
             return since.plus(FROZEN_AFTER).isBefore(now)
                     ? held(

@@ -15,8 +15,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * Derives a wallet's keys from its seed with SLIP-0010 for Ed25519, where every step is hardened. Key i is
- * {@code m/44'/coin'/0'/0'/i'}, with the standard coin type 1 on testnet and {@value #TIME} on mainnet.
+ * Derives a wallet's keys from its seed with SLIP-0010 for Ed25519, where every step is hardened. Key i is {@code
+ * m/44'/coin'/0'/0'/i'}, with the standard coin type 1 on testnet and {@value #TIME} on mainnet.
  */
 final class KeyDerivation {
     /** The mainnet coin type: "TIME" in ASCII. No registered coin uses it. */
@@ -77,10 +77,7 @@ final class KeyDerivation {
 
     private static byte[] child(byte[] node, int step) {
         ByteBuffer data =
-                ByteBuffer.allocate(1 + HALF + Integer.BYTES)
-                        .put((byte) 0)
-                        .put(node, 0, HALF)
-                        .putInt(step | HARDENED);
+                ByteBuffer.allocate(1 + HALF + Integer.BYTES).put((byte) 0).put(node, 0, HALF).putInt(step | HARDENED);
         return hmac(Arrays.copyOfRange(node, HALF, 2 * HALF), data.array());
     }
 

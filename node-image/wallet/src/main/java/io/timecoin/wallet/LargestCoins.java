@@ -4,7 +4,10 @@ import io.timecoin.node.chain.Fees;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Keeps the largest coins of a listing, so that a payer can stop reading once they suffice, and never holds more than it can spend. */
+/**
+ * Keeps the largest coins of a listing, so that a payer can stop reading once they suffice, and never holds more than
+ * it can spend.
+ */
 public final class LargestCoins {
     /** Coins to read before choosing. Their listing takes a small part of a command's time, and gives a good choice. */
     public static final int FIRST_PAGE = 1_000;
@@ -14,8 +17,7 @@ public final class LargestCoins {
     /** Adds spendable coins, and drops the smallest beyond {@link Wallet#MAX_PENDING_COINS}. */
     public void addAll(List<Coin> coins) {
         kept =
-                CoinSelection.largestFirst(Stream.concat(kept.stream(), coins.stream()).toList())
-                        .stream()
+                CoinSelection.largestFirst(Stream.concat(kept.stream(), coins.stream()).toList()).stream()
                         .limit(Wallet.MAX_PENDING_COINS)
                         .toList();
     }

@@ -14,8 +14,7 @@ import java.util.Optional;
  * @param seed the key's 32 secret bytes
  * @param createdAt seconds since 1970
  */
-public record LegacyWallet(
-        NetworkType network, Bytes seed, String address, long createdAt, Optional<String> label) {
+public record LegacyWallet(NetworkType network, Bytes seed, String address, long createdAt, Optional<String> label) {
     private static final int VERSION = 1;
 
     /**
@@ -27,8 +26,7 @@ public record LegacyWallet(
         try {
             return check(new BincodeReader(image));
         } catch (BincodeException e) {
-            throw new WalletException(
-                    Reason.DAMAGED, "not a time-wallet.dat: " + e.getMessage(), e);
+            throw new WalletException(Reason.DAMAGED, "not a time-wallet.dat: " + e.getMessage(), e);
         }
     }
 
@@ -44,17 +42,14 @@ public record LegacyWallet(
         if (version != VERSION || network < 0 || network > 1) {
             throw new WalletException(
                     Reason.DAMAGED,
-                    "not a time-wallet.dat of version 1: it says version %d, network %d"
-                            .formatted(version, network));
+                    "not a time-wallet.dat of version 1: it says version %d, network %d".formatted(version, network));
         }
         NetworkType type = network == 0 ? NetworkType.MAINNET : NetworkType.TESTNET;
         OwnedKey key = OwnedKey.of(seed);
-        if (!key.publicKey().bytes().equals(publicKey)
-                || !key.address(type).toString().equals(address)) {
+        if (!key.publicKey().bytes().equals(publicKey) || !key.address(type).toString().equals(address)) {
             throw new WalletException(
                     Reason.DAMAGED,
-                    "the secret, the public key and the address of this time-wallet.dat do not"
-                            + " match");
+                    "the secret, the public key and the address of this time-wallet.dat do not" + " match");
         }
         return new LegacyWallet(type, seed, address, createdAt, label);
     }

@@ -49,11 +49,8 @@ public record Mnemonic(Bytes entropy) {
     private static final int SEED_BITS = 512;
 
     public Mnemonic {
-        if (entropy.length() < 16
-                || entropy.length() > ENTROPY_BYTES
-                || entropy.length() % 4 != 0) {
-            throw new IllegalArgumentException(
-                    "a mnemonic holds 16, 20, 24, 28 or 32 bytes, not " + entropy.length());
+        if (entropy.length() < 16 || entropy.length() > ENTROPY_BYTES || entropy.length() % 4 != 0) {
+            throw new IllegalArgumentException("a mnemonic holds 16, 20, 24, 28 or 32 bytes, not " + entropy.length());
         }
     }
 
@@ -74,8 +71,7 @@ public record Mnemonic(Bytes entropy) {
         List<String> words = wordsOf(text);
         if (words.size() < 12 || words.size() > MAX_WORDS || words.size() % 3 != 0) {
             throw new WalletException(
-                    Reason.BAD_INPUT,
-                    "a recovery phrase has 12, 15, 18, 21 or 24 words, not " + words.size());
+                    Reason.BAD_INPUT, "a recovery phrase has 12, 15, 18, 21 or 24 words, not " + words.size());
         }
         StringBuilder bits = new StringBuilder();
         for (int i = 0; i < words.size(); i++) {
@@ -83,9 +79,7 @@ public record Mnemonic(Bytes entropy) {
             if (index < 0) {
                 throw new WalletException(
                         Reason.BAD_INPUT,
-                        "word "
-                                + (i + 1)
-                                + " of the recovery phrase is not on the list; check its spelling");
+                        "word " + (i + 1) + " of the recovery phrase is not on the list; check its spelling");
             }
             bits.append(binary(index, BITS_PER_WORD));
         }
@@ -118,12 +112,8 @@ public record Mnemonic(Bytes entropy) {
             }
         }
         boolean inOrder =
-                numbered.keySet().stream()
-                        .toList()
-                        .equals(IntStream.rangeClosed(1, found.size()).boxed().toList());
-        return inOrder
-                ? List.copyOf(numbered.values())
-                : found.stream().map(word -> word.group(2)).toList();
+                numbered.keySet().stream().toList().equals(IntStream.rangeClosed(1, found.size()).boxed().toList());
+        return inOrder ? List.copyOf(numbered.values()) : found.stream().map(word -> word.group(2)).toList();
     }
 
     /** Returns the words, separated by spaces. */
@@ -141,20 +131,16 @@ public record Mnemonic(Bytes entropy) {
         return seed("");
     }
 
-    /** @param passphrase the BIP-39 passphrase, which changes the derived keys; empty for none */
+    /**
+     * @param passphrase the BIP-39 passphrase, which changes the derived keys; empty for none
+     */
     Bytes seed(String passphrase) {
         String salt = "mnemonic" + Normalizer.normalize(passphrase, Normalizer.Form.NFKD);
         try {
             PBEKeySpec spec =
                     new PBEKeySpec(
-                            words().toCharArray(),
-                            salt.getBytes(StandardCharsets.UTF_8),
-                            SEED_ITERATIONS,
-                            SEED_BITS);
-            return Bytes.of(
-                    SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512")
-                            .generateSecret(spec)
-                            .getEncoded());
+                            words().toCharArray(), salt.getBytes(StandardCharsets.UTF_8), SEED_ITERATIONS, SEED_BITS);
+            return Bytes.of(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(spec).getEncoded());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has PBKDF2WithHmacSHA512", e);
         }
@@ -186,8 +172,7 @@ public record Mnemonic(Bytes entropy) {
     }
 
     private static List<String> words(String resource) {
-        try (InputStream in =
-                Objects.requireNonNull(Mnemonic.class.getResourceAsStream(resource), resource)) {
+        try (InputStream in = Objects.requireNonNull(Mnemonic.class.getResourceAsStream(resource), resource)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

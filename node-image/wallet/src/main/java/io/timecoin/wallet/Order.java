@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
  * @param sweep whether the whole spendable balance is sent
  * @param parts the transactions that are final or pending
  */
-public record Order(
-        Optional<String> id, List<Recipient> recipients, boolean sweep, List<Part> parts) {
+public record Order(Optional<String> id, List<Recipient> recipients, boolean sweep, List<Part> parts) {
     /** With {@link CoinSelection#MAX_INPUTS} inputs, a transaction then stays below 130 kB. */
     public static final int MAX_RECIPIENTS = 1_000;
 
@@ -36,20 +35,18 @@ public record Order(
         }
     }
 
-    /** @throws IllegalArgumentException for a malformed id, or too few or too many recipients */
+    /**
+     * @throws IllegalArgumentException for a malformed id, or too few or too many recipients
+     */
     public Order {
         recipients = List.copyOf(recipients);
         parts = List.copyOf(parts);
         if (id.isPresent() && !ID.matcher(id.get()).matches()) {
-            throw new IllegalArgumentException(
-                    "a payment id has 1 to 128 ASCII characters and no spaces");
+            throw new IllegalArgumentException("a payment id has 1 to 128 ASCII characters and no spaces");
         }
         if (recipients.isEmpty() || recipients.size() > MAX_RECIPIENTS) {
             throw new IllegalArgumentException(
-                    "a payment has 1 to "
-                            + MAX_RECIPIENTS
-                            + " recipients, not "
-                            + recipients.size());
+                    "a payment has 1 to " + MAX_RECIPIENTS + " recipients, not " + recipients.size());
         }
     }
 
@@ -88,8 +85,7 @@ public record Order(
 
     /** Returns the amounts that no transaction of this order pays yet. */
     List<Recipient> unpaid() {
-        Map<Address, Long> paid =
-                byAddress(parts.stream().flatMap(part -> part.paid().stream()).toList());
+        Map<Address, Long> paid = byAddress(parts.stream().flatMap(part -> part.paid().stream()).toList());
         List<Recipient> unpaid = new ArrayList<>();
         for (Recipient recipient : recipients) {
             long covered = Math.min(recipient.amount(), paid.getOrDefault(recipient.address(), 0L));

@@ -35,8 +35,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
      *
      * @return the transactions that were dropped
      */
-    public Map<Hash, SpendOutcome> settle()
-            throws NodeException, InterruptedException, IOException {
+    public Map<Hash, SpendOutcome> settle() throws NodeException, InterruptedException, IOException {
         Map<Hash, SpendOutcome> decided = new LinkedHashMap<>();
         List<PendingSpend> unknown = new ArrayList<>();
         for (PendingSpend spend : file.wallet().pending()) {
@@ -63,15 +62,13 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
      * @param unsent whether they were just signed, so that no node can have them
      * @return an outcome for each transaction, even if the node fails
      */
-    public Map<Hash, SpendOutcome> deliver(
-            List<PendingSpend> spends, Duration timeout, boolean unsent)
+    public Map<Hash, SpendOutcome> deliver(List<PendingSpend> spends, Duration timeout, boolean unsent)
             throws InterruptedException {
         Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>();
         Duration patience = timeout;
         for (PendingSpend spend : spends) {
             if (!outcomes.isEmpty()) {
-                progress.accept(
-                        "sending transaction " + (outcomes.size() + 1) + " of " + spends.size());
+                progress.accept("sending transaction " + (outcomes.size() + 1) + " of " + spends.size());
             }
             SpendOutcome outcome = deliver(spend, patience, unsent);
             if (unsent && outcomes.isEmpty() && outcome instanceof SpendOutcome.Failed) {
@@ -91,23 +88,19 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
             outcomes.replaceAll((_, outcome) ->
                     outcome instanceof SpendOutcome.Failed(String reason)
                             ? new SpendOutcome.Pending(
-                                    reason
-                                            + "; the wallet file cannot be written: "
-                                            + e.getMessage())
+                                    reason + "; the wallet file cannot be written: " + e.getMessage())
                             : outcome);
         }
         return outcomes;
     }
 
-    private SpendOutcome deliver(PendingSpend spend, Duration timeout, boolean unsent)
-            throws InterruptedException {
+    private SpendOutcome deliver(PendingSpend spend, Duration timeout, boolean unsent) throws InterruptedException {
         Instant deadline = pace.now().plus(timeout);
         Instant notable = pace.now().plus(NOTABLE_WAIT);
         Duration pause = INITIAL_BACKOFF;
         for (boolean first = true; ; first = false) {
             SpendOutcome outcome = attempt(spend, first, first && unsent);
-            if (!(outcome instanceof SpendOutcome.Pending(String reason))
-                    || !pace.now().isBefore(deadline)) {
+            if (!(outcome instanceof SpendOutcome.Pending(String reason)) || !pace.now().isBefore(deadline)) {
                 return outcome;
             }
             if (!pace.now().isBefore(notable)) {
@@ -120,11 +113,9 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         }
     }
 
-    private SpendOutcome attempt(PendingSpend spend, boolean first, boolean unsent)
-            throws InterruptedException {
+    private SpendOutcome attempt(PendingSpend spend, boolean first, boolean unsent) throws InterruptedException {
         try {
-            WalletNode.Status status =
-                    first ? WalletNode.Status.UNKNOWN : node.status(spend.txid());
+            WalletNode.Status status = first ? WalletNode.Status.UNKNOWN : node.status(spend.txid());
             if (status == WalletNode.Status.UNKNOWN) {
                 Optional<WalletNode.Refusal> refusal = node.submit(spend.transaction());
                 if (refusal.isPresent()) {
@@ -179,16 +170,13 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     private Optional<SpendOutcome> outcomeFromInputs(PendingSpend spend, Set<OutPoint> unspent)
             throws NodeException, InterruptedException {
         for (OutPoint input : spend.transaction().spends()) {
-            Optional<Hash> spender =
-                    unspent.contains(input) ? Optional.empty() : node.finalSpender(input);
+            Optional<Hash> spender = unspent.contains(input) ? Optional.empty() : node.finalSpender(input);
             if (spender.isPresent()) {
                 return Optional.of(
                         spender.get().equals(spend.txid())
                                 ? new SpendOutcome.Final()
                                 : new SpendOutcome.Failed(
-                                        "the transaction "
-                                                + spender.get()
-                                                + " has spent one of its coins"));
+                                        "the transaction " + spender.get() + " has spent one of its coins"));
             }
         }
         if (unspent.containsAll(spend.transaction().spends())) {
@@ -205,8 +193,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     }
 
     /** Returns the inputs of these transactions that no final transaction spends. */
-    private Set<OutPoint> unspent(List<PendingSpend> spends)
-            throws NodeException, InterruptedException {
+    private Set<OutPoint> unspent(List<PendingSpend> spends) throws NodeException, InterruptedException {
         return OutputScan.find(node, PendingSpend.inputs(spends, file.wallet().network())).stream()
                 .map(output -> output.coin().outpoint())
                 .collect(Collectors.toSet());

@@ -32,8 +32,7 @@ final class Passphrase {
                             + " LC_ALL=C.UTF-8, or give the passphrase in a file");
         }
         String bare = text.replaceFirst("^" + BYTE_ORDER_MARK, "").replaceFirst("[\\r\\n]+$", "");
-        return Bytes.utf8(
-                Normalizer.normalize(bare.replaceAll("\\p{Zs}", " "), Normalizer.Form.NFC));
+        return Bytes.utf8(Normalizer.normalize(bare.replaceAll("\\p{Zs}", " "), Normalizer.Form.NFC));
     }
 
     /**

@@ -28,7 +28,9 @@ final class Pauses {
         this.progress = progress;
     }
 
-    /** @param longestWait for the file after a pause; empty for no limit */
+    /**
+     * @param longestWait for the file after a pause; empty for no limit
+     */
     void share(Optional<Duration> longestWait) {
         this.shares = true;
         this.longestWait = longestWait;
@@ -48,8 +50,7 @@ final class Pauses {
      *
      * @throws WalletException if the file stays in use for too long, or has been replaced
      */
-    void during(Wait wait)
-            throws WalletException, NodeException, InterruptedException, IOException {
+    void during(Wait wait) throws WalletException, NodeException, InterruptedException, IOException {
         if (!shares) {
             wait.run();
             return;

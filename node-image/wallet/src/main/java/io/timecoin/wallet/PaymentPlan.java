@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The unsigned transactions of a payment: one, or several where it needs more than {@link CoinSelection#MAX_INPUTS} coins.
- * They spend different coins, so they can be submitted in any order. Amounts are units of 10^-8 TIME.
+ * The unsigned transactions of a payment: one, or several where it needs more than {@link CoinSelection#MAX_INPUTS}
+ * coins. They spend different coins, so they can be submitted in any order. Amounts are units of 10^-8 TIME.
  */
 public record PaymentPlan(List<Draft> drafts) {
     static final PaymentPlan EMPTY = new PaymentPlan(List.of());
@@ -47,14 +47,14 @@ public record PaymentPlan(List<Draft> drafts) {
      *
      * @throws WalletException if an amount is dust or the coins are insufficient
      */
-    public static PaymentPlan pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules)
-            throws WalletException {
+    public static PaymentPlan pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules) throws WalletException {
         return pay(coins, recipients, rules, 0);
     }
 
-    /** @param extraFee added to the least fee of each transaction */
-    static PaymentPlan pay(
-            List<Coin> coins, List<Recipient> recipients, RuleSet rules, long extraFee)
+    /**
+     * @param extraFee added to the least fee of each transaction
+     */
+    static PaymentPlan pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules, long extraFee)
             throws WalletException {
         long available = CoinSelection.sum(coins);
         for (Recipient recipient : recipients) {
@@ -71,12 +71,7 @@ public record PaymentPlan(List<Draft> drafts) {
             long owed = Recipient.total(List.copyOf(unpaid)) + extraFee;
             if (CoinSelection.sum(largest) - owed >= Fees.least(owed)) {
                 Payment last = CoinSelection.pay(left, owed, rules);
-                drafts.add(
-                        new Draft(
-                                last.coins(),
-                                List.copyOf(unpaid),
-                                last.change(),
-                                last.fee() + extraFee));
+                drafts.add(new Draft(last.coins(), List.copyOf(unpaid), last.change(), last.fee() + extraFee));
                 return new PaymentPlan(drafts);
             }
             if (largest.size() == left.size()) {
@@ -88,8 +83,7 @@ public record PaymentPlan(List<Draft> drafts) {
     }
 
     /** Spends all these coins on the first recipients in the queue. Neither a partial payment nor its rest is dust. */
-    private static Draft spendAll(List<Coin> coins, Deque<Recipient> unpaid, long extraFee)
-            throws WalletException {
+    private static Draft spendAll(List<Coin> coins, Deque<Recipient> unpaid, long extraFee) throws WalletException {
         long room = CoinSelection.payAll(coins).amount() - extraFee;
         List<Recipient> paid = new ArrayList<>();
         while (unpaid.getFirst().amount() <= room) {
@@ -126,8 +120,7 @@ public record PaymentPlan(List<Draft> drafts) {
                             IntStream.iterate(first, i -> i < sorted.size(), i -> i + count)
                                     .mapToObj(sorted::get)
                                     .toList());
-            drafts.add(
-                    new Draft(all.coins(), List.of(new Recipient(to, all.amount())), 0, all.fee()));
+            drafts.add(new Draft(all.coins(), List.of(new Recipient(to, all.amount())), 0, all.fee()));
         }
         return new PaymentPlan(drafts);
     }

@@ -14,7 +14,9 @@ record PaymentPlanner(WalletNode node, Consumer<String> notices) {
     /** Coins to search for a single transaction that suffices, before a payment is split into several. */
     private static final int SEARCH_BEFORE_SPLIT = 10_000;
 
-    /** @param isCrowded whether blocks are crowded and the least fee would not pay for the plan's size */
+    /**
+     * @param isCrowded whether blocks are crowded and the least fee would not pay for the plan's size
+     */
     private record Priced(PaymentPlan plan, boolean isCrowded) {
         boolean mayWait() {
             return isCrowded && !FeeBySize.isPaid(plan);
@@ -36,9 +38,7 @@ record PaymentPlanner(WalletNode node, Consumer<String> notices) {
 
     private Priced pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules)
             throws WalletException, NodeException, InterruptedException {
-        PaymentPlan cheapest =
-                SelfPayment.discount(
-                        PaymentPlan.pay(coins, recipients, rules), rules, false, false);
+        PaymentPlan cheapest = SelfPayment.discount(PaymentPlan.pay(coins, recipients, rules), rules, false, false);
         if (FeeBySize.isPaid(cheapest) || !node.needsFeeBySize()) {
             return new Priced(cheapest, false);
         }
@@ -50,8 +50,7 @@ record PaymentPlanner(WalletNode node, Consumer<String> notices) {
     }
 
     /** Plans to send all these coins, less the fees. */
-    PaymentPlan sweep(List<Coin> coins, Address to)
-            throws WalletException, NodeException, InterruptedException {
+    PaymentPlan sweep(List<Coin> coins, Address to) throws WalletException, NodeException, InterruptedException {
         PaymentPlan cheapest = cheapestSweep(coins, to);
         return FeeBySize.isPaid(cheapest) || !node.needsFeeBySize()
                 ? cheapest

@@ -15,8 +15,8 @@ import java.util.Map;
 
 /**
  * A signed transaction, recorded in the wallet before its first submission. Its inputs stay reserved until it is final
- * or can never become final, because signing two spends of one coin may freeze it (finality.md).
- * Resubmitting it is always safe.
+ * or can never become final, because signing two spends of one coin may freeze it (finality.md). Resubmitting it is
+ * always safe.
  *
  * @param signedAt seconds since 1970
  */
@@ -32,9 +32,7 @@ public record PendingSpend(Transaction transaction, long signedAt) {
         for (PendingSpend spend : spends) {
             for (TxInput input : spend.transaction().inputs()) {
                 SpendProof.parse(input.scriptSig())
-                        .map(proof ->
-                                addresses.computeIfAbsent(
-                                        proof.key(), key -> Address.of(key, network)))
+                        .map(proof -> addresses.computeIfAbsent(proof.key(), key -> Address.of(key, network)))
                         .ifPresent(owner -> inputs.put(input.previousOutput(), owner));
             }
         }

@@ -27,8 +27,7 @@ public final class Registration {
      * @param owner the address that may spend the collateral
      * @param change returns to {@code changeTo}; 0 for none
      */
-    public record Funding(
-            List<Coin> coins, Address owner, long locked, Address changeTo, long change, long fee) {
+    public record Funding(List<Coin> coins, Address owner, long locked, Address changeTo, long change, long fee) {
         public Funding {
             coins = List.copyOf(coins);
         }
@@ -42,9 +41,7 @@ public final class Registration {
         public List<TxOutput> outputs(List<MembershipRecord> records) {
             List<TxOutput> outputs = new ArrayList<>();
             for (int i = 0; i < records.size(); i++) {
-                outputs.add(
-                        new TxOutput(
-                                i == records.size() - 1 ? locked : 0, records.get(i).toScript()));
+                outputs.add(new TxOutput(i == records.size() - 1 ? locked : 0, records.get(i).toScript()));
             }
             if (change > 0) {
                 outputs.add(Spending.output(change, changeTo));
@@ -63,20 +60,14 @@ public final class Registration {
      * @throws WalletException if the coins are insufficient
      */
     public static Funding fund(
-            List<Coin> coins,
-            Optional<Coin> deposit,
-            long locked,
-            UnaryOperator<Address> owner,
-            RuleSet rules)
+            List<Coin> coins, Optional<Coin> deposit, long locked, UnaryOperator<Address> owner, RuleSet rules)
             throws WalletException {
         List<Coin> descending = CoinSelection.largestFirst(coins);
         int most = Math.min(descending.size(), CoinSelection.MAX_INPUTS - 1);
         Stream<List<Coin>> choices =
                 Stream.concat(
-                        Stream.concat(
-                                Stream.of(List.of()), descending.reversed().stream().map(List::of)),
-                        IntStream.rangeClosed(2, most)
-                                .mapToObj(count -> descending.subList(0, count)));
+                        Stream.concat(Stream.of(List.of()), descending.reversed().stream().map(List::of)),
+                        IntStream.rangeClosed(2, most).mapToObj(count -> descending.subList(0, count)));
         Optional<Funding> found =
                 choices.map(chosen -> Stream.concat(deposit.stream(), chosen.stream()).toList())
                         .flatMap(chosen -> settle(chosen, locked, owner, rules).stream())
@@ -104,11 +95,7 @@ public final class Registration {
         long high = rest + 1;
         while (low < high) {
             long fee = low + (high - low) / 2;
-            if (fee
-                    >= Fees.least(
-                            charged(
-                                    new Funding(coins, owner, locked, changeTo, rest - fee, fee),
-                                    rules))) {
+            if (fee >= Fees.least(charged(new Funding(coins, owner, locked, changeTo, rest - fee, fee), rules))) {
                 high = fee;
             } else {
                 low = fee + 1;
@@ -155,10 +142,6 @@ public final class Registration {
         Funding any = fund(coins, Optional.empty(), locked, _ -> change, RuleSet.FIRST);
         Funding funding = new Funding(any.coins(), change, locked, change, any.change(), any.fee());
         return Spending.sign(
-                chainId,
-                funding.coins(),
-                funding.outputs(List.of(record.apply(funding.firstInput()))),
-                owners,
-                now);
+                chainId, funding.coins(), funding.outputs(List.of(record.apply(funding.firstInput()))), owners, now);
     }
 }

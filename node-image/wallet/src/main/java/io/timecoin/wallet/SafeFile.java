@@ -43,8 +43,7 @@ public final class SafeFile {
     private static void write(Path given, byte[] content, boolean sync) throws IOException {
         Path file = target(given);
         Path folder = folderOf(file);
-        Path fresh =
-                Files.createTempFile(folder, "." + file.getFileName() + ".", ".new", ownerOnly());
+        Path fresh = Files.createTempFile(folder, "." + file.getFileName() + ".", ".new", ownerOnly());
         try {
             overwrite(fresh, content, sync);
         } catch (IOException e) {
@@ -55,8 +54,7 @@ public final class SafeFile {
             try {
                 overwrite(file, content, sync);
             } catch (IOException e) {
-                throw new IOException(
-                        file + " cannot be written (" + e + "); its new content is in " + fresh, e);
+                throw new IOException(file + " cannot be written (" + e + "); its new content is in " + fresh, e);
             }
             Files.delete(fresh);
         }
@@ -75,11 +73,7 @@ public final class SafeFile {
             return false;
         }
         try {
-            Files.move(
-                    fresh,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return true;
         } catch (FileSystemException e) {
             if (exists) {
@@ -145,16 +139,13 @@ public final class SafeFile {
     }
 
     private static boolean isHardLinked(Path file) throws IOException {
-        return supports("unix")
-                && Files.getAttribute(file, "unix:nlink") instanceof Integer names
-                && names > 1;
+        return supports("unix") && Files.getAttribute(file, "unix:nlink") instanceof Integer names && names > 1;
     }
 
     private static FileAttribute<?>[] ownerOnly() {
         return isPosix()
                 ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------"))
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
                 }
                 : new FileAttribute<?>[0];
     }

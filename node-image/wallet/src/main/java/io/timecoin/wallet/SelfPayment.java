@@ -28,10 +28,7 @@ final class SelfPayment {
         return rules.chargesGains()
                 ? new PaymentPlan(
                         plan.drafts().stream()
-                                .map(draft ->
-                                        paysAnOwner(draft)
-                                                ? discount(draft, isSweep, bySize)
-                                                : draft)
+                                .map(draft -> paysAnOwner(draft) ? discount(draft, isSweep, bySize) : draft)
                                 .toList())
                 : plan;
     }
@@ -64,8 +61,7 @@ final class SelfPayment {
             return new Draft(draft.coins(), draft.paid(), draft.change() + saved, fee);
         }
         Recipient to = draft.paid().getFirst();
-        return new Draft(
-                draft.coins(), List.of(new Recipient(to.address(), to.amount() + saved)), 0, fee);
+        return new Draft(draft.coins(), List.of(new Recipient(to.address(), to.amount() + saved)), 0, fee);
     }
 
     private static long gains(Draft draft) {
@@ -73,9 +69,7 @@ final class SelfPayment {
                 draft.coins(),
                 Stream.concat(
                                 draft.paid().stream(),
-                                Stream.of(
-                                        new Recipient(
-                                                draft.coins().getFirst().owner(), draft.change())))
+                                Stream.of(new Recipient(draft.coins().getFirst().owner(), draft.change())))
                         .toList());
     }
 

@@ -46,17 +46,11 @@ public final class Spending {
      * @param owners returns the signer for each coin's owner
      */
     public static PendingSpend sign(
-            Hash chainId,
-            List<Coin> coins,
-            List<TxOutput> outputs,
-            Function<Address, Signer> owners,
-            Instant now) {
+            Hash chainId, List<Coin> coins, List<TxOutput> outputs, Function<Address, Signer> owners, Instant now) {
         Transaction unsigned =
                 new Transaction(
                         TransactionRules.VERSION,
-                        coins.stream()
-                                .map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0))
-                                .toList(),
+                        coins.stream().map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0)).toList(),
                         outputs,
                         0,
                         now.getEpochSecond());

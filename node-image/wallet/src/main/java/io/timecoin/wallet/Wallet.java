@@ -39,19 +39,21 @@ public record Wallet(
     /** Maximum number of derived addresses. Each command derives all their keys, which takes seconds at this limit. */
     public static final int MAX_ADDRESSES = 100_000;
 
-    /** Maximum number of coins that a wallet's pending payments spend. The file holds them all, and must fit a heap of 256 MB. */
+    /**
+     * Maximum number of coins that a wallet's pending payments spend. The file holds them all, and must fit a heap of
+     * 256 MB.
+     */
     public static final int MAX_PENDING_COINS = 50_000;
 
     /**
-     * Maximum number of payment IDs, for the same reason. An ID of a payment with several recipients counts once for each
-     * of them.
+     * Maximum number of payment IDs, for the same reason. An ID of a payment with several recipients counts once for
+     * each of them.
      */
     public static final int MAX_PAYMENT_IDS = 100_000;
 
     public Wallet {
         if (derived < 1 || derived > MAX_ADDRESSES) {
-            throw new IllegalArgumentException(
-                    "a wallet has 1 to " + MAX_ADDRESSES + " addresses, not " + derived);
+            throw new IllegalArgumentException("a wallet has 1 to " + MAX_ADDRESSES + " addresses, not " + derived);
         }
         imported = List.copyOf(imported);
         pending = List.copyOf(pending);
@@ -93,8 +95,7 @@ public record Wallet(
 
     /** Creates a wallet with one address. */
     public static Wallet create(NetworkType network, Hash chainId, Mnemonic mnemonic) {
-        return new Wallet(
-                network, chainId, mnemonic, 1, List.of(), List.of(), AddressBook.EMPTY, List.of());
+        return new Wallet(network, chainId, mnemonic, 1, List.of(), List.of(), AddressBook.EMPTY, List.of());
     }
 
     /** Returns every key by address: the derived ones in order, then the imported ones. */
@@ -118,9 +119,7 @@ public record Wallet(
     public Set<OutPoint> reserved() {
         Set<OutPoint> reserved = new LinkedHashSet<>();
         for (PendingSpend spend : pending) {
-            spend.transaction().inputs().stream()
-                    .map(TxInput::previousOutput)
-                    .forEach(reserved::add);
+            spend.transaction().inputs().stream().map(TxInput::previousOutput).forEach(reserved::add);
         }
         return reserved;
     }
@@ -203,9 +202,7 @@ public record Wallet(
         if (signed.isEmpty()) {
             return this;
         }
-        Stream<Order> others =
-                orders.stream()
-                        .filter(other -> other.id().isEmpty() || !other.id().equals(order.id()));
+        Stream<Order> others = orders.stream().filter(other -> other.id().isEmpty() || !other.id().equals(order.id()));
         return with(pendingWith(signed), Stream.concat(others, Stream.of(order)).toList());
     }
 
@@ -214,8 +211,7 @@ public record Wallet(
         for (PendingSpend spend : signed) {
             for (OutPoint input : spend.transaction().spends()) {
                 if (!reserved.add(input)) {
-                    throw new IllegalArgumentException(
-                            "a pending spend uses " + input + " already");
+                    throw new IllegalArgumentException("a pending spend uses " + input + " already");
                 }
             }
         }
@@ -233,9 +229,7 @@ public record Wallet(
                 orders.stream()
                         .map(order ->
                                 order.withParts(
-                                        order.parts().stream()
-                                                .filter(part -> !part.txid().equals(txid))
-                                                .toList()))
+                                        order.parts().stream().filter(part -> !part.txid().equals(txid)).toList()))
                         .filter(order -> !order.parts().isEmpty())
                         .toList();
         return with(pending, reopened).withoutPending(txid);
@@ -245,9 +239,7 @@ public record Wallet(
         Set<Hash> open = spends.stream().map(PendingSpend::txid).collect(Collectors.toSet());
         List<Order> kept =
                 known.stream()
-                        .filter(order ->
-                                order.id().isPresent()
-                                        || order.txids().stream().anyMatch(open::contains))
+                        .filter(order -> order.id().isPresent() || order.txids().stream().anyMatch(open::contains))
                         .toList();
         return new Wallet(network, chainId, mnemonic, derived, imported, spends, book, kept);
     }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What some addresses hold. Unlike {@link Holdings}, it lists only the coins that are not spendable, so its size does not
- * grow with a wallet's rewards. Amounts are units of 10^-8 TIME.
+ * What some addresses hold. Unlike {@link Holdings}, it lists only the coins that are not spendable, so its size does
+ * not grow with a wallet's rewards. Amounts are units of 10^-8 TIME.
  *
  * @param coins the number of coins in any state
  * @param total their sum
@@ -36,25 +36,20 @@ public record WalletBalance(long coins, long total, Holdings unspendable) {
         Map<OutPoint, WalletNode.Output> held = new LinkedHashMap<>();
         for (List<Address> batch : OutputScan.batches(owners)) {
             Optional<WalletNode.Summary> known = node.summary(batch);
-            WalletNode.Summary summary =
-                    known.isPresent() ? known.get() : count(new OutputScan(node, batch, progress));
+            WalletNode.Summary summary = known.isPresent() ? known.get() : count(new OutputScan(node, batch, progress));
             coins += summary.coins();
             total = Math.addExact(total, summary.total());
             summary.held().forEach(output -> held.put(output.coin().outpoint(), output));
         }
         if (!owners.isEmpty()) {
-            Map<OutPoint, Address> inputs =
-                    PendingSpend.inputs(signed, owners.iterator().next().network());
+            Map<OutPoint, Address> inputs = PendingSpend.inputs(signed, owners.iterator().next().network());
             inputs.keySet().removeAll(held.keySet());
-            OutputScan.find(node, inputs)
-                    .forEach(output -> held.put(output.coin().outpoint(), output));
+            OutputScan.find(node, inputs).forEach(output -> held.put(output.coin().outpoint(), output));
         }
-        return new WalletBalance(
-                coins, total, Holdings.of(List.copyOf(held.values()), signed, now));
+        return new WalletBalance(coins, total, Holdings.of(List.copyOf(held.values()), signed, now));
     }
 
-    private static WalletNode.Summary count(OutputScan scan)
-            throws NodeException, InterruptedException {
+    private static WalletNode.Summary count(OutputScan scan) throws NodeException, InterruptedException {
         long coins = 0;
         long total = 0;
         List<WalletNode.Output> held = new ArrayList<>();
@@ -71,8 +66,6 @@ public record WalletBalance(long coins, long total, Holdings unspendable) {
     }
 
     public long sum(Holdings.State state) {
-        return state == Holdings.State.SPENDABLE
-                ? total - unspendable.total()
-                : unspendable.sum(state);
+        return state == Holdings.State.SPENDABLE ? total - unspendable.total() : unspendable.sum(state);
     }
 }

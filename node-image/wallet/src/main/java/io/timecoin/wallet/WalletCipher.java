@@ -70,7 +70,9 @@ final class WalletCipher {
         return bytes;
     }
 
-    /** @param nonce must never be reused with this key */
+    /**
+     * @param nonce must never be reused with this key
+     */
     byte[] encrypt(byte[] plain, byte[] nonce, byte[] header) {
         try {
             return run(Cipher.ENCRYPT_MODE, plain, nonce, header);
@@ -93,8 +95,7 @@ final class WalletCipher {
         }
     }
 
-    private byte[] run(int mode, byte[] input, byte[] nonce, byte[] header)
-            throws GeneralSecurityException {
+    private byte[] run(int mode, byte[] input, byte[] nonce, byte[] header) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD(header);

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Converts a wallet to and from the JSON that is stored encrypted in its file. Orders and transactions are converted one by one, because a tree of all would not fit the heap. */
+/**
+ * Converts a wallet to and from the JSON that is stored encrypted in its file. Orders and transactions are converted
+ * one by one, because a tree of all would not fit the heap.
+ */
 final class WalletCodec {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -67,16 +70,16 @@ final class WalletCodec {
         }
     }
 
-    /** @throws IllegalArgumentException if the JSON is not a valid wallet */
+    /**
+     * @throws IllegalArgumentException if the JSON is not a valid wallet
+     */
     static Wallet read(byte[] json) {
         ObjectNode root = JSON.createObjectNode();
         List<PendingSpend> pending = List.of();
         List<Order> orders = List.of();
         try (JsonParser parser = JSON.createParser(json)) {
             parser.nextToken();
-            for (String name = parser.nextFieldName();
-                    name != null;
-                    name = parser.nextFieldName()) {
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                 parser.nextToken();
                 switch (name) {
                     case "pending" -> pending = elements(parser, WalletCodec::spend);
@@ -99,8 +102,7 @@ final class WalletCodec {
                 orders);
     }
 
-    private static <T> List<T> elements(JsonParser array, Function<JsonNode, T> reader)
-            throws IOException {
+    private static <T> List<T> elements(JsonParser array, Function<JsonNode, T> reader) throws IOException {
         if (!array.isExpectedStartArrayToken()) {
             throw new IllegalArgumentException(array.currentName() + " is not a list");
         }
@@ -120,10 +122,7 @@ final class WalletCodec {
         for (Order.Part part : order.parts()) {
             write(
                     part.paid(),
-                    parts.addObject()
-                            .put("txid", part.txid().toHex())
-                            .put("fee", part.fee())
-                            .putArray("to"));
+                    parts.addObject().put("txid", part.txid().toHex()).put("fee", part.fee()).putArray("to"));
         }
         return json;
     }
@@ -150,8 +149,7 @@ final class WalletCodec {
     private static List<Recipient> recipients(JsonNode json) {
         return json.path("to")
                 .valueStream()
-                .map(one ->
-                        new Recipient(Address.parse(one.path(0).asText()), one.path(1).asLong()))
+                .map(one -> new Recipient(Address.parse(one.path(0).asText()), one.path(1).asLong()))
                 .toList();
     }
 
@@ -160,10 +158,8 @@ final class WalletCodec {
         Map<Address, String> labels = new LinkedHashMap<>();
         root.path("labels")
                 .properties()
-                .forEach(label ->
-                        labels.put(Address.parse(label.getKey()), label.getValue().asText()));
-        return new AddressBook(
-                labels, texts(root.path("watched")).stream().map(Address::parse).toList());
+                .forEach(label -> labels.put(Address.parse(label.getKey()), label.getValue().asText()));
+        return new AddressBook(labels, texts(root.path("watched")).stream().map(Address::parse).toList());
     }
 
     private static PendingSpend spend(JsonNode node) {

@@ -24,7 +24,9 @@ public final class WalletException extends Exception {
         DROPPED_BRANCH
     }
 
-    /** @param message what is wrong and what to do */
+    /**
+     * @param message what is wrong and what to do
+     */
     public WalletException(Reason reason, String message) {
         super(message);
         this.reason = reason;

@@ -43,10 +43,7 @@ public final class WalletFile implements AutoCloseable {
     private static final JsonMapper JSON =
             new JsonMapper(
                     JsonFactory.builder()
-                            .streamReadConstraints(
-                                    StreamReadConstraints.builder()
-                                            .maxStringLength(MAX_SIZE)
-                                            .build())
+                            .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(MAX_SIZE).build())
                             .build());
 
     private final Path file;
@@ -81,19 +78,12 @@ public final class WalletFile implements AutoCloseable {
                 throw new IllegalArgumentException("this version does not support its format");
             }
             return new Header(
-                    new WalletCipher.Cost(
-                            json.at("/kdf/memoryKib").asInt(), json.at("/kdf/iterations").asInt()),
+                    new WalletCipher.Cost(json.at("/kdf/memoryKib").asInt(), json.at("/kdf/iterations").asInt()),
                     Bytes.of(bytes(json.at("/kdf/salt"))));
         }
     }
 
-    private WalletFile(
-            Path file,
-            WalletLock lock,
-            WalletCipher cipher,
-            Header header,
-            Wallet wallet,
-            boolean renewed) {
+    private WalletFile(Path file, WalletLock lock, WalletCipher cipher, Header header, Wallet wallet, boolean renewed) {
         this.file = file;
         this.lock = lock;
         this.cipher = cipher;
@@ -108,8 +98,7 @@ public final class WalletFile implements AutoCloseable {
      * @throws WalletException if the file already exists, or the passphrase is too short
      * @throws IOException if it cannot be written
      */
-    public static WalletFile create(Path file, Wallet wallet, char[] passphrase)
-            throws WalletException, IOException {
+    public static WalletFile create(Path file, Wallet wallet, char[] passphrase) throws WalletException, IOException {
         return create(file, wallet, passphrase, WalletCipher.Cost.DEFAULT);
     }
 
@@ -135,8 +124,7 @@ public final class WalletFile implements AutoCloseable {
      */
     public static void requireAbsent(Path file) throws WalletException {
         if (Files.exists(file)) {
-            throw new WalletException(
-                    Reason.FILE, file + " exists already; a wallet is never overwritten");
+            throw new WalletException(Reason.FILE, file + " exists already; a wallet is never overwritten");
         }
     }
 
@@ -148,8 +136,7 @@ public final class WalletFile implements AutoCloseable {
     public static void requirePresent(Path file) throws WalletException {
         if (!Files.exists(file)) {
             throw new WalletException(
-                    Reason.FILE,
-                    "there is no wallet " + file + "; create one with time-cli wallet create");
+                    Reason.FILE, "there is no wallet " + file + "; create one with time-cli wallet create");
         }
     }
 
@@ -165,20 +152,13 @@ public final class WalletFile implements AutoCloseable {
     private static Bytes newSecret(char[] passphrase) throws WalletException {
         Bytes secret = Passphrase.encode(passphrase);
         if (secret.toUtf8().length() < MIN_PASSPHRASE) {
-            throw new WalletException(
-                    Reason.BAD_INPUT,
-                    "a passphrase has at least " + MIN_PASSPHRASE + " characters");
+            throw new WalletException(Reason.BAD_INPUT, "a passphrase has at least " + MIN_PASSPHRASE + " characters");
         }
         return secret;
     }
 
     private static WalletFile encrypt(
-            Path file,
-            WalletLock lock,
-            Wallet wallet,
-            Bytes secret,
-            WalletCipher.Cost cost,
-            boolean renewed)
+            Path file, WalletLock lock, Wallet wallet, Bytes secret, WalletCipher.Cost cost, boolean renewed)
             throws IOException {
         Header header = new Header(cost, Bytes.of(WalletCipher.random(WalletCipher.SALT_BYTES)));
         WalletCipher cipher = WalletCipher.of(secret, header.salt(), cost);
@@ -192,8 +172,7 @@ public final class WalletFile implements AutoCloseable {
      *
      * @throws WalletException if the passphrase is wrong, or the file is missing, corrupt or locked by another process
      */
-    public static WalletFile open(Path file, char[] passphrase)
-            throws WalletException, IOException {
+    public static WalletFile open(Path file, char[] passphrase) throws WalletException, IOException {
         return open(file, passphrase, () -> true);
     }
 
@@ -214,9 +193,7 @@ public final class WalletFile implements AutoCloseable {
         try {
             JsonNode json = readJson(file);
             Optional<WalletFile> opened = decrypt(file, lock, json, secret);
-            return opened.isPresent()
-                    ? opened.get()
-                    : reencryptLegacy(file, lock, json, passphrase, certain);
+            return opened.isPresent() ? opened.get() : reencryptLegacy(file, lock, json, passphrase, certain);
         } catch (IllegalArgumentException e) {
             lock.close();
             throw new WalletException(Reason.DAMAGED, file + ": " + e.getMessage(), e);
@@ -237,32 +214,22 @@ public final class WalletFile implements AutoCloseable {
             if (opened.isPresent()) {
                 if (!certain.getAsBoolean()) {
                     throw new WalletException(
-                            Reason.WRONG_PASSPHRASE,
-                            "the two passphrases differ; nothing was changed");
+                            Reason.WRONG_PASSPHRASE, "the two passphrases differ; nothing was changed");
                 }
                 return encrypt(
-                        file,
-                        lock,
-                        opened.get().wallet(),
-                        Passphrase.encode(passphrase),
-                        Header.of(json).cost(),
-                        true);
+                        file, lock, opened.get().wallet(), Passphrase.encode(passphrase), Header.of(json).cost(), true);
             }
         }
         throw new WalletException(
                 Reason.WRONG_PASSPHRASE,
-                "the passphrase is wrong, or "
-                        + file
-                        + " was changed by something else; nothing was changed");
+                "the passphrase is wrong, or " + file + " was changed by something else; nothing was changed");
     }
 
     /** Returns empty if the secret is wrong. */
-    private static Optional<WalletFile> decrypt(
-            Path file, WalletLock lock, JsonNode json, Bytes secret) {
+    private static Optional<WalletFile> decrypt(Path file, WalletLock lock, JsonNode json, Bytes secret) {
         Header header = Header.of(json);
         WalletCipher cipher = WalletCipher.of(secret, header.salt(), header.cost());
-        return decrypt(cipher, header, json)
-                .map(content -> new WalletFile(file, lock, cipher, header, content, false));
+        return decrypt(cipher, header, json).map(content -> new WalletFile(file, lock, cipher, header, content, false));
     }
 
     /** Returns empty if the content was encrypted under another key or header. */
@@ -270,9 +237,7 @@ public final class WalletFile implements AutoCloseable {
         try {
             byte[] content =
                     cipher.decrypt(
-                            json.path(CONTENT) instanceof BinaryNode binary
-                                    ? binary.binaryValue()
-                                    : new byte[0],
+                            json.path(CONTENT) instanceof BinaryNode binary ? binary.binaryValue() : new byte[0],
                             bytes(json.path("nonce")),
                             header.toBytes());
             return Optional.of(WalletCodec.read(content));
@@ -293,10 +258,7 @@ public final class WalletFile implements AutoCloseable {
 
     /** Like {@link Wallet#keys}, but caches derived keys while this file is open. */
     Map<Address, OwnedKey> keys() {
-        DerivedKeys known =
-                derivedKeys
-                        .filter(keys -> keys.belongTo(wallet))
-                        .orElseGet(() -> new DerivedKeys(wallet));
+        DerivedKeys known = derivedKeys.filter(keys -> keys.belongTo(wallet)).orElseGet(() -> new DerivedKeys(wallet));
         derivedKeys = Optional.of(known);
         return wallet.keys(known);
     }
@@ -334,13 +296,14 @@ public final class WalletFile implements AutoCloseable {
      * @throws IOException if the file cannot be written; the old passphrase then stays
      */
     public void changePassphrase(char[] passphrase) throws WalletException, IOException {
-        WalletFile changed =
-                encrypt(file, lock, wallet, newSecret(passphrase), header.cost(), renewed);
+        WalletFile changed = encrypt(file, lock, wallet, newSecret(passphrase), header.cost(), renewed);
         cipher = changed.cipher;
         header = changed.header;
     }
 
-    /** Lets other programs open the file. Until {@link #reacquire} succeeds, the content is stale and cannot be stored. */
+    /**
+     * Lets other programs open the file. Until {@link #reacquire} succeeds, the content is stale and cannot be stored.
+     */
     void release() throws IOException {
         isReleased = true;
         lock.close();
@@ -374,31 +337,25 @@ public final class WalletFile implements AutoCloseable {
 
     private void store(Wallet content) throws IOException {
         if (isReleased) {
-            throw new IOException(
-                    file + " cannot be changed, because another program may have it open");
+            throw new IOException(file + " cannot be changed, because another program may have it open");
         }
         if (!lock.allowsWriting()) {
             throw new IOException(
-                    file
-                            + " cannot be changed, because its folder is read-only; nothing was sent or changed");
+                    file + " cannot be changed, because its folder is read-only; nothing was sent or changed");
         }
         byte[] nonce = WalletCipher.random(WalletCipher.NONCE_BYTES);
         byte[] encrypted = cipher.encrypt(WalletCodec.write(content), nonce, header.toBytes());
         byte[] bytes = withContent(header.toJson().put("nonce", base64(nonce)), encrypted);
         if (bytes.length > MAX_SIZE) {
             throw new IOException(
-                    file
-                            + " would exceed "
-                            + (MAX_SIZE >> 20)
-                            + " MiB; send smaller amounts, or move to a new wallet");
+                    file + " would exceed " + (MAX_SIZE >> 20) + " MiB; send smaller amounts, or move to a new wallet");
         }
         SafeFile.write(file, bytes);
     }
 
     /** Returns the text of the file. The content is encoded in place, because it may take a quarter of the heap. */
     private static byte[] withContent(ObjectNode json, byte[] encrypted) {
-        byte[] frame =
-                (json.put(CONTENT, "").toPrettyString() + "\n").getBytes(StandardCharsets.US_ASCII);
+        byte[] frame = (json.put(CONTENT, "").toPrettyString() + "\n").getBytes(StandardCharsets.US_ASCII);
         int start = new String(frame, StandardCharsets.US_ASCII).lastIndexOf('"');
         byte[] bytes = new byte[frame.length + 4 * Math.ceilDiv(encrypted.length, 3)];
         int length = Base64.getEncoder().encode(encrypted, bytes);
@@ -418,21 +375,16 @@ public final class WalletFile implements AutoCloseable {
             try (InputStream in = Files.newInputStream(file);
                     JsonParser parser = JSON.createParser(in)) {
                 parser.nextToken();
-                for (String name = parser.nextFieldName();
-                        name != null;
-                        name = parser.nextFieldName()) {
+                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                     parser.nextToken();
                     json.set(
                             name,
-                            name.equals(CONTENT)
-                                    ? BinaryNode.valueOf(parser.getBinaryValue())
-                                    : JSON.readTree(parser));
+                            name.equals(CONTENT) ? BinaryNode.valueOf(parser.getBinaryValue()) : JSON.readTree(parser));
                 }
             }
             return json;
         } catch (JacksonException | CharConversionException e) {
-            throw new WalletException(
-                    Reason.DAMAGED, file + " is not a wallet: it is not JSON text", e);
+            throw new WalletException(Reason.DAMAGED, file + " is not a wallet: it is not JSON text", e);
         }
     }
 

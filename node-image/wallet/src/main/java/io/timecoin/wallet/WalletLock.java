@@ -42,8 +42,7 @@ record WalletLock(Optional<FileChannel> channel, boolean allowsWriting) implemen
     }
 
     /** The same folder may be writable through another mount, where a program may be changing the wallet. */
-    private static WalletLock forReading(Path wallet, Path beside)
-            throws WalletException, IOException {
+    private static WalletLock forReading(Path wallet, Path beside) throws WalletException, IOException {
         return Files.isReadable(beside)
                 ? take(wallet, FileChannel.open(beside, StandardOpenOption.READ), false)
                 : new WalletLock(Optional.empty(), false);

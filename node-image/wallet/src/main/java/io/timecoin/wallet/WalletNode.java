@@ -85,16 +85,13 @@ public interface WalletNode {
             throws NodeException, InterruptedException {
         return new OutputPage(
                 outputs(owners).stream()
-                        .filter(output ->
-                                after.isEmpty()
-                                        || output.coin().outpoint().compareTo(after.get()) > 0)
+                        .filter(output -> after.isEmpty() || output.coin().outpoint().compareTo(after.get()) > 0)
                         .toList(),
                 false);
     }
 
     /** Returns the totals of {@link #outputs}, if the node can give them without listing every output. */
-    default Optional<Summary> summary(Collection<Address> owners)
-            throws NodeException, InterruptedException {
+    default Optional<Summary> summary(Collection<Address> owners) throws NodeException, InterruptedException {
         return Optional.empty();
     }
 

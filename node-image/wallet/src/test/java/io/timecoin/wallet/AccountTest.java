@@ -41,10 +41,7 @@ class AccountTest {
     AccountTest(@TempDir Path folder) throws WalletException, IOException {
         file =
                 WalletFile.create(
-                        folder.resolve("wallet"),
-                        MemoryNode.newWallet(),
-                        MemoryNode.PASSPHRASE,
-                        MemoryNode.CHEAP);
+                        folder.resolve("wallet"), MemoryNode.newWallet(), MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
         account = new Account(file, node, node, _ -> {}, notices::add);
         own = account.addresses().getFirst();
     }
@@ -56,38 +53,28 @@ class AccountTest {
 
     @ParameterizedTest
     @CsvSource({"20, 0.195", "700, 6.5", "20, all", "700, all"})
-    void aLargePaymentPaysForItsSizeOnlyWhileBlocksAreCrowded(int coins, String amount)
-            throws Exception {
+    void aLargePaymentPaysForItsSizeOnlyWhileBlocksAreCrowded(int coins, String amount) throws Exception {
         IntStream.range(0, coins).forEach(_ -> node.mint(own, TIME / 100));
         Order order =
                 amount.equals("all")
                         ? Order.sweep(Optional.empty(), SHOP)
                         : Order.pay(
                                 Optional.empty(),
-                                List.of(
-                                        new Recipient(
-                                                SHOP,
-                                                Math.round(Double.parseDouble(amount) * TIME))));
+                                List.of(new Recipient(SHOP, Math.round(Double.parseDouble(amount) * TIME))));
         long quietFee = account.quote(order).plan().fee();
         assertThat(notices).isEmpty();
 
         node.crowdBlocks();
         Account.Quote quote = account.quote(order);
 
-        assertThat(account.send(quote, TIMEOUT).outcomes().values())
-                .containsOnly(new SpendOutcome.Final());
+        assertThat(account.send(quote, TIMEOUT).outcomes().values()).containsOnly(new SpendOutcome.Final());
         assertThat(node.received(SHOP))
                 .isEqualTo(
                         order.sweep()
                                 ? coins * TIME / 100 - quote.plan().fee()
                                 : order.recipients().getFirst().amount());
-        assertThat(quote.plan().fee())
-                .isGreaterThan(quietFee)
-                .isLessThan(2 * Fees.forSize(144L * coins));
-        assertThat(notices)
-                .singleElement()
-                .asString()
-                .contains("the fee follows the payment's size");
+        assertThat(quote.plan().fee()).isGreaterThan(quietFee).isLessThan(2 * Fees.forSize(144L * coins));
+        assertThat(notices).singleElement().asString().contains("the fee follows the payment's size");
     }
 
     @Test
@@ -95,9 +82,7 @@ class AccountTest {
         IntStream.range(0, 5).forEach(_ -> node.mint(own, TIME / 100));
         node.crowdBlocks();
 
-        Account.Quote quote =
-                account.quote(
-                        Order.pay(Optional.empty(), List.of(new Recipient(SHOP, TIME / 100 * 4))));
+        Account.Quote quote = account.quote(Order.pay(Optional.empty(), List.of(new Recipient(SHOP, TIME / 100 * 4))));
 
         assertThat(quote.plan().coins()).hasSize(5);
         assertThat(quote.plan().fee()).isEqualTo(Fees.MINIMUM);
@@ -114,9 +99,7 @@ class AccountTest {
                 account.quote(
                         sweeps
                                 ? Order.sweep(Optional.empty(), SHOP)
-                                : Order.pay(
-                                        Optional.empty(),
-                                        List.of(new Recipient(SHOP, TIME / 100))));
+                                : Order.pay(Optional.empty(), List.of(new Recipient(SHOP, TIME / 100))));
 
         assertThat(quote.plan().fee()).isEqualTo(Fees.MINIMUM);
         assertThat(notices).singleElement().asString().contains("may have to wait");
@@ -127,8 +110,7 @@ class AccountTest {
         IntStream.range(0, 1_000).forEach(_ -> node.mint(own, TIME));
         node.mint(own, Fees.DUST);
 
-        Account.Receipt receipt =
-                account.send(account.quote(Order.sweep(Optional.empty(), SHOP)), TIMEOUT);
+        Account.Receipt receipt = account.send(account.quote(Order.sweep(Optional.empty(), SHOP)), TIMEOUT);
 
         assertThat(receipt.outcomes().values()).hasSize(3).containsOnly(new SpendOutcome.Final());
         assertThat(account.holdings().entries()).isEmpty();
@@ -156,8 +138,7 @@ class AccountTest {
 
     @ParameterizedTest
     @CsvSource({"true, false", "false, false", "true, true", "false, true"})
-    void aPaymentToTheAddressOfItsCoinsCostsTheMinimumOrItsSize(boolean sweeps, boolean isCrowded)
-            throws Exception {
+    void aPaymentToTheAddressOfItsCoinsCostsTheMinimumOrItsSize(boolean sweeps, boolean isCrowded) throws Exception {
         IntStream.range(0, 50).forEach(_ -> node.mint(own, 2_000 * TIME));
         if (isCrowded) {
             node.crowdBlocks();
@@ -184,28 +165,17 @@ class AccountTest {
         Order.Part part = new Order.Part(Hash.ZERO, List.of(new Recipient(SHOP, many.size())), 0);
         List<Order> orders = new ArrayList<>(file.wallet().orders());
         IntStream.range(0, Wallet.MAX_PAYMENT_IDS / many.size())
-                .forEach(i ->
-                        orders.add(new Order(Optional.of("old-" + i), many, false, List.of(part))));
+                .forEach(i -> orders.add(new Order(Optional.of("old-" + i), many, false, List.of(part))));
         file.update(old ->
                 new Wallet(
-                        old.network(),
-                        old.chainId(),
-                        old.mnemonic(),
-                        1,
-                        List.of(),
-                        old.pending(),
-                        old.book(),
-                        orders));
+                        old.network(), old.chainId(), old.mnemonic(), 1, List.of(), old.pending(), old.book(), orders));
 
-        assertThatThrownBy(() -> account.prepare(order("new", 1)))
-                .hasMessageContaining("wallet forget-ids");
+        assertThatThrownBy(() -> account.prepare(order("new", 1))).hasMessageContaining("wallet forget-ids");
         assertThat(account.prepare(order("pending", 5)).plan().drafts()).isEmpty();
 
         file.update(wallet -> wallet.withNewestIds(1));
 
-        assertThat(file.wallet().orders())
-                .map(order -> order.id().orElseThrow())
-                .containsExactly("pending", "old-99");
+        assertThat(file.wallet().orders()).map(order -> order.id().orElseThrow()).containsExactly("pending", "old-99");
         assertThat(account.prepare(order("new", 1)).plan().drafts()).hasSize(1);
     }
 
@@ -225,8 +195,7 @@ class AccountTest {
 
         node.rewind(1);
 
-        assertThatThrownBy(() -> account.quote(order("a", 5)))
-                .hasMessageContaining("a rewind has dropped");
+        assertThatThrownBy(() -> account.quote(order("a", 5))).hasMessageContaining("a rewind has dropped");
     }
 
     @Test
@@ -273,8 +242,7 @@ class AccountTest {
         Account.Quote quote = account.quote(order("a", 5));
         spendElsewhere(coin);
 
-        assertThatThrownBy(() -> account.send(quote, TIMEOUT))
-                .hasMessageContaining("nothing was signed");
+        assertThatThrownBy(() -> account.send(quote, TIMEOUT)).hasMessageContaining("nothing was signed");
         assertThat(file.wallet().pending()).isEmpty();
     }
 
@@ -290,17 +258,14 @@ class AccountTest {
         node.sleep(Holdings.FROZEN_AFTER);
 
         assertThat(account.holdings().sum(Holdings.State.FROZEN)).isEqualTo(100 * TIME);
-        assertThat(account.holdings().entries().getFirst().cause())
-                .contains(txid + " has had no quorum");
+        assertThat(account.holdings().entries().getFirst().cause()).contains(txid + " has had no quorum");
     }
 
     @Test
     void aTransactionThatBreaksARuleIsGone() throws Exception {
         Coin coin = node.mint(own, TIME);
 
-        assertThat(
-                        account.send(List.of(coin), List.of(Spending.output(TIME, SHOP)), TIMEOUT)
-                                .values())
+        assertThat(account.send(List.of(coin), List.of(Spending.output(TIME, SHOP)), TIMEOUT).values())
                 .hasExactlyElementsOfTypes(SpendOutcome.Failed.class);
         assertThat(account.holdings().sum(Holdings.State.SPENDABLE)).isEqualTo(TIME);
     }
@@ -351,12 +316,7 @@ class AccountTest {
         List<TxOutput> outputs = List.of(Spending.output(coin.value() / 2, MemoryNode.outsider(2)));
         assertThat(
                         node.accept(
-                                Spending.sign(
-                                                MemoryNode.CHAIN,
-                                                List.of(coin),
-                                                outputs,
-                                                _ -> key,
-                                                node.now())
+                                Spending.sign(MemoryNode.CHAIN, List.of(coin), outputs, _ -> key, node.now())
                                         .transaction()))
                 .isEmpty();
     }

@@ -19,10 +19,7 @@ class AddressBookTest {
     void theWalletKeepsItThroughEveryChange() {
         AddressBook book = AddressBook.EMPTY.withLabel(ADDRESS, "=Café №1").withWatched(ADDRESS);
         Wallet wallet =
-                Wallet.create(
-                                NetworkType.TESTNET,
-                                Hash.ZERO,
-                                new Mnemonic(Bytes.fromHex("00".repeat(32))))
+                Wallet.create(NetworkType.TESTNET, Hash.ZERO, new Mnemonic(Bytes.fromHex("00".repeat(32))))
                         .withBook(book)
                         .withNewAddress()
                         .withImported(Bytes.fromHex("02".repeat(32)))
@@ -46,7 +43,6 @@ class AddressBookTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "two\nlines", "\u001b[2J", "right\u202eleft"})
     void aLabelIsOneLineOfText(String label) {
-        assertThatThrownBy(() -> AddressBook.EMPTY.withLabel(ADDRESS, label))
-                .hasMessageContaining("one line");
+        assertThatThrownBy(() -> AddressBook.EMPTY.withLabel(ADDRESS, label)).hasMessageContaining("one line");
     }
 }

@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs random payments, refusals, lost responses, crashes, retries, conflicting spends and restores against a model. A failure reports its
- * seed.
+ * Runs random payments, refusals, lost responses, crashes, retries, conflicting spends and restores against a model. A
+ * failure reports its seed.
  */
 class AtMostOnceTest {
     private static final int STEPS = 80;
@@ -55,10 +55,7 @@ class AtMostOnceTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void noPaymentIsMadeTwiceAndTheBalanceAddsUp(int seed) throws Exception {
-        try (Run run =
-                new Run(
-                        new Random(seed * 7_919L),
-                        seed % 2 == 0 ? RuleSet.FIRST : RuleSet.NEWEST)) {
+        try (Run run = new Run(new Random(seed * 7_919L), seed % 2 == 0 ? RuleSet.FIRST : RuleSet.NEWEST)) {
             for (int step = 0; step < STEPS; step++) {
                 run.step();
                 run.check();
@@ -70,8 +67,7 @@ class AtMostOnceTest {
     private final class Run implements AutoCloseable {
         private final Random random;
         private final MemoryNode node;
-        private final List<Address> handedOut =
-                new ArrayList<>(MemoryNode.newWallet().addresses(0, 1));
+        private final List<Address> handedOut = new ArrayList<>(MemoryNode.newWallet().addresses(0, 1));
 
         /** Each recipient appears in only one order, so the amount received shows how often that order was paid. */
         private final List<Recipient> intended = new ArrayList<>();
@@ -88,14 +84,8 @@ class AtMostOnceTest {
         Run(Random random, RuleSet rules) throws WalletException, IOException {
             this.random = random;
             this.node = new MemoryNode(rules);
-            this.file =
-                    WalletFile.create(
-                            path(),
-                            MemoryNode.newWallet(),
-                            MemoryNode.PASSPHRASE,
-                            MemoryNode.CHEAP);
-            IntStream.range(0, 8)
-                    .forEach(_ -> node.mint(handedOut.getFirst(), 50 * MemoryNode.TIME));
+            this.file = WalletFile.create(path(), MemoryNode.newWallet(), MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
+            IntStream.range(0, 8).forEach(_ -> node.mint(handedOut.getFirst(), 50 * MemoryNode.TIME));
         }
 
         private Path path() {
@@ -114,11 +104,7 @@ class AtMostOnceTest {
                 switch (random.nextInt(16)) {
                     case 0, 1, 2, 3 -> pay(newOrder());
                     case 4, 5, 6, 7 -> pay(repeatable.isEmpty() ? newOrder() : pick(repeatable));
-                    case 8, 9 ->
-                            note(
-                                    account()
-                                            .outbox()
-                                            .deliver(file.wallet().pending(), timeout(), false));
+                    case 8, 9 -> note(account().outbox().deliver(file.wallet().pending(), timeout(), false));
                     case 10, 11 -> receive();
                     case 12, 13 -> spendElsewhere();
                     case 14 -> node.sleep(Duration.ofSeconds(random.nextInt(120)));
@@ -143,23 +129,17 @@ class AtMostOnceTest {
                                 MemoryNode.outsider(intended.size() + 1),
                                 random.nextLong(Fees.DUST, 20 * MemoryNode.TIME)));
             }
-            repeatable.add(
-                    Order.pay(
-                            Optional.of("order-" + first),
-                            intended.subList(first, intended.size())));
+            repeatable.add(Order.pay(Optional.of("order-" + first), intended.subList(first, intended.size())));
             return repeatable.getLast();
         }
 
         private void pay(Order order) throws Exception {
             Account account = account();
             note(account.outbox().settle());
-            Map<Hash, SpendOutcome> outcomes =
-                    account.send(account.quote(order), timeout()).outcomes();
+            Map<Hash, SpendOutcome> outcomes = account.send(account.quote(order), timeout()).outcomes();
             note(outcomes);
             if (outcomes.values().stream().allMatch(SpendOutcome.Final.class::isInstance)) {
-                order.recipients()
-                        .forEach(one ->
-                                assertThat(node.received(one.address())).isEqualTo(one.amount()));
+                order.recipients().forEach(one -> assertThat(node.received(one.address())).isEqualTo(one.amount()));
             }
         }
 
@@ -171,8 +151,7 @@ class AtMostOnceTest {
             outcomes.forEach((txid, outcome) -> {
                 switch (outcome) {
                     case SpendOutcome.Final _ -> assertThat(node.finals()).contains(txid);
-                    case SpendOutcome.Pending _ ->
-                            assertThat(file.wallet().pending(txid)).isPresent();
+                    case SpendOutcome.Pending _ -> assertThat(file.wallet().pending(txid)).isPresent();
                     case SpendOutcome.Failed _ -> reportedFailed.add(txid);
                 }
             });
@@ -180,20 +159,18 @@ class AtMostOnceTest {
 
         private void receive() throws IOException {
             int count = handedOut.size() + random.nextInt(GAP) + 1;
-            handedOut.addAll(
-                    file.update(wallet -> wallet.withDerived(count))
-                            .addresses(handedOut.size(), count));
+            handedOut.addAll(file.update(wallet -> wallet.withDerived(count)).addresses(handedOut.size(), count));
             node.mint(handedOut.getLast(), random.nextLong(1, 100) * MemoryNode.TIME);
         }
 
-        /** A wallet with the same keys on another machine tries to spend the coins that this wallet has just signed for. */
+        /**
+         * A wallet with the same keys on another machine tries to spend the coins that this wallet has just signed for.
+         */
         private void spendElsewhere() throws NodeException {
             Set<OutPoint> reserved = file.wallet().reserved();
             Optional<Coin> target =
                     node.outputs(handedOut).stream()
-                            .filter(output ->
-                                    output.hold().isEmpty()
-                                            && output.coin().value() > MemoryNode.TIME)
+                            .filter(output -> output.hold().isEmpty() && output.coin().value() > MemoryNode.TIME)
                             .map(WalletNode.Output::coin)
                             .max(Comparator.comparing(coin -> reserved.contains(coin.outpoint())));
             if (target.isEmpty()) {
@@ -206,11 +183,8 @@ class AtMostOnceTest {
                 return;
             }
             Signer owner = Objects.requireNonNull(file.keys().get(coin.owner())).signer();
-            List<TxOutput> outputs =
-                    List.of(Spending.output(coin.value() / 2, MemoryNode.outsider(0)));
-            node.accept(
-                    Spending.sign(MemoryNode.CHAIN, List.of(coin), outputs, _ -> owner, node.now())
-                            .transaction());
+            List<TxOutput> outputs = List.of(Spending.output(coin.value() / 2, MemoryNode.outsider(0)));
+            node.accept(Spending.sign(MemoryNode.CHAIN, List.of(coin), outputs, _ -> owner, node.now()).transaction());
         }
 
         private void restoreOrRegister() throws Exception {
@@ -221,9 +195,7 @@ class AtMostOnceTest {
             }
             Wallet found =
                     MemoryNode.newWallet()
-                            .withDerived(
-                                    new AddressScan(node, _ -> {})
-                                            .count(MemoryNode.newWallet(), GAP));
+                            .withDerived(new AddressScan(node, _ -> {}).count(MemoryNode.newWallet(), GAP));
             file.close();
             restores++;
             file = WalletFile.create(path(), found, MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
@@ -244,28 +216,16 @@ class AtMostOnceTest {
                             UnaryOperator.identity(),
                             node.rules());
             Signer key = OwnedKey.of(Bytes.fromHex("01".repeat(32))).signer();
-            Member member =
-                    new Member(
-                            key.publicKey(),
-                            MasternodeTier.FREE,
-                            funding.owner().toString(),
-                            "mine");
+            Member member = new Member(key.publicKey(), MasternodeTier.FREE, funding.owner().toString(), "mine");
             MembershipRecord join =
-                    MembershipRecord.join(
-                            member, funding.owner(), MemoryNode.CHAIN, funding.firstInput(), key);
-            assertThat(
-                            account.send(
-                                            funding.coins(),
-                                            funding.outputs(List.of(join)),
-                                            Duration.ofSeconds(1))
-                                    .values())
+                    MembershipRecord.join(member, funding.owner(), MemoryNode.CHAIN, funding.firstInput(), key);
+            assertThat(account.send(funding.coins(), funding.outputs(List.of(join)), Duration.ofSeconds(1)).values())
                     .containsExactly(new SpendOutcome.Final());
             collateral += MemoryNode.TIME;
         }
 
         void check() throws NodeException, InterruptedException {
-            intended.forEach(
-                    one -> assertThat(node.received(one.address())).isIn(0L, one.amount()));
+            intended.forEach(one -> assertThat(node.received(one.address())).isIn(0L, one.amount()));
             assertThat(node.finals()).noneMatch(reportedFailed::contains);
             Holdings holdings = account().holdings();
             assertThat(Arrays.stream(Holdings.State.values()).mapToLong(holdings::sum).sum())
@@ -277,8 +237,7 @@ class AtMostOnceTest {
             }
             Set<OutPoint> reserved = file.wallet().reserved();
             assertThat(holdings.coins(Holdings.State.SPENDABLE))
-                    .noneMatch(coin ->
-                            frozen.contains(coin.outpoint()) || reserved.contains(coin.outpoint()));
+                    .noneMatch(coin -> frozen.contains(coin.outpoint()) || reserved.contains(coin.outpoint()));
         }
 
         /** Once the faults end, repeating each order pays it, unless a frozen coin blocks it. */
@@ -292,23 +251,15 @@ class AtMostOnceTest {
                 note(account.send(account.quote(order), Duration.ofSeconds(1)).outcomes());
                 Set<Hash> stuck =
                         file.wallet().pending().stream()
-                                .filter(spend ->
-                                        !Collections.disjoint(spend.transaction().spends(), frozen))
+                                .filter(spend -> !Collections.disjoint(spend.transaction().spends(), frozen))
                                 .map(PendingSpend::txid)
                                 .collect(Collectors.toSet());
-                if (Collections.disjoint(
-                        stuck,
-                        file.wallet().order(order.id().orElseThrow()).orElseThrow().txids())) {
-                    order.recipients()
-                            .forEach(one ->
-                                    assertThat(node.received(one.address()))
-                                            .isEqualTo(one.amount()));
+                if (Collections.disjoint(stuck, file.wallet().order(order.id().orElseThrow()).orElseThrow().txids())) {
+                    order.recipients().forEach(one -> assertThat(node.received(one.address())).isEqualTo(one.amount()));
                 }
             }
             check();
-            assertThat(
-                            account().holdings().coins(Holdings.State.FROZEN).stream()
-                                    .map(Coin::outpoint))
+            assertThat(account().holdings().coins(Holdings.State.FROZEN).stream().map(Coin::outpoint))
                     .containsExactlyInAnyOrderElementsOf(frozen);
         }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * An exchange takes deposits and pays withdrawals despite rewinds, old wallet backups, and lagging or pruned nodes. Either its books match
- * the chain, or a command has failed with the reason. A failure reports its seed.
+ * An exchange takes deposits and pays withdrawals despite rewinds, old wallet backups, and lagging or pruned nodes.
+ * Either its books match the chain, or a command has failed with the reason. A failure reports its seed.
  */
 class BooksMatchChainTest {
     private static final int STEPS = 60;
@@ -47,10 +47,7 @@ class BooksMatchChainTest {
     BooksMatchChainTest(@TempDir Path folder) throws WalletException, IOException {
         file =
                 WalletFile.create(
-                        folder.resolve("wallet"),
-                        MemoryNode.newWallet(),
-                        MemoryNode.PASSPHRASE,
-                        MemoryNode.CHEAP);
+                        folder.resolve("wallet"), MemoryNode.newWallet(), MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
         copies.add(file.wallet());
     }
 
@@ -75,19 +72,14 @@ class BooksMatchChainTest {
                 case 0, 1, 2 -> deposit();
                 case 3, 4, 5 -> credit(anyNode());
                 case 6, 7 -> withdraw(newWithdrawal(), chain);
-                case 8, 9, 10 ->
-                        withdraw(
-                                repeatable.isEmpty() ? newWithdrawal() : pick(repeatable),
-                                anyNode());
+                case 8, 9, 10 -> withdraw(repeatable.isEmpty() ? newWithdrawal() : pick(repeatable), anyNode());
                 case 11 -> rewind();
                 case 12 -> copies.add(file.wallet());
                 default -> putCopyBack();
             }
             chain.advance();
             for (Order order : withdrawals) {
-                assertThat(chain.received(payee(order)))
-                        .as("paid at most once")
-                        .isIn(0L, MemoryNode.TIME);
+                assertThat(chain.received(payee(order))).as("paid at most once").isIn(0L, MemoryNode.TIME);
             }
         }
         credit(chain);
@@ -105,10 +97,7 @@ class BooksMatchChainTest {
 
     private void deposit() throws Exception {
         int used = new AddressScan(chain, _ -> {}).count(file.wallet(), GAP);
-        Address address =
-                file.update(wallet -> wallet.withDerived(used + 1))
-                        .addresses(used, used + 1)
-                        .getFirst();
+        Address address = file.update(wallet -> wallet.withDerived(used + 1)).addresses(used, used + 1).getFirst();
         assertThat(chain.received(address)).as("a new address was never paid").isZero();
         Coin coin = chain.mint(address, random.nextLong(5, 50) * MemoryNode.TIME);
         paid.put(chain.height(), coin);
@@ -116,9 +105,7 @@ class BooksMatchChainTest {
 
     private void credit(MemoryNode node) throws Exception {
         try {
-            DepositFeed.Page page =
-                    new DepositFeed(node)
-                            .ofWallet(file, new AddressScan(node, _ -> {}), GAP, cursor);
+            DepositFeed.Page page = new DepositFeed(node).ofWallet(file, new AddressScan(node, _ -> {}), GAP, cursor);
             page.deposits().forEach(deposit -> books.add(deposit.coin()));
             cursor = Optional.of(DepositCursor.parse(page.cursor().toString()));
             assertThat(books).containsExactlyElementsOf(paid.headMap(node.height(), true).values());
@@ -147,23 +134,14 @@ class BooksMatchChainTest {
         Account account = new Account(file, node, node, _ -> {});
         try {
             account.outbox().settle();
-            Account.Receipt receipt =
-                    account.send(account.quote(order), Duration.ofMillis(random.nextInt(2) * 5L));
-            if (receipt.outcomes().values().stream()
-                    .allMatch(SpendOutcome.Final.class::isInstance)) {
-                assertThat(chain.received(payee(order)))
-                        .as("final means paid")
-                        .isEqualTo(MemoryNode.TIME);
+            Account.Receipt receipt = account.send(account.quote(order), Duration.ofMillis(random.nextInt(2) * 5L));
+            if (receipt.outcomes().values().stream().allMatch(SpendOutcome.Final.class::isInstance)) {
+                assertThat(chain.received(payee(order))).as("final means paid").isEqualTo(MemoryNode.TIME);
             }
         } catch (WalletException e) {
-            assertThat(e.reason())
-                    .isIn(
-                            WalletException.Reason.INSUFFICIENT_FUNDS,
-                            WalletException.Reason.UNCONFIRMED);
+            assertThat(e.reason()).isIn(WalletException.Reason.INSUFFICIENT_FUNDS, WalletException.Reason.UNCONFIRMED);
             if (node == chain) {
-                assertThat(chain.received(payee(order)))
-                        .as("a full node confirms what is paid")
-                        .isZero();
+                assertThat(chain.received(payee(order))).as("a full node confirms what is paid").isZero();
             }
         }
     }

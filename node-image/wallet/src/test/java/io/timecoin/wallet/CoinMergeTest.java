@@ -59,13 +59,10 @@ class CoinMergeTest {
 
         CoinMerge.Tally done = account.merge(Optional.empty(), PATIENCE, this::send);
 
-        assertThat(done)
-                .isEqualTo(new CoinMerge.Tally(4, 1_101, 4 * Fees.MINIMUM))
-                .isEqualTo(simulated);
+        assertThat(done).isEqualTo(new CoinMerge.Tally(4, 1_101, 4 * Fees.MINIMUM)).isEqualTo(simulated);
         assertThat(account.holdings().coins(Holdings.State.SPENDABLE))
                 .extracting(Coin::value)
-                .containsExactlyInAnyOrder(
-                        1_100 * TIME - 3 * Fees.MINIMUM, 3 * TIME - Fees.MINIMUM);
+                .containsExactlyInAnyOrder(1_100 * TIME - 3 * Fees.MINIMUM, 3 * TIME - Fees.MINIMUM);
         assertThat(account.merge(Optional.empty(), PATIENCE, this::send).transactions()).isZero();
     }
 
@@ -79,8 +76,7 @@ class CoinMergeTest {
         assertThat(node.outputs(account.addresses()))
                 .extracting(output -> output.coin().owner())
                 .containsExactly(first);
-        assertThatThrownBy(() ->
-                        account.merge(Optional.of(MemoryNode.outsider(1)), PATIENCE, this::send))
+        assertThatThrownBy(() -> account.merge(Optional.of(MemoryNode.outsider(1)), PATIENCE, this::send))
                 .hasMessageContaining("not an address of this wallet");
     }
 
@@ -123,8 +119,7 @@ class CoinMergeTest {
         node.crowdBlocksUntil(node.now().plus(PATIENCE.dividedBy(2)));
 
         assertThat(account.mergeCost(Optional.empty()).fee()).isEqualTo(Fees.MINIMUM);
-        assertThat(account.merge(Optional.empty(), PATIENCE, this::send).fee())
-                .isEqualTo(Fees.MINIMUM);
+        assertThat(account.merge(Optional.empty(), PATIENCE, this::send).fee()).isEqualTo(Fees.MINIMUM);
         assertThat(progress).anyMatch(line -> line.startsWith("waiting for the next block"));
     }
 
@@ -161,9 +156,7 @@ class CoinMergeTest {
     private Optional<Hash> send(PaymentPlan.Draft draft, CoinMerge.Tally before)
             throws WalletException, NodeException, InterruptedException, IOException {
         Map<Hash, SpendOutcome> outcome = account.send(draft, Duration.ofSeconds(1));
-        assertThat(outcome.values())
-                .as("after %s", before)
-                .containsExactly(new SpendOutcome.Final());
+        assertThat(outcome.values()).as("after %s", before).containsExactly(new SpendOutcome.Final());
         return outcome.keySet().stream().findFirst();
     }
 }

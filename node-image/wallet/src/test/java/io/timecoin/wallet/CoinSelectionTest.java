@@ -34,18 +34,14 @@ class CoinSelectionTest {
     void severalCoinsPayWhereNoneIsEnough() throws Exception {
         Payment payment = CoinSelection.pay(coins(4 * TIME, 3 * TIME, 2 * TIME, TIME), 6 * TIME);
 
-        assertThat(payment.coins())
-                .extracting(Coin::value)
-                .containsExactlyInAnyOrder(4 * TIME, 3 * TIME);
+        assertThat(payment.coins()).extracting(Coin::value).containsExactlyInAnyOrder(4 * TIME, 3 * TIME);
     }
 
     @Test
     void twoSmallCoinsAreCheaperThanALargeOne() throws Exception {
         Payment payment = CoinSelection.pay(coins(1_000 * TIME, 6 * TIME, 5 * TIME), 10 * TIME);
 
-        assertThat(payment.coins())
-                .extracting(Coin::value)
-                .containsExactlyInAnyOrder(6 * TIME, 5 * TIME);
+        assertThat(payment.coins()).extracting(Coin::value).containsExactlyInAnyOrder(6 * TIME, 5 * TIME);
     }
 
     @Test
@@ -61,8 +57,7 @@ class CoinSelectionTest {
     void moreThanThereIsIsRefusedWithTheFigures() {
         assertThatThrownBy(() -> CoinSelection.pay(coins(TIME, TIME), 2 * TIME))
                 .isInstanceOfSatisfying(
-                        WalletException.class,
-                        e -> assertThat(e.reason()).isEqualTo(Reason.INSUFFICIENT_FUNDS))
+                        WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.INSUFFICIENT_FUNDS))
                 .hasMessage(
                         "2 TIME in 2 coins can be spent now, and 2 TIME and a fee of at least 0.002"
                                 + " TIME are needed");
@@ -89,20 +84,16 @@ class CoinSelectionTest {
     void manyCoinsAreMergedFirst() {
         List<Coin> many = coins(LongStream.range(0, 600).map(_ -> TIME).toArray());
 
-        assertThatThrownBy(() -> CoinSelection.pay(many, 550 * TIME))
-                .hasMessageContaining("500 coins at most");
+        assertThatThrownBy(() -> CoinSelection.pay(many, 550 * TIME)).hasMessageContaining("500 coins at most");
     }
 
     @Property
     void everyPaymentAddsUpAndItsFeeIsEnoughAndNotMuchMore(
-            @ForAll @Size(min = 1, max = 12)
-                    List<@LongRange(min = 546, max = 1L << 50) Long> values,
+            @ForAll @Size(min = 1, max = 12) List<@LongRange(min = 546, max = 1L << 50) Long> values,
             @ForAll @LongRange(min = 546, max = 1L << 50) long amount) {
         Payment payment;
         try {
-            payment =
-                    CoinSelection.pay(
-                            coins(values.stream().mapToLong(Long::longValue).toArray()), amount);
+            payment = CoinSelection.pay(coins(values.stream().mapToLong(Long::longValue).toArray()), amount);
         } catch (WalletException e) {
             long sum = values.stream().mapToLong(Long::longValue).sum();
             assertThat(sum).isLessThan(amount + Math.max(Fees.MINIMUM, amount / 1_000));
@@ -115,16 +106,13 @@ class CoinSelectionTest {
         assertThat(payment.fee()).isGreaterThanOrEqualTo(Math.max(Fees.MINIMUM, outputs / 1_000));
         assertThat(payment.fee())
                 .isLessThanOrEqualTo(
-                        Math.max(Fees.MINIMUM, (outputs + Fees.DUST) / 1_000)
-                                + 2 * Fees.DUST
-                                + Fees.MINIMUM);
+                        Math.max(Fees.MINIMUM, (outputs + Fees.DUST) / 1_000) + 2 * Fees.DUST + Fees.MINIMUM);
         assertThat(payment.change() == 0 || payment.change() >= Fees.DUST).isTrue();
     }
 
     @Property
     void byTheSecondRulesTheOwnerOfTheFirstCoinGainsNothingByTheChange(
-            @ForAll @Size(min = 1, max = 12)
-                    List<@LongRange(min = 100_000_000, max = 1L << 50) Long> values,
+            @ForAll @Size(min = 1, max = 12) List<@LongRange(min = 100_000_000, max = 1L << 50) Long> values,
             @ForAll @LongRange(min = 1, max = 99) long percent)
             throws WalletException {
         long[] held = values.stream().mapToLong(Long::longValue).toArray();

@@ -55,8 +55,7 @@ class LegacyWalletTest {
 
         assertThatThrownBy(() -> LegacyWallet.parse(Bytes.of(image)))
                 .isInstanceOfSatisfying(
-                        WalletException.class,
-                        e -> assertThat(e.reason()).isEqualTo(WalletException.Reason.DAMAGED));
+                        WalletException.class, e -> assertThat(e.reason()).isEqualTo(WalletException.Reason.DAMAGED));
     }
 
     @Test

@@ -36,7 +36,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An in-memory network under a virtual clock. It validates transactions with the real rules, and injects the faults that a test sets. */
+/**
+ * An in-memory network under a virtual clock. It validates transactions with the real rules, and injects the faults
+ * that a test sets.
+ */
 final class MemoryNode implements WalletNode, ChainHistory, Pace {
     static final WalletCipher.Cost CHEAP = new WalletCipher.Cost(64, 1);
     static final char[] PASSPHRASE = "correct horse".toCharArray();
@@ -66,8 +69,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     private record Block(Hash hash, Optional<Transaction> transaction, List<Utxo> outputs) {}
 
     private final TransactionRules rules;
-    private final List<Block> blocks =
-            new ArrayList<>(List.of(new Block(CHAIN, Optional.empty(), List.of())));
+    private final List<Block> blocks = new ArrayList<>(List.of(new Block(CHAIN, Optional.empty(), List.of())));
     private final Map<OutPoint, Utxo> unspent = new LinkedHashMap<>();
     private final Map<OutPoint, Hash> spentBy = new HashMap<>();
     private final Map<OutPoint, Hold> holds = new HashMap<>();
@@ -203,8 +205,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     private void create(Utxo utxo) {
         unspent.put(utxo.outpoint(), utxo);
         received.merge(owner(utxo), utxo.value(), Long::sum);
-        if (MembershipRecord.parse(utxo.scriptPubkey(), NETWORK).orElse(null)
-                instanceof MembershipRecord.Join join) {
+        if (MembershipRecord.parse(utxo.scriptPubkey(), NETWORK).orElse(null) instanceof MembershipRecord.Join join) {
             holds.put(utxo.outpoint(), new Hold.Collateral(join.member()));
         }
     }
@@ -215,8 +216,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
             return Optional.empty();
         }
         if (transaction.spends().stream()
-                .anyMatch(input ->
-                        !unspent.containsKey(input) || holds.get(input) instanceof Hold.Spend)) {
+                .anyMatch(input -> !unspent.containsKey(input) || holds.get(input) instanceof Hold.Spend)) {
             return Optional.of(new Refusal(Refusal.Kind.INPUT, "an input is taken"));
         }
         if (rules.check(transaction, input -> Optional.ofNullable(unspent.get(input)))
@@ -230,9 +230,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
             return Optional.of(new Refusal(Refusal.Kind.TEMPORARY, "no space is left"));
         }
         mempool.put(transaction.txid(), transaction);
-        transaction
-                .spends()
-                .forEach(input -> holds.put(input, new Hold.Spend(transaction.txid(), now)));
+        transaction.spends().forEach(input -> holds.put(input, new Hold.Spend(transaction.txid(), now)));
         return Optional.empty();
     }
 
@@ -267,10 +265,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
                 faults.get(),
                 () ->
                         coins(owners)
-                                .map(coin ->
-                                        new Output(
-                                                coin,
-                                                Optional.ofNullable(holds.get(coin.outpoint()))))
+                                .map(coin -> new Output(coin, Optional.ofNullable(holds.get(coin.outpoint()))))
                                 .toList());
     }
 
@@ -279,8 +274,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
             throws NodeException {
         List<Output> page =
                 outputs(owners).stream()
-                        .filter(one ->
-                                after.isEmpty() || one.coin().outpoint().compareTo(after.get()) > 0)
+                        .filter(one -> after.isEmpty() || one.coin().outpoint().compareTo(after.get()) > 0)
                         .sorted(Comparator.comparing(one -> one.coin().outpoint()))
                         .limit(limit)
                         .toList();
@@ -320,8 +314,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
 
     @Override
     public Optional<Hash> finalSpender(OutPoint output) throws NodeException {
-        return call(
-                faults.get(), () -> Optional.ofNullable(spentBy.get(output)).filter(this::isKept));
+        return call(faults.get(), () -> Optional.ofNullable(spentBy.get(output)).filter(this::isKept));
     }
 
     @Override
@@ -345,8 +338,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     }
 
     @Override
-    public Page received(Collection<Address> owners, Optional<DepositCursor> after)
-            throws NodeException {
+    public Page received(Collection<Address> owners, Optional<DepositCursor> after) throws NodeException {
         long start = after.map(DepositCursor::height).orElse(0L);
         if (start < prunedBelow) {
             throw new NodeException("this node has pruned those blocks");
@@ -357,20 +349,12 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
             List<Address> senders =
                     block.transaction().stream()
                             .flatMap(transaction -> transaction.inputs().stream())
-                            .map(input ->
-                                    Address.of(
-                                            SpendProof.parse(input.scriptSig()).orElseThrow().key(),
-                                            NETWORK))
+                            .map(input -> Address.of(SpendProof.parse(input.scriptSig()).orElseThrow().key(), NETWORK))
                             .toList();
             for (Utxo utxo : block.outputs()) {
                 if (owners.contains(owner(utxo))) {
                     Coin coin = new Coin(utxo.outpoint(), utxo.value(), owner(utxo));
-                    found.add(
-                            new Received(
-                                    new DepositCursor(height, 0, Optional.empty()),
-                                    coin,
-                                    senders,
-                                    false));
+                    found.add(new Received(new DepositCursor(height, 0, Optional.empty()), coin, senders, false));
                 }
             }
         }

@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The published BIP-39 test vectors, with their passphrase TREZOR. */
 class MnemonicTest {
     private static final String WORDS =
-            "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon"
-                    + " about";
+            "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon" + " about";
 
     @ParameterizedTest
     @CsvSource({
@@ -27,8 +26,7 @@ class MnemonicTest {
                 + "hamster diagram private dutch cause delay private meat slide toddler razor book happy fancy gospel tennis maple dilemma loan word shrug inflict delay length,"
                 + "64c87cde7e12ecf6704ab95bb1408bef047c22db4cc7491c4271d170a1b213d20b385bc1588d9c7b38f1b39d415665b8a9030c9ec653d75e65f847d8fc1fc440"
     })
-    void wordsAndSeedAreThoseOfTheStandard(String entropy, String words, String seed)
-            throws Exception {
+    void wordsAndSeedAreThoseOfTheStandard(String entropy, String words, String seed) throws Exception {
         Mnemonic mnemonic = new Mnemonic(Bytes.fromHex(entropy));
 
         assertThat(mnemonic.words()).isEqualTo(words);
@@ -72,8 +70,7 @@ class MnemonicTest {
         assertThatThrownBy(() -> Mnemonic.parse(words))
                 .hasMessageNotContainingAny("abandon", "bitcoin")
                 .isInstanceOfSatisfying(
-                        WalletException.class,
-                        e -> assertThat(e.reason()).isEqualTo(WalletException.Reason.BAD_INPUT))
+                        WalletException.class, e -> assertThat(e.reason()).isEqualTo(WalletException.Reason.BAD_INPUT))
                 .hasMessageContaining(reason);
     }
 }

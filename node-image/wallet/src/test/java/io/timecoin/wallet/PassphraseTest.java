@@ -36,22 +36,13 @@ class PassphraseTest {
                 "scho\u0308ne Gru\u0308ße e\u0301漢"
             })
     void theSameLettersAreTheSameBytesHoweverTheyCome(String given) throws Exception {
-        assertThat(Passphrase.encode(given.toCharArray()))
-                .isEqualTo(Passphrase.encode(PASSPHRASE.toCharArray()));
+        assertThat(Passphrase.encode(given.toCharArray())).isEqualTo(Passphrase.encode(PASSPHRASE.toCharArray()));
     }
 
     /** Each file was created by version 1.0.0 in a process with that locale. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "locale-c",
-                "locale-iso-8859-1",
-                "decomposed",
-                "line-end",
-                "byte-order-mark"
-            })
-    void walletOfAnotherEncodingOpensOnceAndThenByTheRightLettersOnly(String made)
-            throws Exception {
+    @ValueSource(strings = {"locale-c", "locale-iso-8859-1", "decomposed", "line-end", "byte-order-mark"})
+    void walletOfAnotherEncodingOpensOnceAndThenByTheRightLettersOnly(String made) throws Exception {
         copy(made);
 
         Wallet content;
@@ -79,7 +70,9 @@ class PassphraseTest {
         assertThat(Files.readAllBytes(file)).isEqualTo(before);
     }
 
-    /** Characters that the old encoding lost cannot be verified, so a typo in one must not become the new passphrase. */
+    /**
+     * Characters that the old encoding lost cannot be verified, so a typo in one must not become the new passphrase.
+     */
     @Test
     void whoIsNotCertainOfTheLettersChangesNothing() throws Exception {
         copy("locale-c");
@@ -96,9 +89,7 @@ class PassphraseTest {
     @ValueSource(strings = {"sch\uFFFD\uFFFDne Gruesse", "sch\uD83Dne Gruesse"})
     void passphraseThatHasLostItsLettersIsRefused(String lost) {
         assertThatThrownBy(() -> Passphrase.encode(lost.toCharArray()))
-                .isInstanceOfSatisfying(
-                        WalletException.class,
-                        e -> assertThat(e.reason()).isEqualTo(Reason.BAD_INPUT))
+                .isInstanceOfSatisfying(WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.BAD_INPUT))
                 .hasMessageContaining("LC_ALL=C.UTF-8");
     }
 
@@ -107,9 +98,7 @@ class PassphraseTest {
     }
 
     private void copy(String made) throws Exception {
-        try (InputStream in =
-                Objects.requireNonNull(
-                        PassphraseTest.class.getResourceAsStream(made + ".wallet"))) {
+        try (InputStream in = Objects.requireNonNull(PassphraseTest.class.getResourceAsStream(made + ".wallet"))) {
             Files.write(file, in.readAllBytes());
         }
     }

@@ -15,8 +15,7 @@ import net.jqwik.api.Property;
 
 class PaymentPlanTest {
     @Property(tries = 40, seed = "29")
-    void everyRecipientIsPaidInFullOrTheCoinsDoNotSuffice(
-            @ForAll long seed, @ForAll RuleSet rules) {
+    void everyRecipientIsPaidInFullOrTheCoinsDoNotSuffice(@ForAll long seed, @ForAll RuleSet rules) {
         Random random = new Random(seed);
         long largest = random.nextBoolean() ? 3 * Fees.DUST : MemoryNode.TIME;
         List<Coin> coins =
@@ -30,10 +29,7 @@ class PaymentPlanTest {
         long sum = CoinSelection.sum(coins);
         List<Recipient> recipients =
                 IntStream.rangeClosed(1, 3)
-                        .mapToObj(i ->
-                                new Recipient(
-                                        MemoryNode.outsider(i),
-                                        Fees.DUST + random.nextLong(sum / 2)))
+                        .mapToObj(i -> new Recipient(MemoryNode.outsider(i), Fees.DUST + random.nextLong(sum / 2)))
                         .toList();
 
         PaymentPlan plan;
@@ -46,25 +42,15 @@ class PaymentPlanTest {
         }
 
         assertThat(plan.coins()).doesNotHaveDuplicates();
-        assertThat(
-                        plan.paid().stream()
-                                .collect(
-                                        Collectors.toMap(
-                                                Recipient::address, Recipient::amount, Long::sum)))
-                .isEqualTo(
-                        recipients.stream()
-                                .collect(Collectors.toMap(Recipient::address, Recipient::amount)));
+        assertThat(plan.paid().stream().collect(Collectors.toMap(Recipient::address, Recipient::amount, Long::sum)))
+                .isEqualTo(recipients.stream().collect(Collectors.toMap(Recipient::address, Recipient::amount)));
         for (PaymentPlan.Draft draft : plan.drafts()) {
             long paid = Recipient.total(draft.paid());
             assertThat(draft.coins()).hasSizeLessThanOrEqualTo(CoinSelection.MAX_INPUTS);
-            assertThat(draft.outputs())
-                    .isNotEmpty()
-                    .allMatch(output -> output.value() >= Fees.DUST);
-            assertThat(paid + draft.change() + draft.fee())
-                    .isEqualTo(CoinSelection.sum(draft.coins()));
+            assertThat(draft.outputs()).isNotEmpty().allMatch(output -> output.value() >= Fees.DUST);
+            assertThat(paid + draft.change() + draft.fee()).isEqualTo(CoinSelection.sum(draft.coins()));
             assertThat(draft.fee())
-                    .isGreaterThanOrEqualTo(
-                            Fees.least(rules.chargesGains() ? paid : paid + draft.change()));
+                    .isGreaterThanOrEqualTo(Fees.least(rules.chargesGains() ? paid : paid + draft.change()));
         }
     }
 }

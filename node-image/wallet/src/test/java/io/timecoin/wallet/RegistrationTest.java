@@ -45,8 +45,7 @@ class RegistrationTest {
 
     @Test
     void theCollateralIsLocked() throws Exception {
-        PendingSpend spend =
-                sign(2_000 * TIME, 1_000 * TIME, first -> join(MasternodeTier.BRONZE, first));
+        PendingSpend spend = sign(2_000 * TIME, 1_000 * TIME, first -> join(MasternodeTier.BRONZE, first));
 
         assertThat(check(spend, 2_000 * TIME)).isInstanceOf(TransactionVerdict.Valid.class);
         assertThat(spend.transaction().outputs().getFirst().value()).isEqualTo(1_000 * TIME);
@@ -54,22 +53,19 @@ class RegistrationTest {
 
     @Test
     void whoLeavesPaysAFeeToo() throws Exception {
-        PendingSpend spend =
-                sign(TIME, 0, first -> MembershipRecord.leave(CHAIN, first, masternode));
+        PendingSpend spend = sign(TIME, 0, first -> MembershipRecord.leave(CHAIN, first, masternode));
 
         assertThat(check(spend, TIME)).isInstanceOf(TransactionVerdict.Valid.class);
     }
 
     @Test
     void withoutTheCoinsNothingIsSigned() {
-        assertThatThrownBy(() ->
-                        sign(999 * TIME, 1_000 * TIME, first -> join(MasternodeTier.BRONZE, first)))
+        assertThatThrownBy(() -> sign(999 * TIME, 1_000 * TIME, first -> join(MasternodeTier.BRONZE, first)))
                 .isInstanceOf(WalletException.class);
     }
 
     private MembershipRecord join(MasternodeTier tier, OutPoint first) {
-        Member member =
-                new Member(masternode.publicKey(), tier, owner.toString(), tier.wireName() + "-9");
+        Member member = new Member(masternode.publicKey(), tier, owner.toString(), tier.wireName() + "-9");
         return MembershipRecord.join(member, owner, CHAIN, first, masternode);
     }
 
@@ -89,10 +85,6 @@ class RegistrationTest {
         return new TransactionRules(NetworkType.TESTNET, CHAIN, AdmissionRule.FREE, new Ed25519())
                 .check(
                         spend.transaction(),
-                        outpoint ->
-                                Optional.of(
-                                        Utxo.of(
-                                                outpoint,
-                                                new TxOutput(coin, Bytes.utf8(owner.toString())))));
+                        outpoint -> Optional.of(Utxo.of(outpoint, new TxOutput(coin, Bytes.utf8(owner.toString())))));
     }
 }

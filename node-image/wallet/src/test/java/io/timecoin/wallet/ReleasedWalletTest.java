@@ -35,9 +35,7 @@ class ReleasedWalletTest {
         return Stream.of(
                 new Release(
                         "wallet",
-                        List.of(
-                                "TIME08qcCd1KrzrKAV2tzXXzPFfhxKPAVk1eQn",
-                                "TIME07bkSXuK5CeKkYDUjnuumr2ZcWkHsYhL2S"),
+                        List.of("TIME08qcCd1KrzrKAV2tzXXzPFfhxKPAVk1eQn", "TIME07bkSXuK5CeKkYDUjnuumr2ZcWkHsYhL2S"),
                         AddressBook.EMPTY,
                         List.of()),
                 new Release(
@@ -49,50 +47,34 @@ class ReleasedWalletTest {
                         "wallet-0f7cba31",
                         List.of("TIME0qVSd9jBRm6NmBb5YcoMzQrFLkh3Tt9To"),
                         AddressBook.EMPTY,
-                        List.of(
-                                order(
-                                        "cd9d107b9cb2493b944db1d47e5e34028b82f8d7a92d2afc3d93980551603635"))),
+                        List.of(order("cd9d107b9cb2493b944db1d47e5e34028b82f8d7a92d2afc3d93980551603635"))),
                 new Release(
                         "wallet-cc40e74d",
                         List.of("TIME05zLKTQ7gFAZYrCjS7YB3nAR1BajUwTpFL"),
                         AddressBook.EMPTY,
-                        List.of(
-                                order(
-                                        "866f0f791eb5f645067fb7747f38133797fed00870c37a61ee05f4c60cd1cd1a"))),
+                        List.of(order("866f0f791eb5f645067fb7747f38133797fed00870c37a61ee05f4c60cd1cd1a"))),
                 new Release(
                         "wallet-abc296e9",
                         List.of("TIME06eEhRyDSktinLFzLfqoFRtF9Vx71MhSos"),
                         AddressBook.EMPTY,
-                        List.of(
-                                order(
-                                        "fca9d06a849a524f28dae6071df1fb764517947d476f9b549bf06a1c1885cdba"))),
+                        List.of(order("fca9d06a849a524f28dae6071df1fb764517947d476f9b549bf06a1c1885cdba"))),
                 new Release(
                         "wallet-403b870a",
                         List.of("TIME03E2AZfsjMbmdQKGvhpPA23SQNWCtQ9QnL"),
                         AddressBook.EMPTY,
-                        List.of(
-                                order(
-                                        "c58530e2d505a558e5a233169bd36868dbe5f497d9b13e0480695acfa0029176"))),
+                        List.of(order("c58530e2d505a558e5a233169bd36868dbe5f497d9b13e0480695acfa0029176"))),
                 new Release(
                         "wallet-38cdc2cb",
                         List.of("TIME03uUDABUJTVi3rBZigLJKwZAMW1j5SAiay"),
                         AddressBook.EMPTY,
-                        List.of(
-                                order(
-                                        "87eda9190b1d932df94868034436d10c68dd0da04b9052d5dee5854076c0e85e"))));
+                        List.of(order("87eda9190b1d932df94868034436d10c68dd0da04b9052d5dee5854076c0e85e"))));
     }
 
     private static Order order(String txid) {
         List<Recipient> paid =
-                List.of(
-                        new Recipient(
-                                Address.parse("TIME0sT2dGUBEDs4KUUwNGjsQYrKx4Uxvzb3f"),
-                                1_250_000_000));
+                List.of(new Recipient(Address.parse("TIME0sT2dGUBEDs4KUUwNGjsQYrKx4Uxvzb3f"), 1_250_000_000));
         return new Order(
-                Optional.of("order-1"),
-                paid,
-                false,
-                List.of(new Order.Part(Hash.fromHex(txid), paid, 1_250_000)));
+                Optional.of("order-1"), paid, false, List.of(new Order.Part(Hash.fromHex(txid), paid, 1_250_000)));
     }
 
     @ParameterizedTest

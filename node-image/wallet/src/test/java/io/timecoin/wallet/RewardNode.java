@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** A node at which one address has any number of equal rewards. It computes them on demand, and counts those that it lists. */
+/**
+ * A node at which one address has any number of equal rewards. It computes them on demand, and counts those that it
+ * lists.
+ */
 final class RewardNode implements WalletNode {
     static final long REWARD = MemoryNode.TIME;
 
@@ -41,10 +44,7 @@ final class RewardNode implements WalletNode {
 
     /** Returns the reward of a block, counted from 1. */
     Coin reward(int height) {
-        byte[] txid =
-                ByteBuffer.allocate(Hash.LENGTH)
-                        .putInt(Hash.LENGTH - Integer.BYTES, height)
-                        .array();
+        byte[] txid = ByteBuffer.allocate(Hash.LENGTH).putInt(Hash.LENGTH - Integer.BYTES, height).array();
         return new Coin(new OutPoint(new Hash(Bytes.of(txid)), 0), REWARD, owner);
     }
 
@@ -58,10 +58,8 @@ final class RewardNode implements WalletNode {
     }
 
     @Override
-    public OutputPage outputsAfter(
-            Collection<Address> owners, Optional<OutPoint> after, int limit) {
-        int last =
-                after.map(one -> new BigInteger(one.txid().toHex(), 16).intValueExact()).orElse(0);
+    public OutputPage outputsAfter(Collection<Address> owners, Optional<OutPoint> after, int limit) {
+        int last = after.map(one -> new BigInteger(one.txid().toHex(), 16).intValueExact()).orElse(0);
         List<Output> page =
                 IntStream.rangeClosed(last + 1, rewards)
                         .mapToObj(this::reward)

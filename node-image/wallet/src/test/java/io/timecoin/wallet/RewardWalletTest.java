@@ -31,10 +31,7 @@ class RewardWalletTest {
     RewardWalletTest(@TempDir Path folder) throws WalletException, IOException {
         file =
                 WalletFile.create(
-                        folder.resolve("wallet"),
-                        MemoryNode.newWallet(),
-                        MemoryNode.PASSPHRASE,
-                        MemoryNode.CHEAP);
+                        folder.resolve("wallet"), MemoryNode.newWallet(), MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
     }
 
     @AfterEach
@@ -48,8 +45,7 @@ class RewardWalletTest {
 
         Account.Prepared payment = account.prepare(order(5));
 
-        assertThat(account.send(payment, Duration.ZERO).outcomes().values())
-                .containsExactly(new SpendOutcome.Final());
+        assertThat(account.send(payment, Duration.ZERO).outcomes().values()).containsExactly(new SpendOutcome.Final());
         assertThat(payment.spendable()).isEmpty();
         assertThat(node.listed()).isLessThanOrEqualTo(2 * LargestCoins.FIRST_PAGE);
     }
@@ -64,11 +60,7 @@ class RewardWalletTest {
 
     @Test
     void aRegistrationListsOnePage() throws Exception {
-        assertThat(
-                        account(node)
-                                .fund(Optional.empty(), 100 * TIME, UnaryOperator.identity())
-                                .coins())
-                .hasSize(101);
+        assertThat(account(node).fund(Optional.empty(), 100 * TIME, UnaryOperator.identity()).coins()).hasSize(101);
         assertThat(node.listed()).isEqualTo(LargestCoins.FIRST_PAGE);
     }
 
@@ -77,9 +69,7 @@ class RewardWalletTest {
         List<Coin> coins = List.of(node.reward(7), node.reward(500_000), node.reward(MILLION));
         node.spend(coins.get(1));
 
-        assertThatThrownBy(() ->
-                        account(node)
-                                .send(coins, List.of(Spending.output(TIME, SHOP)), Duration.ZERO))
+        assertThatThrownBy(() -> account(node).send(coins, List.of(Spending.output(TIME, SHOP)), Duration.ZERO))
                 .hasMessageContaining("has just spent the coin " + coins.get(1).outpoint());
         assertThat(node.listed()).isLessThanOrEqualTo(1_001);
     }
@@ -128,10 +118,8 @@ class RewardWalletTest {
     void aPaymentOfMoreCoinsThanTheFileHoldsAsksForAMerge() {
         Account account = account(new RewardNode(own, 52_000));
 
-        assertThatThrownBy(() -> account.prepare(order(51_000)))
-                .hasMessageContaining("time-cli wallet merge");
-        assertThatThrownBy(() -> account.prepare(order(53_000)))
-                .hasMessageContaining("52000 TIME in 52000 coins");
+        assertThatThrownBy(() -> account.prepare(order(51_000))).hasMessageContaining("time-cli wallet merge");
+        assertThatThrownBy(() -> account.prepare(order(53_000))).hasMessageContaining("52000 TIME in 52000 coins");
     }
 
     @Test
@@ -141,14 +129,7 @@ class RewardWalletTest {
 
         assertThat(largest.cover(498 * TIME)).isTrue();
         assertThat(largest.cover(499 * TIME)).isFalse();
-        assertThat(
-                        Registration.fund(
-                                        largest.coins(),
-                                        Optional.empty(),
-                                        498 * TIME,
-                                        _ -> SHOP,
-                                        RuleSet.FIRST)
-                                .coins())
+        assertThat(Registration.fund(largest.coins(), Optional.empty(), 498 * TIME, _ -> SHOP, RuleSet.FIRST).coins())
                 .hasSize(499);
     }
 

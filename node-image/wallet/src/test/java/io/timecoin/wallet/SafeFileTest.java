@@ -39,8 +39,7 @@ class SafeFileTest {
 
         SafeFile.write(Files.createSymbolicLink(folder.resolve("link"), target), NEW);
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))
-                .isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target))).isEqualTo("rw-------");
     }
 
     @Test
@@ -59,20 +58,17 @@ class SafeFileTest {
 
         SafeFile.write(file, NEW);
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                .isEqualTo("rw-r-----");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-r-----");
     }
 
     @Test
     void ownerAndGroupStay() throws IOException {
-        Assumptions.assumeTrue(
-                Files.getAttribute(file, "unix:uid").equals(0), "only root can give a file away");
+        Assumptions.assumeTrue(Files.getAttribute(file, "unix:uid").equals(0), "only root can give a file away");
         Files.setAttribute(file, "unix:uid", 1_234);
         Files.setAttribute(file, "unix:gid", 5_678);
 
         SafeFile.write(file, NEW);
 
-        assertThat(Files.readAttributes(file, "unix:uid,gid"))
-                .isEqualTo(Map.of("uid", 1_234, "gid", 5_678));
+        assertThat(Files.readAttributes(file, "unix:uid,gid")).isEqualTo(Map.of("uid", 1_234, "gid", 5_678));
     }
 }

@@ -45,12 +45,7 @@ class SharedMergeTest {
 
     SharedMergeTest(@TempDir Path folder) throws WalletException, IOException {
         path = folder.resolve("wallet");
-        file =
-                WalletFile.create(
-                        path,
-                        MemoryNode.newWallet().withDerived(2),
-                        MemoryNode.PASSPHRASE,
-                        MemoryNode.CHEAP);
+        file = WalletFile.create(path, MemoryNode.newWallet().withDerived(2), MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
         Pace pace =
                 new Pace() {
                     @Override
@@ -152,8 +147,7 @@ class SharedMergeTest {
         assertThatThrownBy(this::merge).hasMessageContaining("has a new passphrase");
 
         assertThat(merged).isEmpty();
-        assertThatThrownBy(() -> file.update(Wallet::withNewAddress))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> file.update(Wallet::withNewAddress)).isInstanceOf(IOException.class);
         WalletFile.open(path, "another passphrase".toCharArray()).close();
     }
 
@@ -281,8 +275,7 @@ class SharedMergeTest {
                     var sent = account.send(draft, PATIENCE).entrySet().iterator().next();
                     outcomes.add(sent.getValue());
                     afterStep.run();
-                    return Optional.of(sent.getKey())
-                            .filter(_ -> sent.getValue() instanceof SpendOutcome.Final);
+                    return Optional.of(sent.getKey()).filter(_ -> sent.getValue() instanceof SpendOutcome.Final);
                 });
     }
 

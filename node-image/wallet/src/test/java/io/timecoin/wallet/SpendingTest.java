@@ -25,8 +25,7 @@ class SpendingTest {
     private static final Address RECEIVER = Address.parse("TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm");
 
     private final Wallet wallet =
-            Wallet.create(NetworkType.TESTNET, CHAIN, new Mnemonic(Bytes.fromHex("00".repeat(32))))
-                    .withNewAddress();
+            Wallet.create(NetworkType.TESTNET, CHAIN, new Mnemonic(Bytes.fromHex("00".repeat(32)))).withNewAddress();
     private final List<Address> addresses = List.copyOf(wallet.keys().keySet());
     private final Map<OutPoint, Coin> coins =
             Map.of(
@@ -62,9 +61,7 @@ class SpendingTest {
         assertThat(check(spend, Hash.ZERO))
                 .isInstanceOfSatisfying(
                         TransactionVerdict.Invalid.class,
-                        invalid ->
-                                assertThat(invalid.code())
-                                        .isEqualTo(TransactionVerdict.Violation.BAD_SIGNATURE));
+                        invalid -> assertThat(invalid.code()).isEqualTo(TransactionVerdict.Violation.BAD_SIGNATURE));
     }
 
     private PendingSpend sign(Payment payment) {
@@ -82,12 +79,10 @@ class SpendingTest {
         return new TransactionRules(NetworkType.TESTNET, chain, new Ed25519())
                 .check(
                         spend.transaction(),
-                        outpoint ->
-                                Optional.ofNullable(coins.get(outpoint)).map(SpendingTest::utxo));
+                        outpoint -> Optional.ofNullable(coins.get(outpoint)).map(SpendingTest::utxo));
     }
 
     private static Utxo utxo(Coin coin) {
-        return Utxo.of(
-                coin.outpoint(), new TxOutput(coin.value(), Bytes.utf8(coin.owner().toString())));
+        return Utxo.of(coin.outpoint(), new TxOutput(coin.value(), Bytes.utf8(coin.owner().toString())));
     }
 }

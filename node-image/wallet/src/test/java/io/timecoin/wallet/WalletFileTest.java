@@ -36,8 +36,7 @@ class WalletFileTest {
     }
 
     private static Wallet wallet() {
-        return Wallet.create(
-                NetworkType.TESTNET, Hash.ZERO, new Mnemonic(Bytes.fromHex("00".repeat(32))));
+        return Wallet.create(NetworkType.TESTNET, Hash.ZERO, new Mnemonic(Bytes.fromHex("00".repeat(32))));
     }
 
     private WalletFile create() throws Exception {
@@ -91,8 +90,7 @@ class WalletFileTest {
         assertThat(Files.readString(file()))
                 .contains("argon2id", "AES-256-GCM")
                 .doesNotContain("entropy", "00000000", "01010101", "TIME0");
-        assertThat(Files.getPosixFilePermissions(file()))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(file())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
@@ -100,9 +98,7 @@ class WalletFileTest {
         create().close();
         String before = Files.readString(file());
 
-        assertReason(
-                Reason.WRONG_PASSPHRASE,
-                () -> WalletFile.open(file(), "correct horsf".toCharArray()));
+        assertReason(Reason.WRONG_PASSPHRASE, () -> WalletFile.open(file(), "correct horsf".toCharArray()));
 
         assertThat(Files.readString(file())).isEqualTo(before);
         WalletFile.open(file(), PASSPHRASE).close();
@@ -112,19 +108,12 @@ class WalletFileTest {
     void whateverIsChangedInTheFileIsNoticed() throws Exception {
         create().close();
         String whole = Files.readString(file());
-        for (String part :
-                List.of(
-                        "\"iterations\" : 1",
-                        "\"nonce\" : \"",
-                        "\"content\" : \"",
-                        "\"salt\" : \"")) {
+        for (String part : List.of("\"iterations\" : 1", "\"nonce\" : \"", "\"content\" : \"", "\"salt\" : \"")) {
             int at = whole.indexOf(part) + part.length() - (part.endsWith("1") ? 1 : 0);
             char other = whole.charAt(at) == '2' ? '3' : '2';
             Files.writeString(file(), whole.substring(0, at) + other + whole.substring(at + 1));
 
-            assertThatThrownBy(() -> WalletFile.open(file(), PASSPHRASE))
-                    .as(part)
-                    .isInstanceOf(WalletException.class);
+            assertThatThrownBy(() -> WalletFile.open(file(), PASSPHRASE)).as(part).isInstanceOf(WalletException.class);
         }
     }
 
@@ -138,8 +127,7 @@ class WalletFileTest {
 
     @Test
     void fileThatIsNotThereIsToldWithWhatToDo() {
-        assertThatThrownBy(() -> WalletFile.open(file(), PASSPHRASE))
-                .hasMessageContaining("time-cli wallet create");
+        assertThatThrownBy(() -> WalletFile.open(file(), PASSPHRASE)).hasMessageContaining("time-cli wallet create");
     }
 
     @Test
@@ -155,10 +143,7 @@ class WalletFileTest {
     @Test
     void shortPassphraseIsRefusedAndNothingIsWritten() {
         assertReason(
-                Reason.BAD_INPUT,
-                () ->
-                        WalletFile.create(
-                                file(), wallet(), "1234567".toCharArray(), MemoryNode.CHEAP));
+                Reason.BAD_INPUT, () -> WalletFile.create(file(), wallet(), "1234567".toCharArray(), MemoryNode.CHEAP));
         assertThat(file()).doesNotExist();
     }
 
@@ -180,8 +165,7 @@ class WalletFileTest {
             // Permissions would not stop root.
             Files.move(disk, away);
 
-            assertThatThrownBy(() -> file.update(Wallet::withNewAddress))
-                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> file.update(Wallet::withNewAddress)).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> file.changePassphrase("another one".toCharArray()))
                     .isInstanceOf(IOException.class);
             assertThat(file.wallet()).isEqualTo(before);
@@ -277,7 +261,6 @@ class WalletFileTest {
 
     private static void assertReason(Reason reason, ThrowingCallable call) {
         assertThatThrownBy(call)
-                .isInstanceOfSatisfying(
-                        WalletException.class, e -> assertThat(e.reason()).isEqualTo(reason));
+                .isInstanceOfSatisfying(WalletException.class, e -> assertThat(e.reason()).isEqualTo(reason));
     }
 }

@@ -18,23 +18,18 @@ class WalletTest {
     private static final OutPoint COIN = new OutPoint(Hash.ZERO, 3);
 
     private final Wallet wallet =
-            Wallet.create(
-                    NetworkType.TESTNET, Hash.ZERO, new Mnemonic(Bytes.fromHex("00".repeat(32))));
+            Wallet.create(NetworkType.TESTNET, Hash.ZERO, new Mnemonic(Bytes.fromHex("00".repeat(32))));
 
     @Test
     void sameWordsGiveTheSameAddressesInTheSameOrder() throws Exception {
         Wallet again =
-                Wallet.create(
-                                NetworkType.TESTNET,
-                                Hash.ZERO,
-                                Mnemonic.parse(wallet.mnemonic().words()))
+                Wallet.create(NetworkType.TESTNET, Hash.ZERO, Mnemonic.parse(wallet.mnemonic().words()))
                         .withNewAddress();
 
         assertThat(again.keys().keySet())
                 .containsExactlyElementsOf(wallet.withNewAddress().keys().keySet())
                 .allMatch(address -> address.network() == NetworkType.TESTNET);
-        assertThat(again.keys().keySet().iterator().next())
-                .isEqualTo(wallet.keys().keySet().iterator().next());
+        assertThat(again.keys().keySet().iterator().next()).isEqualTo(wallet.keys().keySet().iterator().next());
     }
 
     @Test
@@ -43,8 +38,7 @@ class WalletTest {
         Wallet with = wallet.withImported(seed).withImported(seed);
 
         assertThat(with.imported()).hasSize(1);
-        assertThat(with.keys())
-                .containsKey(Address.parse("TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm"));
+        assertThat(with.keys()).containsKey(Address.parse("TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm"));
     }
 
     @Test
@@ -62,8 +56,7 @@ class WalletTest {
 
     @Test
     void secretsDoNotShowInTexts() {
-        assertThat(wallet.withImported(Bytes.fromHex("01".repeat(32))).toString())
-                .doesNotContain("0101", "0000");
+        assertThat(wallet.withImported(Bytes.fromHex("01".repeat(32))).toString()).doesNotContain("0101", "0000");
         assertThat(wallet.mnemonic().toString()).isEqualTo("Mnemonic");
     }
 

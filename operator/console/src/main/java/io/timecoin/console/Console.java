@@ -35,14 +35,8 @@ public final class Console implements AutoCloseable {
      * @param key the key that authorizes changes
      * @throws IOException if the port cannot be bound
      */
-    public static Console start(WatchedNetwork network, int port, String key, Clock clock)
-            throws IOException {
-        return start(
-                network,
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                Set.of(),
-                key,
-                clock);
+    public static Console start(WatchedNetwork network, int port, String key, Clock clock) throws IOException {
+        return start(network, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), Set.of(), key, clock);
     }
 
     /**
@@ -51,17 +45,12 @@ public final class Console implements AutoCloseable {
      * @param hosts the additional allowed {@code Host} names, in lower case
      */
     public static Console start(
-            WatchedNetwork network,
-            InetSocketAddress address,
-            Set<String> hosts,
-            String key,
-            Clock clock)
+            WatchedNetwork network, InetSocketAddress address, Set<String> hosts, String key, Clock clock)
             throws IOException {
         SnapshotCache snapshots = new SnapshotCache(network, clock);
         SampleHistory history = new SampleHistory(snapshots, clock);
         try {
-            WebServer server =
-                    WebServer.start(address, hosts, new Pages(network, snapshots, history), key);
+            WebServer server = WebServer.start(address, hosts, new Pages(network, snapshots, history), key);
             history.start();
             return new Console(snapshots, history, server);
         } catch (IOException e) {

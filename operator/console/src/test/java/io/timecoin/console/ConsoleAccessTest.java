@@ -63,18 +63,10 @@ class ConsoleAccessTest {
     @Test
     void behindAnIngressItAnswersToTheNamesThatItWasGiven() throws IOException {
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (Console named =
-                Console.start(network, any, Set.of("chain.example"), KEY, Clock.systemUTC())) {
-            assertThat(
-                            RawHttp.request(
-                                            named,
-                                            "GET /",
-                                            "Host: chain.example",
-                                            "Origin: https://chain.example")
-                                    .status())
+        try (Console named = Console.start(network, any, Set.of("chain.example"), KEY, Clock.systemUTC())) {
+            assertThat(RawHttp.request(named, "GET /", "Host: chain.example", "Origin: https://chain.example").status())
                     .isEqualTo(200);
-            assertThat(RawHttp.request(named, "GET /", "Host: other.example").text())
-                    .contains("spec.console.hosts");
+            assertThat(RawHttp.request(named, "GET /", "Host: other.example").text()).contains("spec.console.hosts");
         }
     }
 
@@ -83,21 +75,12 @@ class ConsoleAccessTest {
         String key = "Authorization: Bearer " + KEY;
 
         assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL).status()).isEqualTo(401);
-        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key + "x").status())
-                .isEqualTo(401);
-        assertThat(
-                        RawHttp.request(
-                                        console,
-                                        "POST /rollout/pause",
-                                        LOCAL,
-                                        key,
-                                        "Origin: http://other.example")
-                                .status())
+        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key + "x").status()).isEqualTo(401);
+        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key, "Origin: http://other.example").status())
                 .isEqualTo(403);
         assertThat(network.changes).isEmpty();
 
-        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key).status())
-                .isEqualTo(202);
+        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key).status()).isEqualTo(202);
         assertThat(network.changes).containsExactly(NetworkChange.PAUSE);
     }
 

@@ -55,8 +55,7 @@ class ConsoleTest {
     void theSameAddressIsAPageForBrowsersAndJsonForPrograms() throws IOException {
         assertThat(RawHttp.request(console, "GET /rollout", LOCAL, "Accept: text/html").text())
                 .contains("<!DOCTYPE html>");
-        assertThat(RawHttp.request(console, "GET /rollout", LOCAL).json().path("network").asText())
-                .isEqualTo("fake");
+        assertThat(RawHttp.request(console, "GET /rollout", LOCAL).json().path("network").asText()).isEqualTo("fake");
     }
 
     @ParameterizedTest
@@ -72,8 +71,7 @@ class ConsoleTest {
         network.refusal = Optional.of("there is nothing to go back to");
 
         RawHttp.Reply reply =
-                RawHttp.request(
-                        console, "POST /rollout/roll-back", LOCAL, "Authorization: Bearer " + KEY);
+                RawHttp.request(console, "POST /rollout/roll-back", LOCAL, "Authorization: Bearer " + KEY);
 
         assertThat(reply.status()).isEqualTo(409);
         assertThat(reply.json().path("error").asText()).isEqualTo("there is nothing to go back to");
@@ -89,8 +87,7 @@ class ConsoleTest {
         assertThat(pairs.get(0).path("dialledBy").asText()).isEqualTo("gold-00");
         assertThat(pairs.get(0).path("rttMillis").asDouble()).isEqualTo(0.46);
         assertThat(pairs.get(1).path("connected").asBoolean()).isFalse();
-        assertThat(pairs.get(1).path("why").asText())
-                .matches("both are running; gold-0[02] dials.*");
+        assertThat(pairs.get(1).path("why").asText()).matches("both are running; gold-0[02] dials.*");
     }
 
     @Test
@@ -101,8 +98,7 @@ class ConsoleTest {
 
         assertThat(pairs.findValuesAsText("why"))
                 .hasSize(2)
-                .allSatisfy(why ->
-                        assertThat(why).isEqualTo("gold-01 does not answer: connection refused"));
+                .allSatisfy(why -> assertThat(why).isEqualTo("gold-01 does not answer: connection refused"));
     }
 
     @Test
@@ -112,8 +108,7 @@ class ConsoleTest {
 
         assertThat(pairs().findValuesAsText("why")).containsOnly("gold-01 is stopped");
         JsonNode page = RawHttp.request(console, "GET /", LOCAL).json();
-        assertThat(page.path("masternodes").findValuesAsText("off"))
-                .containsExactly("", "stopped", "");
+        assertThat(page.path("masternodes").findValuesAsText("off")).containsExactly("", "stopped", "");
         assertThat(page.at("/verdict/command").asText()).isEqualTo("timenet start gold-01 -n fake");
     }
 
@@ -125,21 +120,12 @@ class ConsoleTest {
         "PAUSED,       false, odd,      1, The rollout of node:2 failed.,                   Roll back"
     })
     void aPauseOnRequestIsNoFault(
-            RolloutStep step,
-            boolean paused,
-            String level,
-            int troubles,
-            String sentence,
-            String advice)
+            RolloutStep step, boolean paused, String level, int troubles, String sentence, String advice)
             throws IOException {
         network.status =
                 TimeNetworkStatus.builder()
                         .phase(Phase.PAUSED)
-                        .rollout(
-                                RolloutStatus.builder("new", "node:2", step, Instant.EPOCH)
-                                        .wave(2)
-                                        .waves(4)
-                                        .build())
+                        .rollout(RolloutStatus.builder("new", "node:2", step, Instant.EPOCH).wave(2).waves(4).build())
                         .conditions(
                                 List.of(
                                         new ConditionBuilder()
@@ -157,10 +143,8 @@ class ConsoleTest {
         assertThat(page.at("/verdict/troubles")).hasSize(troubles);
         assertThat(page.at("/verdict/sentence").asText()).startsWith(sentence);
         assertThat(page.at("/verdict/advice").asText()).contains(advice);
-        assertThat(page.at("/verdict/advice").asText().contains("timenet resume"))
-                .isEqualTo(paused);
-        assertThat(page.at("/verdict/command").asText())
-                .isEqualTo(paused ? "timenet resume -n fake" : "");
+        assertThat(page.at("/verdict/advice").asText().contains("timenet resume")).isEqualTo(paused);
+        assertThat(page.at("/verdict/command").asText()).isEqualTo(paused ? "timenet resume -n fake" : "");
     }
 
     @Test
@@ -178,12 +162,7 @@ class ConsoleTest {
     @Test
     void warningsAreSetApartFromOtherEvents() throws IOException {
         network.events =
-                Stream.of(
-                                "WavePassed",
-                                "RolloutFailed",
-                                "ConsoleRequest",
-                                "VolumesGrowing",
-                                "CrdMissing")
+                Stream.of("WavePassed", "RolloutFailed", "ConsoleRequest", "VolumesGrowing", "CrdMissing")
                         .map("2026-01-01T00:00:00Z %s: what happened"::formatted)
                         .toList();
         restartConsole();
@@ -198,25 +177,16 @@ class ConsoleTest {
 
     @Test
     void aRunningRolloutListsItsWaves() throws IOException {
-        network.events =
-                List.of("2026-01-01T00:00:00Z WaveStarted: wave 1 of 3: gold-00 to node:2; 3 live");
+        network.events = List.of("2026-01-01T00:00:00Z WaveStarted: wave 1 of 3: gold-00 to node:2; 3 live");
         network.status =
                 TimeNetworkStatus.builder()
                         .rollout(
-                                RolloutStatus.builder(
-                                                "new",
-                                                "node:2",
-                                                RolloutStep.UPGRADING,
-                                                Instant.EPOCH)
+                                RolloutStatus.builder("new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
                                         .wave(2)
                                         .waves(3)
                                         .upgrading(List.of("gold-01"))
                                         .build())
-                        .members(
-                                List.of(
-                                        member("gold-00", "new"),
-                                        member("gold-01", "old"),
-                                        member("gold-02", "old")))
+                        .members(List.of(member("gold-00", "new"), member("gold-01", "old"), member("gold-02", "old")))
                         .build();
         restartConsole();
 
@@ -224,8 +194,7 @@ class ConsoleTest {
 
         assertThat(waves)
                 .extracting(wave -> wave.path("state").asText() + " " + wave.path("masternodes"))
-                .containsExactly(
-                        "passed [\"gold-00\"]", "current [\"gold-01\"]", "to come [\"gold-02\"]");
+                .containsExactly("passed [\"gold-00\"]", "current [\"gold-01\"]", "to come [\"gold-02\"]");
     }
 
     /** The running console may have cached what it polled before the test changed the network. */
@@ -234,7 +203,9 @@ class ConsoleTest {
         console = Console.start(network, 0, KEY, Clock.systemUTC());
     }
 
-    /** Retries until every running masternode has responded, which can exceed the console's timeout on a busy machine. */
+    /**
+     * Retries until every running masternode has responded, which can exceed the console's timeout on a busy machine.
+     */
     private JsonNode pairs() throws IOException {
         restartConsole();
         JsonNode pairs = RawHttp.request(console, "GET /connections", LOCAL).json().path("pairs");
@@ -252,8 +223,7 @@ class ConsoleTest {
         JsonNode verdict = RawHttp.request(console, "GET /", LOCAL).json().path("verdict");
 
         assertThat(verdict.path("level").asText()).isEqualTo("ill");
-        assertThat(verdict.path("troubles").findValuesAsText("message"))
-                .containsExactly("no block since 12:00");
+        assertThat(verdict.path("troubles").findValuesAsText("message")).containsExactly("no block since 12:00");
     }
 
     @Test
@@ -262,8 +232,7 @@ class ConsoleTest {
 
         JsonNode node = RawHttp.request(console, "GET /", LOCAL).json().at("/masternodes/0");
         // The console caches a poll for a second, and one may have started before the change.
-        while (node.path("ready").asBoolean()
-                || node.path("reason").asText().contains("no answer within")) {
+        while (node.path("ready").asBoolean() || node.path("reason").asText().contains("no answer within")) {
             node = RawHttp.request(console, "GET /", LOCAL).json().at("/masternodes/0");
         }
 
@@ -276,8 +245,7 @@ class ConsoleTest {
         network.status = running("Degraded", "False", "no manual action is needed");
         restartConsole();
 
-        assertThat(RawHttp.request(console, "GET /", LOCAL).json().at("/verdict/level").asText())
-                .isEqualTo("well");
+        assertThat(RawHttp.request(console, "GET /", LOCAL).json().at("/verdict/level").asText()).isEqualTo("well");
     }
 
     @Test
@@ -288,8 +256,7 @@ class ConsoleTest {
         JsonNode verdict = RawHttp.request(console, "GET /", LOCAL).json().path("verdict");
 
         assertThat(verdict.path("level").asText()).isEqualTo("well");
-        assertThat(verdict.path("warnings").findValuesAsText("message"))
-                .containsExactly("host a holds 4 of 4");
+        assertThat(verdict.path("warnings").findValuesAsText("message")).containsExactly("host a holds 4 of 4");
     }
 
     @Test
@@ -297,11 +264,7 @@ class ConsoleTest {
         network.status =
                 TimeNetworkStatus.builder()
                         .rollout(
-                                RolloutStatus.builder(
-                                                "new",
-                                                "node:2",
-                                                RolloutStep.UPGRADING,
-                                                Instant.EPOCH)
+                                RolloutStatus.builder("new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
                                         .upgrading(List.of("gold-01"))
                                         .build())
                         .build();
@@ -318,24 +281,14 @@ class ConsoleTest {
         network.status =
                 TimeNetworkStatus.builder()
                         .rollout(
-                                RolloutStatus.builder(
-                                                "new",
-                                                "node:2",
-                                                RolloutStep.UPGRADING,
-                                                Instant.EPOCH)
+                                RolloutStatus.builder("new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
                                         .upgrading(List.of("gold-01"))
                                         .waitingFor("version: gold-01" + silent)
                                         .awaitedMasternodes(List.of("gold-01"))
                                         .gates(
                                                 List.of(
-                                                        new GateStatus(
-                                                                "version",
-                                                                false,
-                                                                "gold-01" + silent),
-                                                        new GateStatus(
-                                                                "handshakes",
-                                                                false,
-                                                                "gold-02 does not answer"),
+                                                        new GateStatus("version", false, "gold-01" + silent),
+                                                        new GateStatus("handshakes", false, "gold-02 does not answer"),
                                                         new GateStatus("ready", false, crashed)))
                                         .build())
                         .build();
@@ -355,19 +308,12 @@ class ConsoleTest {
                 TimeNetworkStatus.builder()
                         .phase(Phase.ROLLING_OUT)
                         .rollout(
-                                RolloutStatus.builder(
-                                                "new",
-                                                "time-node:2",
-                                                RolloutStep.UPGRADING,
-                                                Instant.EPOCH)
+                                RolloutStatus.builder("new", "time-node:2", RolloutStep.UPGRADING, Instant.EPOCH)
                                         .upgrading(List.of("gold-01"))
                                         .gates(
                                                 List.of(
                                                         new GateStatus("version", true, null),
-                                                        new GateStatus(
-                                                                "ready",
-                                                                false,
-                                                                "gold-01 is not ready"),
+                                                        new GateStatus("ready", false, "gold-01 is not ready"),
                                                         new GateStatus("agreement", true, null)))
                                         .waitingFor("ready: gold-01 is not ready")
                                         .awaitedMasternodes(List.of("gold-01"))
@@ -380,11 +326,9 @@ class ConsoleTest {
         JsonNode page = RawHttp.request(console, "GET /rollout", LOCAL).json();
 
         assertThat(page.path("gates").findValuesAsText("holds"))
-                .containsExactly(
-                        "true", "false", "false", "false", "false", "false", "false", "true");
+                .containsExactly("true", "false", "false", "false", "false", "false", "false", "true");
         assertThat(page.at("/gates/2/waitsFor").asText()).isEqualTo("gold-01 is not ready");
-        assertThat(page.path("masternodes").findValuesAsText("state"))
-                .containsExactly("to come", "in work", "to come");
+        assertThat(page.path("masternodes").findValuesAsText("state")).containsExactly("to come", "in work", "to come");
         assertThat(page.at("/masternodes/1/waitingFor").asText()).contains("gold-01 is not ready");
         assertThat(page.path("masternodes").findParents("failure"))
                 .extracting(node -> node.path("name").asText())
@@ -412,8 +356,7 @@ class ConsoleTest {
 
         restartConsole();
 
-        JsonNode masternodes =
-                RawHttp.request(console, "GET /rollout", LOCAL).json().path("masternodes");
+        JsonNode masternodes = RawHttp.request(console, "GET /rollout", LOCAL).json().path("masternodes");
 
         assertThat(masternodes.findValuesAsText("state")).containsExactly(listed, omitted, omitted);
     }
@@ -438,15 +381,13 @@ class ConsoleTest {
                         .build();
         restartConsole();
 
-        JsonNode masternodes =
-                RawHttp.request(console, "GET /rollout", LOCAL).json().path("masternodes");
+        JsonNode masternodes = RawHttp.request(console, "GET /rollout", LOCAL).json().path("masternodes");
 
         assertThat(masternodes.findValuesAsText("state")).startsWith(withOld, withNew);
     }
 
     private static MemberStatus member(String name, String revision) {
-        return new MemberStatus(
-                name, "gold", null, null, "1.0.0", revision, true, 7, 2, null, 7, null, null, null);
+        return new MemberStatus(name, "gold", null, null, "1.0.0", revision, true, 7, 2, null, 7, null, null, null);
     }
 
     @Test
@@ -480,9 +421,7 @@ class ConsoleTest {
                 String text = Files.readString(file);
                 bytes += file.toString().endsWith(".js") ? text.length() : 0;
                 if (!file.toString().contains("/lib/")) {
-                    assertThat(text.replace("http://www.w3.org/2000/svg", ""))
-                            .as("%s", file)
-                            .doesNotContain("://");
+                    assertThat(text.replace("http://www.w3.org/2000/svg", "")).as("%s", file).doesNotContain("://");
                 }
             }
         }
@@ -497,17 +436,11 @@ class ConsoleTest {
         return TimeNetworkStatus.builder()
                 .phase(Phase.RUNNING)
                 .conditions(
-                        List.of(
-                                new ConditionBuilder()
-                                        .withType(type)
-                                        .withStatus(status)
-                                        .withMessage(message)
-                                        .build()))
+                        List.of(new ConditionBuilder().withType(type).withStatus(status).withMessage(message).build()))
                 .build();
     }
 
     private static BufferedReader reader(Socket socket) throws IOException {
-        return new BufferedReader(
-                new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+        return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
     }
 }

@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Looking up blocks, transactions and addresses in the console. */
 class ExplorerTest {
     private static final String BLOCK = "aa".repeat(32);
-    private static final String PAYMENT =
-            "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb";
+    private static final String PAYMENT = "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb";
     private static final String ADDRESS = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
 
     private FakeNetwork network;
@@ -42,8 +41,7 @@ class ExplorerTest {
         network = new FakeNetwork(3);
         network.results.put("getblockcount[]", "45");
         IntStream.rangeClosed(0, 45)
-                .forEach(height ->
-                        network.results.put("getblock[%d]".formatted(height), block(height, 1)));
+                .forEach(height -> network.results.put("getblock[%d]".formatted(height), block(height, 1)));
         console = Console.start(network, 0, "a key", Clock.systemUTC());
     }
 
@@ -75,9 +73,7 @@ class ExplorerTest {
                         Stream.of(signers)
                                 .map(name ->
                                         "{\"voter\": \"%s\", \"signature\": \"%s\"}"
-                                                .formatted(
-                                                        FakeNetwork.key(name).toHex(),
-                                                        "00".repeat(64)))
+                                                .formatted(FakeNetwork.key(name).toHex(), "00".repeat(64)))
                                 .collect(Collectors.joining(",")));
     }
 
@@ -106,11 +102,9 @@ class ExplorerTest {
         assertThat(first.at("/blocks/0/height").asLong()).isEqualTo(45);
         assertThat(first.has("newer")).isFalse();
         assertThat(second.at("/blocks/0/height").asLong()).isEqualTo(25);
-        assertThat(last.path("blocks").findValuesAsText("height"))
-                .containsExactly("5", "4", "3", "2", "1", "0");
+        assertThat(last.path("blocks").findValuesAsText("height")).containsExactly("5", "4", "3", "2", "1", "0");
         assertThat(last.has("older")).isFalse();
-        assertThat(get(second.path("newer").asText()).path("blocks"))
-                .isEqualTo(first.path("blocks"));
+        assertThat(get(second.path("newer").asText()).path("blocks")).isEqualTo(first.path("blocks"));
     }
 
     @Test
@@ -155,22 +149,14 @@ class ExplorerTest {
     void aTransactionShowsItsFeeAndSendersAndEveryDigit() throws IOException {
         Transaction parent =
                 new Transaction(
-                        1,
-                        List.of(),
-                        List.of(new TxOutput(1_234_567_890_112_445_678L, Bytes.utf8(ADDRESS))),
-                        0,
-                        0);
+                        1, List.of(), List.of(new TxOutput(1_234_567_890_112_445_678L, Bytes.utf8(ADDRESS))), 0, 0);
         Transaction payment =
                 SpendProof.sign(
                         Hash.ZERO,
                         new Transaction(
                                 1,
-                                List.of(
-                                        new TxInput(
-                                                new OutPoint(parent.txid(), 0), Bytes.EMPTY, 0)),
-                                List.of(
-                                        new TxOutput(
-                                                1_234_567_890_112_345_678L, Bytes.utf8(ADDRESS))),
+                                List.of(new TxInput(new OutPoint(parent.txid(), 0), Bytes.EMPTY, 0)),
+                                List.of(new TxOutput(1_234_567_890_112_345_678L, Bytes.utf8(ADDRESS))),
                                 0,
                                 0),
                         new Ed25519().signer(Bytes.fromHex("01".repeat(32))));
@@ -182,12 +168,10 @@ class ExplorerTest {
         assertThat(pruned.has("fee")).isFalse();
 
         known(parent);
-        assertThat(get("/transactions/" + payment.txid()).at("/transaction/fee").asText())
-                .isEqualTo("0.001");
+        assertThat(get("/transactions/" + payment.txid()).at("/transaction/fee").asText()).isEqualTo("0.001");
 
         network.calls.clear();
-        assertThat(get("/transactions/" + payment.txid()).at("/transaction/fee").asText())
-                .isEqualTo("0.001");
+        assertThat(get("/transactions/" + payment.txid()).at("/transaction/fee").asText()).isEqualTo("0.001");
         assertThat(network.calls)
                 .as("a polled page reads no parent again")
                 .noneMatch(call -> call.contains(parent.txid().toHex()));
@@ -224,8 +208,7 @@ class ExplorerTest {
         assertThat(blocks.path("historyFrom").asLong()).isEqualTo(40);
         assertThat(get("/addresses/" + ADDRESS).path("historyFrom").asLong()).isEqualTo(40);
         for (String path : List.of("/transactions/", "/blocks/", "/search?q=")) {
-            assertThat(get(path + PAYMENT).path("error").asText())
-                    .contains("History below block 40 is missing");
+            assertThat(get(path + PAYMENT).path("error").asText()).contains("History below block 40 is missing");
         }
     }
 
@@ -245,8 +228,7 @@ class ExplorerTest {
                     {"reason": "BUSY", "percent_done": 43} | 43
                     {"reason": "BUSY"}                     | ''
                     """)
-    void anAddressWhoseCoinsAreNotCountedYetShowsItsHistory(String error, String percent)
-            throws IOException {
+    void anAddressWhoseCoinsAreNotCountedYetShowsItsHistory(String error, String percent) throws IOException {
         network.errors.put("getbalance[\"%s\"]".formatted(ADDRESS), error);
         network.results.put(
                 "getaddresshistory[\"%s\",50]".formatted(ADDRESS),
@@ -271,12 +253,10 @@ class ExplorerTest {
                     "registered_at": 17                                | 0
                     "registered_at": null                              | 100000
                     """)
-    void aMasternodeShowsOnlyTheCollateralThatItLocked(String fields, String locked)
-            throws IOException {
+    void aMasternodeShowsOnlyTheCollateralThatItLocked(String fields, String locked) throws IOException {
         network.results.put(
                 "masternodelist[]",
-                "{\"masternodes\": [{\"address\": \"gold-01\", \"collateral\": 100000, %s}]}"
-                        .formatted(fields));
+                "{\"masternodes\": [{\"address\": \"gold-01\", \"collateral\": 100000, %s}]}".formatted(fields));
 
         assertThat(get("/masternodes/gold-01").path("lockedCollateral").asText()).isEqualTo(locked);
     }
@@ -306,8 +286,7 @@ class ExplorerTest {
     void aSearchLeadsToWhatIsMeant(String text, String location) throws IOException {
         network.results.put("gettransaction[\"%s\"]".formatted(PAYMENT), "{}");
 
-        RawHttp.Reply reply =
-                RawHttp.request(console, "GET /search?q=" + text, LOCAL, "Accept: text/html");
+        RawHttp.Reply reply = RawHttp.request(console, "GET /search?q=" + text, LOCAL, "Accept: text/html");
 
         assertThat(reply.status()).isEqualTo(303);
         assertThat(reply.head()).containsIgnoringCase("Location: " + location + "\r\n");

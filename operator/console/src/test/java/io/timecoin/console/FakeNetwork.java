@@ -72,9 +72,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
 
     FakeNetwork(List<String> masternodes) throws IOException {
         for (String name : masternodes) {
-            HttpServer server =
-                    HttpServer.create(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             server.createContext(
                     "/status",
                     exchange -> {
@@ -109,8 +107,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
         String call = request.path("method").asText() + request.path("params");
         ObjectNode answer = JSON.createObjectNode();
         calls.add(name + " " + call);
-        Optional<String> result =
-                Optional.ofNullable(ownResults.getOrDefault(name + " " + call, results.get(call)));
+        Optional<String> result = Optional.ofNullable(ownResults.getOrDefault(name + " " + call, results.get(call)));
         if (errors.containsKey(call)) {
             answer.putObject("error")
                     .put("code", -1)
@@ -129,8 +126,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
     }
 
     void prune(String masternode, int historyFrom) {
-        ownResults.put(
-                masternode + " getblockchaininfo[]", "{\"pruneheight\": " + historyFrom + "}");
+        ownResults.put(masternode + " getblockchaininfo[]", "{\"pruneheight\": " + historyFrom + "}");
     }
 
     void takeApart(String one, String other) {

@@ -8,7 +8,9 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Sends requests to a console over a raw socket, because the JDK's clients do not allow custom Host and Origin headers. */
+/**
+ * Sends requests to a console over a raw socket, because the JDK's clients do not allow custom Host and Origin headers.
+ */
 final class RawHttp {
     static final String LOCAL = "Host: localhost:1";
 
@@ -23,13 +25,10 @@ final class RawHttp {
     /** The complete response to a request such as {@code GET /blocks}. */
     static Reply request(Console console, String request, String... headers) throws IOException {
         try (Socket socket = open(console, request, headers)) {
-            String answer =
-                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             int body = answer.indexOf("\r\n\r\n") + 4;
             return new Reply(
-                    Integer.parseInt(answer.substring(9, 12)),
-                    answer.substring(0, body),
-                    answer.substring(body));
+                    Integer.parseInt(answer.substring(9, 12)), answer.substring(0, body), answer.substring(body));
         }
     }
 

@@ -40,9 +40,7 @@ record DebianPackage(Path host, String version, Instant time, Consumer<String> w
         DebMaker maker = new DebMaker(console(), data, List.of());
         maker.setDeb(file.toFile());
         maker.setControl(host.resolve("debian").toFile());
-        maker.setResolver(
-                new MapVariableResolver(
-                        Map.of("version", version, "architecture", architecture.label())));
+        maker.setResolver(new MapVariableResolver(Map.of("version", version, "architecture", architecture.label())));
         maker.setOutputTimestampMs(time.toEpochMilli());
         try {
             maker.createDeb(Compression.GZIP);

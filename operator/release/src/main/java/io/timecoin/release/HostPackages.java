@@ -32,20 +32,14 @@ import picocli.CommandLine;
  * @param work a scratch directory
  * @param help man pages and completions, which are the same for every architecture
  */
-record HostPackages(
-        CliContext context,
-        String version,
-        Instant time,
-        Path work,
-        SortedMap<String, PackageEntry> help) {
+record HostPackages(CliContext context, String version, Instant time, Path work, SortedMap<String, PackageEntry> help) {
     private static final List<String> PROGRAMS = List.of("timenet", "time-cli", "time-node");
 
     /** The installation directory. It has the checkout's layout, so that one launcher and code path serve both. */
     private static final String HOME = "lib/time-coin/";
 
     /** Writes the packages for each architecture, with its Java runtime. */
-    static void writeAll(
-            CliContext context, Path folder, Map<Architecture, Path> runtimes, Instant time)
+    static void writeAll(CliContext context, Path folder, Map<Architecture, Path> runtimes, Instant time)
             throws IOException {
         Path work = folder.resolve("work");
         HostPackages packages = of(context, Version.NUMBER, time, work);
@@ -57,8 +51,7 @@ record HostPackages(
     }
 
     /** Generates the help files in {@code work}, which must remain until all packages are written. */
-    static HostPackages of(CliContext context, String version, Instant time, Path work)
-            throws IOException {
+    static HostPackages of(CliContext context, String version, Instant time, Path work) throws IOException {
         List<CommandLine> programs =
                 List.of(
                         BenchCommand.timenetWithBenchmarks(context),
@@ -80,8 +73,7 @@ record HostPackages(
      */
     void write(Path folder, Architecture architecture, Path java) throws IOException {
         SortedMap<String, PackageEntry> files = files(architecture, java);
-        Path archive =
-                folder.resolve("time_%s_linux-%s.tar.gz".formatted(version, architecture.label()));
+        Path archive = folder.resolve("time_%s_linux-%s.tar.gz".formatted(version, architecture.label()));
         try (OutputStream out = Files.newOutputStream(archive)) {
             new TarGz(time).write(out, "time-" + version + "/", files);
         }
@@ -95,8 +87,7 @@ record HostPackages(
                 .write(archive, architecture, folder.resolve(deb));
     }
 
-    private SortedMap<String, PackageEntry> files(Architecture architecture, Path java)
-            throws IOException {
+    private SortedMap<String, PackageEntry> files(Architecture architecture, Path java) throws IOException {
         Path root = context.requireCheckout();
         SortedMap<String, PackageEntry> files = new TreeMap<>(help);
         for (String part : Distribution.PRODUCT) {
@@ -107,17 +98,14 @@ record HostPackages(
         }
         PackageEntry.add(files, HOME + Distribution.NATIVES, architecture.natives(root));
         PackageEntry.add(files, HOME + "java", java);
-        files.put(
-                HOME + ".timenet/commit", new PackageEntry.Text(Distribution.commit(root) + "\n"));
+        files.put(HOME + ".timenet/commit", new PackageEntry.Text(Distribution.commit(root) + "\n"));
         files.put(HOME + ".timenet/version", new PackageEntry.Text(version + "\n"));
         for (String program : PROGRAMS) {
             files.put("bin/" + program, new PackageEntry.Link("../" + HOME + program));
         }
         // The location that Debian expects.
         PackageEntry.add(files, "share/doc/time-node/copyright", root.resolve("LICENSE"));
-        files.put(
-                "share/doc/time-node/examples",
-                new PackageEntry.Link("../../../" + HOME + "manifests/networks"));
+        files.put("share/doc/time-node/examples", new PackageEntry.Link("../../../" + HOME + "manifests/networks"));
         NativeCode nativeCode = new NativeCode(architecture, work.resolve("jars"));
         for (Map.Entry<String, PackageEntry> file : files.entrySet()) {
             if (file.getValue() instanceof PackageEntry.Copy(Path source)) {
@@ -131,16 +119,13 @@ record HostPackages(
     }
 
     /** The cache is for the class path of the launcher, and for jars with the time that they have in the package. */
-    private void addStartupCache(
-            SortedMap<String, PackageEntry> files, Path java, NativeCode nativeCode)
+    private void addStartupCache(SortedMap<String, PackageEntry> files, Path java, NativeCode nativeCode)
             throws IOException {
         Path folder = work.resolve("node");
         Distribution node =
-                Distribution.ofCheckout(context.requireCheckout())
-                        .shipped(nativeCode, folder, Optional.of(time));
+                Distribution.ofCheckout(context.requireCheckout()).shipped(nativeCode, folder, Optional.of(time));
         Path cache = folder.resolve("cache");
-        if (new StartupCache(
-                        java.toAbsolutePath().resolve("bin/java"), context.terminal()::printErr)
+        if (new StartupCache(java.toAbsolutePath().resolve("bin/java"), context.terminal()::printErr)
                 .write(folder, node.jars(), node.jvmFlags(), cache)) {
             files.put(HOME + "java/" + StartupCache.IN_JAVA_HOME, new PackageEntry.Copy(cache));
         }
@@ -150,12 +135,8 @@ record HostPackages(
         String name = program.getCommandName();
         ShellCompletion completion = ShellCompletion.of(program);
 
-        files.put(
-                "share/bash-completion/completions/" + name,
-                new PackageEntry.Text(ShellCompletion.bash(program)));
+        files.put("share/bash-completion/completions/" + name, new PackageEntry.Text(ShellCompletion.bash(program)));
         files.put("share/zsh/site-functions/_" + name, new PackageEntry.Text(completion.zsh()));
-        files.put(
-                "share/fish/vendor_completions.d/" + name + ".fish",
-                new PackageEntry.Text(completion.fish()));
+        files.put("share/fish/vendor_completions.d/" + name + ".fish", new PackageEntry.Text(completion.fish()));
     }
 }

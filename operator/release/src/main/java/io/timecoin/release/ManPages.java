@@ -25,12 +25,10 @@ final class ManPages {
      * @param date that the pages show, so that a release is reproducible
      * @return the folder with the pages
      */
-    static Path write(List<CommandLine> programs, Path work, String version, LocalDate date)
-            throws IOException {
+    static Path write(List<CommandLine> programs, Path work, String version, LocalDate date) throws IOException {
         Path sources = work.resolve("adoc");
         Path pages = work.resolve("man1");
-        CommandSpec[] specs =
-                programs.stream().map(CommandLine::getCommandSpec).toArray(CommandSpec[]::new);
+        CommandSpec[] specs = programs.stream().map(CommandLine::getCommandSpec).toArray(CommandSpec[]::new);
         ManPageGenerator.generateManPage(sources.toFile(), null, new boolean[0], false, specs);
         Attributes attributes =
                 Attributes.builder()

@@ -48,8 +48,7 @@ final class MavenArtifacts {
         }
     }
 
-    private static void add(
-            SortedMap<String, PackageEntry> files, String path, Path source, Consumer<String> say)
+    private static void add(SortedMap<String, PackageEntry> files, String path, Path source, Consumer<String> say)
             throws IOException {
         if (Files.exists(source)) {
             PackageEntry.add(files, path, source);

@@ -37,13 +37,11 @@ record OperatorFiles(Path root, String version, Optional<String> registry) {
     private static final String NAME_LABEL = "app.kubernetes.io/name";
 
     void write(Path folder, Instant time) throws IOException {
-        String image =
-                registry.map(at -> at + "/").orElse("") + ContainerBuild.OPERATOR + ":" + version;
+        String image = registry.map(at -> at + "/").orElse("") + ContainerBuild.OPERATOR + ":" + version;
         List<ObjectNode> objects = objects();
         objects.forEach(object -> container(object).ifPresent(found -> found.put("image", image)));
         Files.writeString(folder.resolve("install.yaml"), text(objects));
-        try (OutputStream out =
-                Files.newOutputStream(folder.resolve("time-operator-" + version + ".tgz"))) {
+        try (OutputStream out = Files.newOutputStream(folder.resolve("time-operator-" + version + ".tgz"))) {
             new TarGz(time).write(out, "time-operator/", chart());
         }
     }
@@ -54,20 +52,14 @@ record OperatorFiles(Path root, String version, Optional<String> registry) {
         List<ObjectNode> objects = new ArrayList<>();
         for (JsonNode resource : YAML.readTree(kustomization.toFile()).path("resources")) {
             Path file = kustomization.resolveSibling(resource.asText()).normalize();
-            objects.addAll(
-                    read(
-                            Files.isDirectory(file)
-                                    ? file.resolve("timenetworks.time-coin.io.yaml")
-                                    : file));
+            objects.addAll(read(Files.isDirectory(file) ? file.resolve("timenetworks.time-coin.io.yaml") : file));
         }
-        objects.forEach(object ->
-                object.withObject("/metadata/labels").put(NAME_LABEL, ContainerBuild.OPERATOR));
+        objects.forEach(object -> object.withObject("/metadata/labels").put(NAME_LABEL, ContainerBuild.OPERATOR));
         return objects;
     }
 
     private static List<ObjectNode> read(Path file) throws IOException {
-        try (var documents =
-                YAML.readerFor(ObjectNode.class).<ObjectNode>readValues(file.toFile())) {
+        try (var documents = YAML.readerFor(ObjectNode.class).<ObjectNode>readValues(file.toFile())) {
             return documents.readAll();
         }
     }

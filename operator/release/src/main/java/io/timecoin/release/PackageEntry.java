@@ -22,8 +22,7 @@ sealed interface PackageEntry {
      * Adds a file, or a directory's contents, under a path. A link to a file in that directory stays a link. Other
      * links would dangle on another machine, so their target is copied if it exists.
      */
-    static void add(SortedMap<String, PackageEntry> tree, String path, Path source)
-            throws IOException {
+    static void add(SortedMap<String, PackageEntry> tree, String path, Path source) throws IOException {
         Path root = source.toRealPath();
         try (Stream<Path> found = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : found.filter(Files::isRegularFile).toList()) {

@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 
 /** Writes the bill of materials (SBOM) of a package for hosts, which names the Java that the package bundles. */
 final class PackageSbom {
-    private static final Pattern JAVA_VERSION =
-            Pattern.compile("(?m)^JAVA_VERSION=\"([\\w.+-]+)\"");
+    private static final Pattern JAVA_VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"([\\w.+-]+)\"");
 
     private PackageSbom() {}
 
@@ -23,8 +22,7 @@ final class PackageSbom {
         Path release = java.resolve("release");
         Matcher found = JAVA_VERSION.matcher(Files.readString(release));
         if (!found.find()) {
-            throw CommandException.badInput(
-                    release + " has no JAVA_VERSION; pass the home of a JDK to --java");
+            throw CommandException.badInput(release + " has no JAVA_VERSION; pass the home of a JDK to --java");
         }
         String name = archive.getFileName().toString().replace(".tar.gz", "");
         Files.writeString(

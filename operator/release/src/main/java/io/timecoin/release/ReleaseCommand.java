@@ -40,8 +40,7 @@ final class ReleaseCommand implements Callable<Integer> {
             names = "--platform",
             paramLabel = "PLATFORM",
             split = ",",
-            description =
-                    "linux/amd64, linux/arm64, or both separated by a comma. Default: this machine's platform.")
+            description = "linux/amd64, linux/arm64, or both separated by a comma. Default: this machine's platform.")
     private List<String> platforms = new ArrayList<>();
 
     @Option(
@@ -63,10 +62,7 @@ final class ReleaseCommand implements Callable<Integer> {
             names = "--base",
             paramLabel = "IMAGE",
             defaultValue = ContainerBuild.DEFAULT_BASE,
-            description =
-                    "The Java 25 base image. Default: TIMENET_BASE_IMAGE, or "
-                            + ContainerBuild.JAVA
-                            + ".")
+            description = "The Java 25 base image. Default: TIMENET_BASE_IMAGE, or " + ContainerBuild.JAVA + ".")
     private String base = "";
 
     @Option(
@@ -84,14 +80,11 @@ final class ReleaseCommand implements Callable<Integer> {
     @Option(
             names = "--tag",
             paramLabel = "TAG",
-            description =
-                    "The Git tag being released. Refused unless it is v followed by the checkout's version.")
+            description = "The Git tag being released. Refused unless it is v followed by the checkout's version.")
     private Optional<String> tag = Optional.empty();
 
     ReleaseCommand(CliContext context) {
-        this(
-                context,
-                (folder, runtimes, time) -> HostPackages.writeAll(context, folder, runtimes, time));
+        this(context, (folder, runtimes, time) -> HostPackages.writeAll(context, folder, runtimes, time));
     }
 
     ReleaseCommand(CliContext context, Packager packager) {
@@ -122,18 +115,15 @@ final class ReleaseCommand implements Callable<Integer> {
         } finally {
             StateFiles.deleteTree(folder);
         }
-        context.terminal()
-                .print("wrote " + target + ": " + String.join(", ", StateFiles.names(target)));
+        context.terminal().print("wrote " + target + ": " + String.join(", ", StateFiles.names(target)));
         return ExitCode.OK.number();
     }
 
-    private void write(
-            Path folder, List<Architecture> processors, Map<Architecture, Path> givenJavas)
+    private void write(Path folder, List<Architecture> processors, Map<Architecture, Path> givenJavas)
             throws IOException {
         Path root = context.requireCheckout();
         String changelog = Files.readString(root.resolve("CHANGELOG.md"));
-        Files.writeString(
-                folder.resolve(ReleaseNotes.FILE), ReleaseNotes.of(changelog, Version.NUMBER));
+        Files.writeString(folder.resolve(ReleaseNotes.FILE), ReleaseNotes.of(changelog, Version.NUMBER));
         Instant time = Distribution.releaseTime(root);
         Map<Architecture, Path> runtimes = new EnumMap<>(givenJavas);
         for (Architecture architecture : processors) {
@@ -166,8 +156,7 @@ final class ReleaseCommand implements Callable<Integer> {
     /** Refuses to replace a directory that does not hold a release. */
     private static void requireReplaceable(Path target) {
         if (Files.exists(target) && !Files.exists(target.resolve(Checksums.FILE))) {
-            throw CommandException.badInput(
-                    target + " exists and holds no release; choose another --output");
+            throw CommandException.badInput(target + " exists and holds no release; choose another --output");
         }
     }
 

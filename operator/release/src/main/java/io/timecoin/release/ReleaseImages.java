@@ -27,7 +27,10 @@ record ReleaseImages(CliContext context, String version, String base, Optional<S
     private static final List<String> PROGRAMS =
             List.of(Distribution.REPOSITORY, ContainerBuild.OPERATOR, TestnetLayout.REPOSITORY);
 
-    /** Checks each repository of the registry and pulls the base image, so that either fails before minutes of packaging. */
+    /**
+     * Checks each repository of the registry and pulls the base image, so that either fails before minutes of
+     * packaging.
+     */
     void prepare(List<Architecture> processors) throws IOException {
         ContainerBuild build = ContainerBuild.on(context);
         try {
@@ -35,8 +38,7 @@ record ReleaseImages(CliContext context, String version, String base, Optional<S
                 PROGRAMS.forEach(program -> index(program, processors).requireRegistry());
             }
             for (Architecture architecture : processors) {
-                context.terminal()
-                        .printErr("pulling %s for linux/%s".formatted(base, architecture.label()));
+                context.terminal().printErr("pulling %s for linux/%s".formatted(base, architecture.label()));
                 build.pullBase(base, architecture);
             }
         } catch (CommandException e) {
@@ -55,9 +57,7 @@ record ReleaseImages(CliContext context, String version, String base, Optional<S
             ImageIndex index = index(program, processors);
             for (Architecture architecture : processors) {
                 context.terminal()
-                        .printErr(
-                                "image %s for linux/%s"
-                                        .formatted(index.name().name(), architecture.label()));
+                        .printErr("image %s for linux/%s".formatted(index.name().name(), architecture.label()));
                 build.release(index, architecture, base, archive(folder, program, architecture));
             }
             if (registry.isPresent()) {
@@ -68,19 +68,14 @@ record ReleaseImages(CliContext context, String version, String base, Optional<S
 
     private ImageIndex index(String program, List<Architecture> processors) {
         String name = registry.map(at -> at + "/" + program).orElse(program);
-        return new ImageIndex(
-                new ImageReference(name, version),
-                processors.stream().map(Architecture::label).toList());
+        return new ImageIndex(new ImageReference(name, version), processors.stream().map(Architecture::label).toList());
     }
 
-    private Optional<Path> archive(Path folder, String program, Architecture architecture)
-            throws IOException {
+    private Optional<Path> archive(Path folder, String program, Architecture architecture) throws IOException {
         if (registry.isPresent()) {
             return Optional.empty();
         }
         Path images = Files.createDirectories(folder.resolve("images"));
-        return Optional.of(
-                images.resolve(
-                        "%s_%s_linux-%s.tar".formatted(program, version, architecture.label())));
+        return Optional.of(images.resolve("%s_%s_linux-%s.tar".formatted(program, version, architecture.label())));
     }
 }

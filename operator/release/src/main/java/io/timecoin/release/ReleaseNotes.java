@@ -29,8 +29,7 @@ final class ReleaseNotes {
                         .strip();
         if (section.isEmpty()) {
             throw CommandException.badInput(
-                    "CHANGELOG.md has no notes for %s; add them under the heading \"%s\""
-                            .formatted(version, heading));
+                    "CHANGELOG.md has no notes for %s; add them under the heading \"%s\"".formatted(version, heading));
         }
         return section + "\n";
     }

@@ -27,8 +27,7 @@ record ShellCompletion(String name, SortedMap<String, List<Word>> words) {
         int above = program.getCommandName().length();
         commands(program)
                 .map(CommandLine::getCommandSpec)
-                .forEach(spec ->
-                        words.put(spec.qualifiedName().substring(above).strip(), after(spec)));
+                .forEach(spec -> words.put(spec.qualifiedName().substring(above).strip(), after(spec)));
         return new ShellCompletion(program.getCommandName(), words);
     }
 
@@ -61,9 +60,7 @@ record ShellCompletion(String name, SortedMap<String, List<Word>> words) {
 
     /** Returns the first sentence, without characters that are special to shells or format strings. */
     private static String text(String[] description) {
-        return String.join(" ", description)
-                .replaceFirst("(?s)(\\.|:) .*", "")
-                .replaceAll("['\"`\\\\$:%]|\\.$", "");
+        return String.join(" ", description).replaceFirst("(?s)(\\.|:) .*", "").replaceAll("['\"`\\\\$:%]|\\.$", "");
     }
 
     static String bash(CommandLine program) {
@@ -132,8 +129,6 @@ record ShellCompletion(String name, SortedMap<String, List<Word>> words) {
     }
 
     private static String lines(List<Word> words, String form) {
-        return words.stream()
-                .map(word -> form.formatted(word.text(), word.meaning()))
-                .collect(Collectors.joining());
+        return words.stream().map(word -> form.formatted(word.text(), word.meaning())).collect(Collectors.joining());
     }
 }

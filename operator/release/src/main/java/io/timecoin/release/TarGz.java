@@ -24,11 +24,9 @@ record TarGz(Instant time) {
     private static final int FILE = 0644;
 
     /** Writes the archive. The prefix precedes every path, and is empty or ends with a slash. */
-    void write(OutputStream out, String prefix, SortedMap<String, PackageEntry> tree)
-            throws IOException {
+    void write(OutputStream out, String prefix, SortedMap<String, PackageEntry> tree) throws IOException {
         GzipCompressorOutputStream zipped = new GzipCompressorOutputStream(out);
-        TarArchiveOutputStream tar =
-                new TarArchiveOutputStream(zipped, StandardCharsets.UTF_8.name());
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(zipped, StandardCharsets.UTF_8.name());
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
         Set<String> folders = new HashSet<>();
         for (Map.Entry<String, PackageEntry> entry : tree.entrySet()) {
@@ -46,8 +44,7 @@ record TarGz(Instant time) {
         zipped.finish();
     }
 
-    private void write(TarArchiveOutputStream tar, String path, PackageEntry content)
-            throws IOException {
+    private void write(TarArchiveOutputStream tar, String path, PackageEntry content) throws IOException {
         switch (content) {
             case PackageEntry.Copy(Path source) -> {
                 TarArchiveEntry entry = new TarArchiveEntry(path);
@@ -70,8 +67,7 @@ record TarGz(Instant time) {
         }
     }
 
-    private void begin(TarArchiveOutputStream tar, TarArchiveEntry entry, int mode)
-            throws IOException {
+    private void begin(TarArchiveOutputStream tar, TarArchiveEntry entry, int mode) throws IOException {
         entry.setMode(mode);
         entry.setModTime(time.toEpochMilli());
         entry.setUserId(0);

@@ -33,9 +33,7 @@ class CommandsPageTest {
     private static final int SHARED_BY = 5;
 
     private static final Set<String> EXIT_CODES =
-            Set.of(
-                    UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST_HEADING,
-                    UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST);
+            Set.of(UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST_HEADING, UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST);
 
     @Test
     void thePageShowsTheHelpOfEveryCommand() throws IOException {
@@ -70,10 +68,8 @@ class CommandsPageTest {
         return Stream.of(
                         Stream.of(description).limit(1),
                         Stream.of(String.join(" ", description)),
-                        spec.args().stream()
-                                .map(argument -> String.join(" ", argument.description())),
-                        command.getSubcommands().values().stream()
-                                .flatMap(CommandsPageTest::helpTexts))
+                        spec.args().stream().map(argument -> String.join(" ", argument.description())),
+                        command.getSubcommands().values().stream().flatMap(CommandsPageTest::helpTexts))
                 .flatMap(texts -> texts)
                 .filter(text -> !text.isEmpty());
     }
@@ -104,9 +100,7 @@ class CommandsPageTest {
 
     private static List<OptionSpec> sharedOptions(CommandLine program) {
         return options(program)
-                .collect(
-                        Collectors.groupingBy(
-                                CommandsPageTest::key, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(CommandsPageTest::key, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .filter(alike -> alike.size() >= SHARED_BY)
@@ -118,17 +112,14 @@ class CommandsPageTest {
         return Stream.concat(
                 command.getCommandSpec().options().stream()
                         .filter(option -> !option.hidden() && option.group() == null),
-                command.getSubcommands().values().stream()
-                        .distinct()
-                        .flatMap(CommandsPageTest::options));
+                command.getSubcommands().values().stream().distinct().flatMap(CommandsPageTest::options));
     }
 
     private static String key(OptionSpec option) {
         return option.longestName() + " " + List.of(option.description());
     }
 
-    private static void describe(
-            CommandLine command, String heading, List<String> shared, StringBuilder page) {
+    private static void describe(CommandLine command, String heading, List<String> shared, StringBuilder page) {
         if (command.getCommandSpec().usageMessage().hidden()) {
             return;
         }
@@ -149,16 +140,13 @@ class CommandsPageTest {
                 .append("\n```\n");
         command.getSubcommands().values().stream()
                 .distinct()
-                .forEach(
-                        below -> describe(withoutExitCodesOf(command, below), "###", shared, page));
+                .forEach(below -> describe(withoutExitCodesOf(command, below), "###", shared, page));
     }
 
     private static CommandLine withoutExitCodesOf(CommandLine above, CommandLine command) {
         return exitCodes(command).equals(exitCodes(above))
                 ? command.setHelpSectionKeys(
-                        command.getHelpSectionKeys().stream()
-                                .filter(section -> !EXIT_CODES.contains(section))
-                                .toList())
+                        command.getHelpSectionKeys().stream().filter(section -> !EXIT_CODES.contains(section)).toList())
                 : command;
     }
 

@@ -42,10 +42,7 @@ class LostOutputTest {
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
     @Tag("slow")
     void aFullDiskFailsTheProgram(Program program) throws Exception {
-        Process process =
-                java(program.main(), program.argument())
-                        .redirectOutput(new File("/dev/full"))
-                        .start();
+        Process process = java(program.main(), program.argument()).redirectOutput(new File("/dev/full")).start();
 
         assertThat(new String(process.getErrorStream().readAllBytes(), UTF_8))
                 .contains(program.name() + ": cannot write to standard output: ");
@@ -71,8 +68,7 @@ class LostOutputTest {
                 new ProcessBuilder(
                         new ArrayList<>(
                                 List.of(
-                                        Path.of(System.getProperty("java.home"), "bin", "java")
-                                                .toString(),
+                                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                         "-XX:TieredStopAtLevel=1",
                                         "-XX:+UseSerialGC",
                                         "--enable-native-access=ALL-UNNAMED",

@@ -33,12 +33,8 @@ class OperatorFilesTest {
     @BeforeEach
     void write() throws IOException {
         // Helm takes the image's tag from here, and VersionTest keeps it equal to the project's.
-        version =
-                YAML.readTree(new File("../../manifests/chart/Chart.yaml"))
-                        .path("appVersion")
-                        .asText();
-        new OperatorFiles(Path.of("../.."), version, Optional.of("r.example"))
-                .write(folder, Instant.EPOCH);
+        version = YAML.readTree(new File("../../manifests/chart/Chart.yaml")).path("appVersion").asText();
+        new OperatorFiles(Path.of("../.."), version, Optional.of("r.example")).write(folder, Instant.EPOCH);
     }
 
     @Test
@@ -47,8 +43,7 @@ class OperatorFilesTest {
         require("kubectl");
         Map<String, JsonNode> file = objects(Files.readString(folder.resolve("install.yaml")));
 
-        Map<String, JsonNode> kustomized =
-                objects(run(List.of("kubectl", "kustomize", "../../manifests/operator")));
+        Map<String, JsonNode> kustomized = objects(run(List.of("kubectl", "kustomize", "../../manifests/operator")));
         Map<String, JsonNode> chart = objects(chart("time-system", "{}"));
 
         setImage(kustomized, "r.example/time-operator:" + version);
@@ -75,8 +70,7 @@ class OperatorFilesTest {
         String pinned = "9.0.1@sha256:" + "ab".repeat(32);
 
         assertThat(kustomizedImage(base, plain)).isEqualTo("time-node:" + version);
-        assertThat(kustomizedImage(base, plain + "components: [" + component + "]"))
-                .isEqualTo("r.example/node:9.0.0");
+        assertThat(kustomizedImage(base, plain + "components: [" + component + "]")).isEqualTo("r.example/node:9.0.0");
         assertThat(
                         kustomizedImage(
                                 overlay,
@@ -87,9 +81,7 @@ class OperatorFilesTest {
 
     private String kustomizedImage(Path directory, String kustomization) throws IOException {
         Files.writeString(directory.resolve("kustomization.yaml"), kustomization);
-        return YAML.readTree(run(List.of("kubectl", "kustomize", directory.toString())))
-                .at("/spec/image")
-                .asText();
+        return YAML.readTree(run(List.of("kubectl", "kustomize", directory.toString()))).at("/spec/image").asText();
     }
 
     @Test
@@ -113,8 +105,7 @@ class OperatorFilesTest {
         assertThat(chart.values())
                 .filteredOn(object -> object.at("/metadata/labels/release").asText().equals("p"))
                 .hasSize(2);
-        assertThat(chart.values())
-                .anyMatch(object -> object.findValuesAsText("value").contains("a,b"));
+        assertThat(chart.values()).anyMatch(object -> object.findValuesAsText("value").contains("a,b"));
     }
 
     @Test
@@ -132,8 +123,7 @@ class OperatorFilesTest {
         JsonNode deployment = deployment(values);
 
         assertThat(deployment.at("/spec/replicas").asInt()).isOne();
-        assertThat(deployment.at("/spec/template/metadata/labels/team").asText())
-                .isEqualTo("coins");
+        assertThat(deployment.at("/spec/template/metadata/labels/team").asText()).isEqualTo("coins");
         JsonNode pod = deployment.at("/spec/template/spec");
         assertThat(pod.path("imagePullSecrets").findValuesAsText("name")).containsExactly("a", "b");
         assertThat(pod.at("/nodeSelector/pool").asText()).isEqualTo("system");
@@ -145,8 +135,7 @@ class OperatorFilesTest {
     void asASubchartItTakesTheParentsPullSecrets() throws IOException {
         JsonNode deployment = deployment("{enabled: true, global: {imagePullSecrets: [shared]}}");
 
-        assertThat(deployment.at("/spec/template/spec/imagePullSecrets/0/name").asText())
-                .isEqualTo("shared");
+        assertThat(deployment.at("/spec/template/spec/imagePullSecrets/0/name").asText()).isEqualTo("shared");
     }
 
     @Test
@@ -171,8 +160,7 @@ class OperatorFilesTest {
     }
 
     private JsonNode deployment(String values) throws IOException {
-        return Objects.requireNonNull(
-                objects(chart("coins", values)).get("Deployment coins/time-operator"));
+        return Objects.requireNonNull(objects(chart("coins", values)).get("Deployment coins/time-operator"));
     }
 
     /** Renders the chart with these overrides of its default values. */
@@ -211,9 +199,7 @@ class OperatorFilesTest {
                                 }
                             });
                     String space = found.at("/metadata/namespace").asText();
-                    String name =
-                            (space.isEmpty() ? "" : space + "/")
-                                    + found.at("/metadata/name").asText();
+                    String name = (space.isEmpty() ? "" : space + "/") + found.at("/metadata/name").asText();
                     objects.put(found.path("kind").asText() + " " + name, found);
                 }
             }
@@ -228,8 +214,7 @@ class OperatorFilesTest {
     }
 
     private static void setImage(Map<String, JsonNode> objects, String image) {
-        objects.values()
-                .forEach(object -> container(object).ifPresent(found -> found.put("image", image)));
+        objects.values().forEach(object -> container(object).ifPresent(found -> found.put("image", image)));
     }
 
     private static void require(String program) {
@@ -244,9 +229,7 @@ class OperatorFilesTest {
         Path errors = folder.resolve("errors");
         Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.onExit().join().exitValue())
-                .as("%s said: %s", command, Files.readString(errors))
-                .isZero();
+        assertThat(process.onExit().join().exitValue()).as("%s said: %s", command, Files.readString(errors)).isZero();
         return said;
     }
 }

@@ -18,20 +18,17 @@ class PackageEntryTest {
         Files.createDirectories(java.resolve("lib"));
         Files.writeString(java.resolve("release"), "");
         Files.createSymbolicLink(java.resolve("lib/inside"), java.resolve("release"));
-        Files.createSymbolicLink(
-                java.resolve("lib/jvm.cfg"), Files.writeString(folder.resolve("etc.cfg"), ""));
+        Files.createSymbolicLink(java.resolve("lib/jvm.cfg"), Files.writeString(folder.resolve("etc.cfg"), ""));
         Files.createSymbolicLink(java.resolve("lib/src.zip"), Path.of("not-installed"));
         SortedMap<String, PackageEntry> tree = new TreeMap<>();
 
-        PackageEntry.add(
-                tree, "java", Files.createSymbolicLink(folder.resolve("default-java"), java));
+        PackageEntry.add(tree, "java", Files.createSymbolicLink(folder.resolve("default-java"), java));
 
         assertThat(tree)
                 .isEqualTo(
                         Map.of(
                                 "java/release", new PackageEntry.Copy(java.resolve("release")),
                                 "java/lib/inside", new PackageEntry.Link("../release"),
-                                "java/lib/jvm.cfg",
-                                        new PackageEntry.Copy(java.resolve("lib/jvm.cfg"))));
+                                "java/lib/jvm.cfg", new PackageEntry.Copy(java.resolve("lib/jvm.cfg"))));
     }
 }

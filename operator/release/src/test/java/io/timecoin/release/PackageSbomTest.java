@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PackageSbomTest {
     @Test
     void itNamesTheBundledJava(@TempDir Path folder) throws IOException {
-        Files.writeString(
-                folder.resolve("release"), "JAVA_VERSION=\"25.0.5.1\"\nMODULES=\"java.base\"\n");
+        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"25.0.5.1\"\nMODULES=\"java.base\"\n");
 
         PackageSbom.write(folder.resolve("time_1.4.0_linux-arm64.tar.gz"), "1.4.0", folder);
 

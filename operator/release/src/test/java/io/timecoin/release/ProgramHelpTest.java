@@ -63,12 +63,10 @@ class ProgramHelpTest {
     @Test
     void bashReadsItsCompletion() throws Exception {
         Process bash = new ProcessBuilder("bash", "-n").redirectErrorStream(true).start();
-        bash.getOutputStream()
-                .write(ShellCompletion.bash(program).getBytes(StandardCharsets.UTF_8));
+        bash.getOutputStream().write(ShellCompletion.bash(program).getBytes(StandardCharsets.UTF_8));
         bash.getOutputStream().close();
 
-        assertThat(new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEmpty();
+        assertThat(new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEmpty();
         assertThat(bash.waitFor()).isZero();
     }
 }

@@ -45,13 +45,9 @@ class ReleasedCommandsTest {
             return;
         }
         today.add(name);
-        spec.usageMessage()
-                .exitCodeList()
-                .keySet()
-                .forEach(code -> today.add(name + " may end with " + code));
+        spec.usageMessage().exitCodeList().keySet().forEach(code -> today.add(name + " may end with " + code));
         spec.optionsMap().forEach((flag, option) -> addOption(name + " " + flag, option));
-        spec.positionalParameters()
-                .forEach(place -> add(name + " argument " + place.index(), place));
+        spec.positionalParameters().forEach(place -> add(name + " argument " + place.index(), place));
         command.getSubcommands().forEach((alias, one) -> add(name + " " + alias, one));
     }
 

@@ -62,13 +62,7 @@ class SkipImagesTest {
 
     @Test
     void everythingButTheImagesIsWrittenWithoutARegistry() throws IOException {
-        int code =
-                release(
-                        "--skip-images",
-                        "--base",
-                        unreachable + "/java:25",
-                        "--registry",
-                        unreachable + "/time");
+        int code = release("--skip-images", "--base", unreachable + "/java:25", "--registry", unreachable + "/time");
 
         assertThat(code).as(printed.toString(UTF_8)).isZero();
         assertThat(dist.resolve("images")).doesNotExist();
@@ -76,9 +70,7 @@ class SkipImagesTest {
                 .content()
                 .contains(PACKAGE, "install.yaml", "time-operator-" + Version.NUMBER + ".tgz");
         assertThat(dist.resolve(ReleaseNotes.FILE)).content().isNotBlank().doesNotContain("\n## ");
-        assertThat(dist.resolve("install.yaml"))
-                .content()
-                .contains(unreachable + "/time/time-operator:");
+        assertThat(dist.resolve("install.yaml")).content().contains(unreachable + "/time/time-operator:");
     }
 
     @Test
@@ -86,8 +78,7 @@ class SkipImagesTest {
         String base = unreachable + "/java:25";
 
         assertRefused(
-                release("--base", base),
-                "cannot pull the base image " + base + ": cannot connect to " + unreachable);
+                release("--base", base), "cannot pull the base image " + base + ": cannot connect to " + unreachable);
     }
 
     @Test
@@ -95,16 +86,14 @@ class SkipImagesTest {
         String base = unreachable + "/java@sha256:" + "0".repeat(64);
 
         assertRefused(
-                release("--base", base),
-                "cannot pull the base image " + base + ": cannot connect to " + unreachable);
+                release("--base", base), "cannot pull the base image " + base + ": cannot connect to " + unreachable);
     }
 
     @Test
     void anUnreachableRegistryIsRefusedFirst() throws IOException {
         assertRefused(
                 release("--base", "scratch", "--registry", unreachable + "/time"),
-                "cannot push %s/time/time-node:%s: cannot connect to"
-                        .formatted(unreachable, Version.NUMBER));
+                "cannot push %s/time/time-node:%s: cannot connect to".formatted(unreachable, Version.NUMBER));
     }
 
     @Test
@@ -125,29 +114,22 @@ class SkipImagesTest {
         try (ExecutorService server = Executors.newVirtualThreadPerTaskExecutor();
                 ServerSocket registry = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             UnaryOperator<String> status =
-                    request ->
-                            request.contains("/" + missing + "/")
-                                    ? "404 Not Found"
-                                    : "202 Accepted";
+                    request -> request.contains("/" + missing + "/") ? "404 Not Found" : "202 Accepted";
             Future<?> _ = server.submit(() -> serve(registry, server, status));
 
             assertRefused(
-                    release(
-                            "--base",
-                            "scratch",
-                            "--registry",
-                            "127.0.0.1:" + registry.getLocalPort() + "/time"),
+                    release("--base", "scratch", "--registry", "127.0.0.1:" + registry.getLocalPort() + "/time"),
                     "the registry has no repository time/" + missing);
         }
     }
 
     /**
-     * Responds to the first bytes without waiting for a whole line, so that a TLS attempt fails immediately. Runs until the socket closes.
+     * Responds to the first bytes without waiting for a whole line, so that a TLS attempt fails immediately. Runs until
+     * the socket closes.
      *
      * @param status of the response to these bytes
      */
-    private static Void serve(
-            ServerSocket registry, ExecutorService server, UnaryOperator<String> status)
+    private static Void serve(ServerSocket registry, ExecutorService server, UnaryOperator<String> status)
             throws IOException {
         while (true) {
             Socket connection = registry.accept();
@@ -160,11 +142,7 @@ class SkipImagesTest {
                                     .getOutputStream()
                                     .write(
                                             "HTTP/1.1 %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
-                                                    .formatted(
-                                                            status.apply(
-                                                                    new String(
-                                                                            start, 0, length,
-                                                                            UTF_8)))
+                                                    .formatted(status.apply(new String(start, 0, length, UTF_8)))
                                                     .getBytes(UTF_8));
                             connection.shutdownOutput();
                             connection.setSoTimeout(CLOSE_TIMEOUT_MILLIS);

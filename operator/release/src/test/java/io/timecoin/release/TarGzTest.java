@@ -23,13 +23,9 @@ class TarGzTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         new TarGz(Instant.EPOCH)
-                .write(
-                        out,
-                        "",
-                        new TreeMap<>(Map.of("n".repeat(length), new PackageEntry.Text("text"))));
+                .write(out, "", new TreeMap<>(Map.of("n".repeat(length), new PackageEntry.Text("text"))));
 
-        byte[] tar =
-                new GZIPInputStream(new ByteArrayInputStream(out.toByteArray())).readAllBytes();
+        byte[] tar = new GZIPInputStream(new ByteArrayInputStream(out.toByteArray())).readAllBytes();
         assertThat((char) tar[TYPE]).isEqualTo(type);
     }
 }

@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The version is set in the root pom. Files that are used without a build repeat it; {@code -Ddocs.update=true} rewrites them. */
+/**
+ * The version is set in the root pom. Files that are used without a build repeat it; {@code -Ddocs.update=true}
+ * rewrites them.
+ */
 class VersionTest {
     private static final Pattern STATED =
             Pattern.compile(
@@ -36,8 +39,7 @@ class VersionTest {
     void manifestsStateTheVersionOfTheBuild(String name) throws IOException {
         Path file = Path.of("../..", name);
         if (Boolean.getBoolean("docs.update")) {
-            Files.writeString(
-                    file, STATED.matcher(Files.readString(file)).replaceAll(Version.NUMBER));
+            Files.writeString(file, STATED.matcher(Files.readString(file)).replaceAll(Version.NUMBER));
         }
 
         assertThat(STATED.matcher(Files.readString(file)).results().map(found -> found.group()))
@@ -45,14 +47,11 @@ class VersionTest {
     }
 
     @Test
-    void aTagOfAnotherVersionIsRefusedBeforeAnythingIsBuilt(@TempDir Path folder)
-            throws IOException {
+    void aTagOfAnotherVersionIsRefusedBeforeAnythingIsBuilt(@TempDir Path folder) throws IOException {
         ReleaseCommand release = new ReleaseCommand(CliContext.ofProcess().in(folder));
-        new CommandLine(release)
-                .parseArgs("--tag", "v1.0.1", "--output", folder.resolve("dist").toString());
+        new CommandLine(release).parseArgs("--tag", "v1.0.1", "--output", folder.resolve("dist").toString());
 
-        assertThatThrownBy(release::call)
-                .hasMessageContaining("tag v1.0.1 does not match version " + Version.NUMBER);
+        assertThatThrownBy(release::call).hasMessageContaining("tag v1.0.1 does not match version " + Version.NUMBER);
         assertThat(folder).isEmptyDirectory();
         assertThat(Path.of("../../.github/workflows/build.yaml"))
                 .content()

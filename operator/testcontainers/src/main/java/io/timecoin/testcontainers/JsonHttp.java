@@ -21,8 +21,7 @@ final class JsonHttp {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     String get(URI uri, String token) {
         return send(HttpRequest.newBuilder(uri), token);
@@ -32,9 +31,7 @@ final class JsonHttp {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri)
                         .header("Content-Type", "application/json")
-                        .POST(
-                                HttpRequest.BodyPublishers.ofString(
-                                        JSON.valueToTree(body).toString()));
+                        .POST(HttpRequest.BodyPublishers.ofString(JSON.valueToTree(body).toString()));
         return parse(send(request, token));
     }
 
@@ -50,8 +47,7 @@ final class JsonHttp {
         try {
             return builder.header("Authorization", "Bearer " + token);
         } catch (IllegalArgumentException quotesTheToken) {
-            throw new TestnetException(
-                    "the token has a character that HTTP does not allow, such as a line break");
+            throw new TestnetException("the token has a character that HTTP does not allow, such as a line break");
         }
     }
 
@@ -59,12 +55,10 @@ final class JsonHttp {
         HttpRequest request = authorized(builder, token).timeout(TIMEOUT).build();
         String what = request.method() + " " + request.uri();
         try {
-            HttpResponse<String> response =
-                    client.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 String reason = parse(response.body()).path("error").asText();
-                throw new TestnetException(
-                        what + " failed with HTTP " + response.statusCode() + ": " + reason);
+                throw new TestnetException(what + " failed with HTTP " + response.statusCode() + ": " + reason);
             }
             return response.body();
         } catch (IOException e) {

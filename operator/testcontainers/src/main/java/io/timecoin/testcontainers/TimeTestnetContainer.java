@@ -46,25 +46,26 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
 
     private final JsonHttp http = new JsonHttp();
 
-    /** @param image a {@code time-testnet} image with its tag, from any registry */
+    /**
+     * @param image a {@code time-testnet} image with its tag, from any registry
+     */
     public TimeTestnetContainer(String image) {
         this(DockerImageName.parse(image));
     }
 
-    /** @param image a {@code time-testnet} image with its tag, from any registry */
+    /**
+     * @param image a {@code time-testnet} image with its tag, from any registry
+     */
     public TimeTestnetContainer(DockerImageName image) {
         super(image);
         addExposedPorts(CONSOLE_PORT, RPC_PORT, CONTROL_PORT);
-        setWaitStrategy(
-                Wait.forHttp("/health").forPort(CONTROL_PORT).withStartupTimeout(STARTUP_TIMEOUT));
+        setWaitStrategy(Wait.forHttp("/health").forPort(CONTROL_PORT).withStartupTimeout(STARTUP_TIMEOUT));
     }
 
     /** Adds the Docker host to the console's allowed host names, which a remote Docker host needs. */
     @Override
     protected void configure() {
-        List<String> hosts =
-                new ArrayList<>(
-                        List.of(getEnvMap().getOrDefault(CONSOLE_HOSTS, "").split(",", -1)));
+        List<String> hosts = new ArrayList<>(List.of(getEnvMap().getOrDefault(CONSOLE_HOSTS, "").split(",", -1)));
         hosts.removeIf(String::isBlank);
         if (!hosts.contains(getHost())) {
             hosts.add(getHost());
@@ -79,17 +80,13 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
 
     /** Sets the time between blocks, in whole seconds from 1 s to 1 h. The default is 2 s. */
     public TimeTestnetContainer withBlockInterval(Duration interval) {
-        String text =
-                interval.toMillisPart() == 0
-                        ? interval.toSeconds() + "s"
-                        : interval.toMillis() + "ms";
+        String text = interval.toMillisPart() == 0 ? interval.toSeconds() + "s" : interval.toMillis() + "ms";
         return withEnv("TIME_TESTNET_BLOCK_INTERVAL", text);
     }
 
     /** Runs the network of a TimeNetwork manifest, which then sets the size and the block interval. */
     public TimeTestnetContainer withManifest(Path manifest) {
-        return withCopyFileToContainer(
-                MountableFile.forHostPath(manifest, READABLE), "/etc/time/network.yaml");
+        return withCopyFileToContainer(MountableFile.forHostPath(manifest, READABLE), "/etc/time/network.yaml");
     }
 
     /** Replaces the public default token with one of at least 16 characters. */
@@ -109,10 +106,7 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
 
     /** The recovery phrase of the funded accounts. */
     public String getRecoveryPhrase() {
-        return getEnvMap()
-                .getOrDefault(
-                        RECOVERY_PHRASE,
-                        "test test test test test test test test test test test junk");
+        return getEnvMap().getOrDefault(RECOVERY_PHRASE, "test test test test test test test test test test test junk");
     }
 
     /** The JSON-RPC endpoint, served by a running masternode. Its WebSocket is at {@code /ws}. */
@@ -159,16 +153,12 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
 
     /** Pays any address from the faucet, waits for finality, and returns the transaction ID. */
     public String fund(String address, BigDecimal amount) {
-        return control("/fund", Map.of("address", address, "amount", amount.toPlainString()))
-                .path("txid")
-                .asText();
+        return control("/fund", Map.of("address", address, "amount", amount.toPlainString())).path("txid").asText();
     }
 
     /** Pays from one of the {@link #getAccounts accounts}, waits for finality, and returns the transaction ID. */
     public String pay(String from, String to, BigDecimal amount) {
-        return control("/pay", Map.of("from", from, "to", to, "amount", amount.toPlainString()))
-                .path("txid")
-                .asText();
+        return control("/pay", Map.of("from", from, "to", to, "amount", amount.toPlainString())).path("txid").asText();
     }
 
     /** Shuts a masternode down cleanly. It stays down until {@link #startMasternode}. */
@@ -197,15 +187,7 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
                 http.post(
                         url(RPC_PORT, "/"),
                         getToken(),
-                        Map.of(
-                                "jsonrpc",
-                                "2.0",
-                                "id",
-                                1,
-                                "method",
-                                method,
-                                "params",
-                                Arrays.asList(parameters)));
+                        Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", Arrays.asList(parameters)));
         if (answer.hasNonNull("error")) {
             throw new TestnetException(method + " failed: " + answer.path("error"));
         }

@@ -25,7 +25,6 @@ public final class Timenet {
     /** Runs one command and returns its exit code. */
     public static int run(CliContext context, String... arguments) {
         List<String> words = CommandTree.withHelpAsOption(List.of(arguments));
-        return context.terminal()
-                .execute(TimenetCommand.commandLine(context, words), TimenetCommand.HELP, words);
+        return context.terminal().execute(TimenetCommand.commandLine(context, words), TimenetCommand.HELP, words);
     }
 }

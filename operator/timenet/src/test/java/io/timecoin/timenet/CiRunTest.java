@@ -46,14 +46,11 @@ class CiRunTest {
         Result result = repository.run(".ci/run", Map.of("FAILING", "--all"), "--all");
 
         assertThat(result.code()).isOne();
-        assertThat(result.output())
-                .startsWith("everything=yes\ntimenet test --all ")
-                .hasLineCount(2);
+        assertThat(result.output()).startsWith("everything=yes\ntimenet test --all ").hasLineCount(2);
     }
 
     @Test
     void anUnknownArgumentIsRefused() throws Exception {
-        assertThat(repository.run(".ci/run", Map.of(), "all"))
-                .isEqualTo(new Result(2, "usage: .ci/run [--all]\n"));
+        assertThat(repository.run(".ci/run", Map.of(), "all")).isEqualTo(new Result(2, "usage: .ci/run [--all]\n"));
     }
 }

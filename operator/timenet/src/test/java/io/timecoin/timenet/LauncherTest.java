@@ -124,17 +124,12 @@ class LauncherTest {
         Map<String, String> environment = Map.of("CHECKOUT", checkout.toString());
 
         launch(environment, "jdk 25");
-        assertThat(takeCalls())
-                .contains("java -Dtimenet.typed=./timenet", "java -Dtime-cli.typed=./time-cli");
+        assertThat(takeCalls()).contains("java -Dtimenet.typed=./timenet", "java -Dtime-cli.typed=./time-cli");
 
-        program =
-                Files.createSymbolicLink(tools.resolve("timenet"), checkout.resolve("timenet"))
-                        .toString();
+        program = Files.createSymbolicLink(tools.resolve("timenet"), checkout.resolve("timenet")).toString();
         launch("jdk 25", "ls");
         assertThat(takeCalls())
-                .contains(
-                        "java -Dtimenet.typed=timenet",
-                        "java -Dtime-cli.typed=" + checkout.resolve("time-cli"));
+                .contains("java -Dtimenet.typed=timenet", "java -Dtime-cli.typed=" + checkout.resolve("time-cli"));
     }
 
     @Test
@@ -170,14 +165,12 @@ class LauncherTest {
     void aRunningProgramKeepsItsFilesThroughBuildsAndCleansUntilItEnds() throws Exception {
         Process node = start(Map.of("BUILD", "1"), "jdk 25", "time-node", "wait-for-input");
         try {
-            assertThat(node.inputReader(StandardCharsets.UTF_8).lines().anyMatch("started"::equals))
-                    .isTrue();
+            assertThat(node.inputReader(StandardCharsets.UTF_8).lines().anyMatch("started"::equals)).isTrue();
             Path files = copy(1).resolve("node-image/node/target");
             assertThat(takeCalls())
                     .contains(
                             "java -Djava.library.path=" + files.resolve("native"),
-                            "java %1$s/time-node.jar:%1$s/lib/Z.jar:%1$s/lib/b.jar"
-                                    .formatted(files));
+                            "java %1$s/time-node.jar:%1$s/lib/Z.jar:%1$s/lib/b.jar".formatted(files));
 
             touchLater(checkout.resolve("operator/timenet/src/main/A.java"));
             launch(Map.of("BUILD", "2"), "jdk 25", "ls");
@@ -195,8 +188,7 @@ class LauncherTest {
         finish(node);
         launch("jdk 25", "ls");
 
-        assertThat(StateFiles.names(checkout.resolve(".timenet/programs")))
-                .containsExactlyInAnyOrder("3", "4");
+        assertThat(StateFiles.names(checkout.resolve(".timenet/programs"))).containsExactlyInAnyOrder("3", "4");
     }
 
     @Test
@@ -267,8 +259,7 @@ class LauncherTest {
         assertThat(result.code()).as(result.output()).isZero();
         assertThat(takeCalls())
                 .anyMatch(call -> call.startsWith("mvn"))
-                .containsSubsequence(
-                        "java " + mainClass, "java keys", "java show", "java my key.pem");
+                .containsSubsequence("java " + mainClass, "java keys", "java show", "java my key.pem");
     }
 
     @Test
@@ -278,8 +269,7 @@ class LauncherTest {
         assertThat(result.code()).as(result.output()).isZero();
         assertThat(takeCalls())
                 .anyMatch(call -> call.contains("operator/controller -am -Prelease deploy"))
-                .containsSubsequence(
-                        "java io.timecoin.release.Release", "java --registry", "java r.example");
+                .containsSubsequence("java io.timecoin.release.Release", "java --registry", "java r.example");
     }
 
     @Test
@@ -315,9 +305,7 @@ class LauncherTest {
 
         jdk(tools.resolve(".jdks/b"), "99.0.1");
         touchLater(checkout.resolve("operator/timenet/src/main/A.java"));
-        assertThat(launch(environment, "jdk 17", "ls").output())
-                .contains("building")
-                .doesNotContain("is not JDK");
+        assertThat(launch(environment, "jdk 17", "ls").output()).contains("building").doesNotContain("is not JDK");
     }
 
     @Test
@@ -335,8 +323,7 @@ class LauncherTest {
                 .as("the training runs of timenet and time-cli, and the command")
                 .filteredOn(
                         Set.of(
-                                        "java -Djava.library.path="
-                                                + copy(1).resolve("node-image/node/target/native"),
+                                        "java -Djava.library.path=" + copy(1).resolve("node-image/node/target/native"),
                                         "java -Dcom.amazon.corretto.crypto.provider.useExternalLib=true",
                                         "java -XX:-AOTAdapterCaching")
                                 ::contains)
@@ -351,8 +338,7 @@ class LauncherTest {
         Result result = launch(environment, "jdk 17", "ls");
 
         assertThat(result.code()).as(result.output()).isZero();
-        assertThat(takeCalls())
-                .containsSubsequence("installed openjdk=99", "installed maven", "java ls");
+        assertThat(takeCalls()).containsSubsequence("installed openjdk=99", "installed maven", "java ls");
         assertThat(launch(environment, "jdk 17", "ls").output()).isEmpty();
     }
 
@@ -363,8 +349,7 @@ class LauncherTest {
         "dnf, dnf install -y java-99-openjdk-devel java-99-openjdk-jmods",
         "pacman, pacman -S --noconfirm jdk99-openjdk"
     })
-    void withoutConsentTheInstallCommandIsOnlyShown(String manager, String command)
-            throws Exception {
+    void withoutConsentTheInstallCommandIsOnlyShown(String manager, String command) throws Exception {
         Result result = launch(machineWithoutTools(manager), "jdk 17", "ls");
 
         assertThat(result.code()).isEqualTo(1);
@@ -377,16 +362,15 @@ class LauncherTest {
         Map<String, String> environment = machineWithoutTools("apt-get");
         script(tools.resolve("bare/apt-cache"), "#!/bin/sh\nexit 100\n");
 
-        assertThat(launch(environment, "jdk 17", "ls").output())
-                .contains("Temurin 99")
-                .doesNotContain("apt-get");
+        assertThat(launch(environment, "jdk 17", "ls").output()).contains("Temurin 99").doesNotContain("apt-get");
     }
 
-    /** Makes the launcher require a JDK that no machine has. PATH contains only basic programs and one stub package manager. */
+    /**
+     * Makes the launcher require a JDK that no machine has. PATH contains only basic programs and one stub package
+     * manager.
+     */
     private Map<String, String> machineWithoutTools(String manager) throws IOException {
-        script(
-                checkout.resolve("timenet"),
-                Files.readString(LAUNCHER).replace("required=25", "required=99"));
+        script(checkout.resolve("timenet"), Files.readString(LAUNCHER).replace("required=25", "required=99"));
         jdk(tools.resolve("jdk 99"), "99");
         Path bare = Files.createDirectories(tools.resolve("bare"));
         for (String name : "cat cp dirname find head id mkdir mv rm sed touch tr".split(" ", -1)) {
@@ -417,8 +401,7 @@ class LauncherTest {
         return finish(start(jdk, arguments));
     }
 
-    private Result launch(Map<String, String> environment, String jdk, String... arguments)
-            throws Exception {
+    private Result launch(Map<String, String> environment, String jdk, String... arguments) throws Exception {
         return finish(start(environment, jdk, arguments));
     }
 
@@ -426,13 +409,10 @@ class LauncherTest {
         return start(Map.of(), jdk, arguments);
     }
 
-    private Process start(Map<String, String> environment, String jdk, String... arguments)
-            throws IOException {
+    private Process start(Map<String, String> environment, String jdk, String... arguments) throws IOException {
         List<String> command =
-                Stream.concat(Stream.of(checkout.resolve(program).toString()), Stream.of(arguments))
-                        .toList();
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(tools.toFile()).redirectErrorStream(true);
+                Stream.concat(Stream.of(checkout.resolve(program).toString()), Stream.of(arguments)).toList();
+        ProcessBuilder builder = new ProcessBuilder(command).directory(tools.toFile()).redirectErrorStream(true);
         builder.environment().put("PATH", tools + ":/usr/bin:/bin");
         builder.environment().put("JAVA_HOME", tools.resolve(jdk).toString());
         builder.environment().put("CALLS", calls.toString());

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LibrariesPageTest {
     private static final Path PAGE = Path.of("../../docs/libraries.md");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-    private static final String IMPORTS =
-            "import java.net.*; import java.nio.file.*; import java.util.*;";
+    private static final String IMPORTS = "import java.net.*; import java.nio.file.*; import java.util.*;";
 
     @Test
     void everyExampleDoesWhatItSays(@TempDir Path folder) throws IOException {
@@ -32,9 +31,7 @@ class LibrariesPageTest {
                     EXAMPLE.matcher(
                                     Files.readString(PAGE)
                                             .replace(":24101", ":" + node.uri().getPort())
-                                            .replace(
-                                                    "testnet.yaml",
-                                                    "../../manifests/networks/testnet.yaml")
+                                            .replace("testnet.yaml", "../../manifests/networks/testnet.yaml")
                                             .replace("coins.wallet", folder + "/coins.wallet"))
                             .results()
                             .map((MatchResult found) -> found.group(1))
@@ -60,9 +57,7 @@ class LibrariesPageTest {
                 CompletionInfo next = shell.sourceCodeAnalysis().analyzeCompletion(left);
                 for (SnippetEvent event : shell.eval(next.source())) {
                     assertThat(event.exception()).as(next.source()).isNull();
-                    assertThat(
-                                    shell.diagnostics(event.snippet())
-                                            .map(found -> found.getMessage(null)))
+                    assertThat(shell.diagnostics(event.snippet()).map(found -> found.getMessage(null)))
                             .as(next.source())
                             .isEmpty();
                 }

@@ -27,8 +27,7 @@ class NightlyScriptTest {
         Result result = nightly("--only", "api-servers", "--may-skip", "^outages");
 
         assertThat(result.code()).isOne();
-        assertThat(result.output())
-                .contains("install micromamba", "list it in --may-skip", "1 of 1 parts failed");
+        assertThat(result.output()).contains("install micromamba", "list it in --may-skip", "1 of 1 parts failed");
     }
 
     @Test
@@ -43,12 +42,10 @@ class NightlyScriptTest {
 
     @ParameterizedTest
     @CsvSource({"2, 0, passed, 0", "0, 0, skipped, 1", "1, 1, skipped, 1"})
-    void aPartPassesOnlyIfAllItsTestsRan(int successful, int aborted, String outcome, int code)
-            throws Exception {
+    void aPartPassesOnlyIfAllItsTestsRan(int successful, int aborted, String outcome, int code) throws Exception {
         repository.tool(
                 "java",
-                "echo '[   %d tests aborted ]'; echo '[   %d tests successful ]'"
-                        .formatted(aborted, successful));
+                "echo '[   %d tests aborted ]'; echo '[   %d tests successful ]'".formatted(aborted, successful));
 
         Result result = nightly("--only", "^fuzz");
 

@@ -18,16 +18,15 @@ final class ScriptRepository {
     private final Path checkout;
     private final Path tools;
 
-    /** @param files those of this project to copy */
+    /**
+     * @param files those of this project to copy
+     */
     ScriptRepository(Path folder, String... files) throws IOException, InterruptedException {
         checkout = folder.resolve("a check out");
         tools = Files.createDirectories(folder.resolve("tools"));
         Files.createDirectories(checkout.resolve(".ci"));
         for (String name : files) {
-            Files.copy(
-                    Path.of("../..", name),
-                    checkout.resolve(name),
-                    StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(Path.of("../..", name), checkout.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
         write(".gitignore", ".timenet/\ntarget/\n");
         git("init --initial-branch=main");

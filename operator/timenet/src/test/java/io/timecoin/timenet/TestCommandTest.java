@@ -51,8 +51,7 @@ class TestCommandTest {
     private void module(String folder, String name, String dependency) throws IOException {
         repository.write(
                 folder + "/pom.xml",
-                "  <artifactId>%s</artifactId>\n      <artifactId>%s</artifactId>\n"
-                        .formatted(name, dependency));
+                "  <artifactId>%s</artifactId>\n      <artifactId>%s</artifactId>\n".formatted(name, dependency));
         repository.write(folder + "/src/test/java/a/" + name + "Test.java", "");
         repository.write(folder + "/src/test/java/a/Helper.java", "");
     }
@@ -62,9 +61,7 @@ class TestCommandTest {
         Result result = test("-o");
 
         assertThat(result.code()).isZero();
-        assertThat(result.output())
-                .startsWith("mvn -B -ntp -T 1.5C clean verify -o\n")
-                .contains("--slow adds");
+        assertThat(result.output()).startsWith("mvn -B -ntp -T 1.5C clean verify -o\n").contains("--slow adds");
     }
 
     @Test
@@ -92,11 +89,7 @@ class TestCommandTest {
     @Test
     void aModuleIsBuiltWithItsDependenciesAndTestedAlone() throws Exception {
         assertThat(test("lib/core/", "-o").output())
-                .contains(
-                        "-pl lib/core -am verify",
-                        "-Dtest=a.CoreTest ",
-                        "-Dit.test=none ",
-                        " -Pall -o\n");
+                .contains("-pl lib/core -am verify", "-Dtest=a.CoreTest ", "-Dit.test=none ", " -Pall -o\n");
     }
 
     @Test
@@ -104,20 +97,16 @@ class TestCommandTest {
         Result result = test("core");
 
         assertThat(result.code()).isEqualTo(2);
-        assertThat(result.output())
-                .contains("there is no module core", "    lib/core\n")
-                .doesNotContain("mvn");
+        assertThat(result.output()).contains("there is no module core", "    lib/core\n").doesNotContain("mvn");
     }
 
     @Test
     void slowKeepsTheBuildAndLintsEverything() throws Exception {
-        assertThat(test("--slow").output())
-                .startsWith("mvn -B -ntp -T 1.5C -Pslow,lint -Dbuilds.first=true verify\n");
+        assertThat(test("--slow").output()).startsWith("mvn -B -ntp -T 1.5C -Pslow,lint -Dbuilds.first=true verify\n");
     }
 
     @Test
-    void changedRunsAllUnitTestsOfWhatDiffersFromUpstreamAndTheQuickOnesOfItsDependents()
-            throws Exception {
+    void changedRunsAllUnitTestsOfWhatDiffersFromUpstreamAndTheQuickOnesOfItsDependents() throws Exception {
         repository.git("checkout --track -b work");
         repository.write("lib/core/src/main/java/A.java", "");
         repository.commit();
@@ -133,8 +122,7 @@ class TestCommandTest {
                                                 "-Dlint.modules=lib/core -DskipITs"),
                         quick ->
                                 assertThat(quick)
-                                        .contains(
-                                                "-pl app -am verify -Dtest=a.AppTest ", "-DskipITs")
+                                        .contains("-pl app -am verify -Dtest=a.AppTest ", "-DskipITs")
                                         .doesNotContain("-P"));
     }
 
@@ -142,8 +130,7 @@ class TestCommandTest {
     void changedCountsNewFilesAndIndirectDependents() throws Exception {
         repository.write("base/src/main/java/A.java", "");
 
-        assertThat(test("--changed", "HEAD").output())
-                .contains("-pl base ", "-pl lib/core,app,other ");
+        assertThat(test("--changed", "HEAD").output()).contains("-pl base ", "-pl lib/core,app,other ");
     }
 
     @Test
@@ -177,8 +164,7 @@ class TestCommandTest {
         repository.commit();
         repository.write("notes.txt", "");
 
-        assertThat(test("--changed", "HEAD").output())
-                .contains("-Dtest=a.BaseTest,a.CoreTest,a.OtherTest ");
+        assertThat(test("--changed", "HEAD").output()).contains("-Dtest=a.BaseTest,a.CoreTest,a.OtherTest ");
     }
 
     @Test
@@ -203,8 +189,7 @@ class TestCommandTest {
 
     @Test
     void withoutAChangeNothingRuns() throws Exception {
-        assertThat(test("--changed", "main"))
-                .isEqualTo(new Result(0, "timenet: nothing has changed since main\n"));
+        assertThat(test("--changed", "main")).isEqualTo(new Result(0, "timenet: nothing has changed since main\n"));
     }
 
     @Test
@@ -264,8 +249,7 @@ class TestCommandTest {
 
         assertThat(result.code()).isZero();
         assertThat(result.output())
-                .endsWith(
-                        "tag them \"slow\":\n12 s  a.QuickTest.long\n6 passed, 0 failed, 0 skipped\n");
+                .endsWith("tag them \"slow\":\n12 s  a.QuickTest.long\n6 passed, 0 failed, 0 skipped\n");
     }
 
     @Test
@@ -277,8 +261,7 @@ class TestCommandTest {
 
         assertThat(listed.code()).as(listed.output()).isZero();
         assertThat(unlisted.code()).isOne();
-        assertThat(unlisted.output())
-                .contains("Provide what these tests need:\na.TwoIT: no cluster\n");
+        assertThat(unlisted.output()).contains("Provide what these tests need:\na.TwoIT: no cluster\n");
     }
 
     private Path report(String testClass, String tests) throws IOException {

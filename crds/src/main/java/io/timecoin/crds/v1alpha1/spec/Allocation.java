@@ -11,8 +11,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 /** An output of the genesis block. */
 @ApiBlock
 public record Allocation(
-        @JsonPropertyDescription(
-                        "Address that receives the coins: TIME0… on Testnet, TIME1… on Mainnet.")
+        @JsonPropertyDescription("Address that receives the coins: TIME0… on Testnet, TIME1… on Mainnet.")
                 @Required
                 @Pattern("^TIME[01][1-9A-HJ-NP-Za-km-z]{32,33}$")
                 @Size(max = 38)

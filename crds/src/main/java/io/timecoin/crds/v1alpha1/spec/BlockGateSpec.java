@@ -16,14 +16,12 @@ public record BlockGateSpec(
                         "When to require new blocks. Auto: after every wave if the block interval is at most one minute, otherwise until a voter with the change has signed a block, and after the last wave.")
                 @Default("Auto")
                 BlockGateTiming when,
-        @JsonPropertyDescription(
-                        "Number of blocks by which the chain must advance after the wave is ready.")
+        @JsonPropertyDescription("Number of blocks by which the chain must advance after the wave is ready.")
                 @Default("2")
                 @Min(1)
                 @Max(1000)
                 Integer minAdvance,
-        @JsonPropertyDescription("Whether each upgraded masternode must be seen to sign a block.")
-                @Default("true")
+        @JsonPropertyDescription("Whether each upgraded masternode must be seen to sign a block.") @Default("true")
                 Boolean signedByUpgraded) {
 
     /** The value used when the field is omitted. */

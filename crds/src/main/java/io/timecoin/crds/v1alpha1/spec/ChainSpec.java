@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiBlock
 @ValidationRule(
-        value =
-                "!has(self.join) || duration(self.blockInterval.replace(' ', '')) == duration('10m')",
+        value = "!has(self.join) || duration(self.blockInterval.replace(' ', '')) == duration('10m')",
         fieldPath = ".blockInterval",
         message = "the genesis of the joined chain decides blockInterval: leave it out")
 @ValidationRule(
@@ -42,8 +41,7 @@ import org.jspecify.annotations.Nullable;
         value =
                 "has(self.join) == has(oldSelf.join) && (!has(self.join) || self.join.genesisHash == oldSelf.join.genesisHash)",
         fieldPath = ".join",
-        message =
-                "the chain of a network cannot change: create another network to join another chain")
+        message = "the chain of a network cannot change: create another network to join another chain")
 @ValidationRule(
         value =
                 "duration(self.blockInterval.replace(' ', '')) >= duration('1s') && duration(self.blockInterval.replace(' ', '')) <= duration('1h')",
@@ -68,8 +66,7 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".network",
         message = "network cannot change once the network exists")
 @ValidationRule(
-        value =
-                "duration(self.blockInterval.replace(' ', '')) == duration(oldSelf.blockInterval.replace(' ', ''))",
+        value = "duration(self.blockInterval.replace(' ', '')) == duration(oldSelf.blockInterval.replace(' ', ''))",
         fieldPath = ".blockInterval",
         message = "blockInterval cannot change once the network exists")
 @ValidationRule(

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Configures the web console. */
 @ApiBlock
 public record ConsoleSpec(
-        @JsonPropertyDescription("Whether to run the console behind the Service NAME-console.")
-                @Default("false")
+        @JsonPropertyDescription("Whether to run the console behind the Service NAME-console.") @Default("false")
                 boolean enabled,
         @JsonPropertyDescription(
                         "Host names that browsers use, such as that of an Ingress. The Service's names and localhost are always allowed.")
@@ -31,8 +30,7 @@ public record ConsoleSpec(
                         "Node selector, as in a Pod. Default: the node selector and node affinity of the first pool.")
                 @Size(max = 32)
                 @Nullable Map<String, @Size(max = 63) String> nodeSelector,
-        @JsonPropertyDescription("Tolerations, as in a Pod. Default: those of the first pool.")
-                @Size(max = 16)
+        @JsonPropertyDescription("Tolerations, as in a Pod. Default: those of the first pool.") @Size(max = 16)
                 @Nullable List<Toleration> tolerations) {
 
     /** The value used when the field is omitted. */
@@ -40,10 +38,7 @@ public record ConsoleSpec(
 
     public ConsoleSpec {
         hosts = hosts == null ? List.of() : List.copyOf(hosts);
-        nodeSelector =
-                nodeSelector == null
-                        ? null
-                        : Collections.unmodifiableMap(new LinkedHashMap<>(nodeSelector));
+        nodeSelector = nodeSelector == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(nodeSelector));
         tolerations = tolerations == null ? null : List.copyOf(tolerations);
     }
 

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Configures how a port of the masternodes is exposed. */
 @ApiBlock
 public record EndpointSpec(
-        @JsonPropertyDescription("The Service that exposes this port.") @Default("{}")
-                ServiceSpec service,
+        @JsonPropertyDescription("The Service that exposes this port.") @Default("{}") ServiceSpec service,
         @JsonPropertyDescription(
                         "For rpc, on a cluster only: the port also serves TLS, and accepts client tokens only over TLS. Needs nodes of 1.1.0 or newer.")
                 @Nullable TlsSpec tls) {

@@ -25,8 +25,7 @@ public record EnvSetting(
                 @Pattern("^[A-Z_][A-Z0-9_]*$")
                 @Size(max = 63)
                 String name,
-        @JsonPropertyDescription("Value of the variable.") @Default("\"\"") @Size(max = 1024)
-                String value,
+        @JsonPropertyDescription("Value of the variable.") @Default("\"\"") @Size(max = 1024) String value,
         @JsonPropertyDescription(
                         "Source of the value, as in a Pod: a Secret key, a ConfigMap key or a Pod field. Kubernetes only.")
                 @Nullable EnvVarSource valueFrom) {

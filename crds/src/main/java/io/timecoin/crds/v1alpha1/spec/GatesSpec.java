@@ -21,11 +21,9 @@ import io.timecoin.crds.v1alpha1.TimeSpan;
         fieldPath = ".interval",
         message = "interval must be from 100ms to 10m")
 public record GatesSpec(
-        @JsonPropertyDescription("The handshake and stability gates.") @Default("{}")
-                HandshakeGateSpec handshakes,
+        @JsonPropertyDescription("The handshake and stability gates.") @Default("{}") HandshakeGateSpec handshakes,
         @JsonPropertyDescription("The blocks gate.") @Default("{}") BlockGateSpec blocks,
-        @JsonPropertyDescription(
-                        "Number of blocks by which an upgraded masternode may lag behind the network.")
+        @JsonPropertyDescription("Number of blocks by which an upgraded masternode may lag behind the network.")
                 @Default("1")
                 @Min(0)
                 @Max(1000)
@@ -35,10 +33,7 @@ public record GatesSpec(
                 @Size(max = TimeSpan.MAX_LENGTH)
                 @Pattern(TimeSpan.PATTERN)
                 TimeSpan interval,
-        @JsonPropertyDescription("Number of consecutive samples that must pass.")
-                @Default("3")
-                @Min(1)
-                @Max(100)
+        @JsonPropertyDescription("Number of consecutive samples that must pass.") @Default("3") @Min(1) @Max(100)
                 Integer samples) {
 
     /** The value used when the field is omitted. */

@@ -14,8 +14,7 @@ import io.timecoin.crds.v1alpha1.TimeSpan;
 /** Configures the rollout gates that check handshakes and connection stability. */
 @ApiBlock
 public record HandshakeGateSpec(
-        @JsonPropertyDescription(
-                        "Share of the handshakes started within stableFor that must have completed.")
+        @JsonPropertyDescription("Share of the handshakes started within stableFor that must have completed.")
                 @Default("100%")
                 @Pattern(Percent.PATTERN)
                 @Size(max = 4)

@@ -17,18 +17,13 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".labels",
         message = "each label needs a valid key" + InheritedMetadata.NOT_RESERVED)
 @ValidationRule(
-        value =
-                "!has(self.annotations) || self.annotations.all(k, "
-                        + InheritedMetadata.IS_ALLOWED
-                        + ")",
+        value = "!has(self.annotations) || self.annotations.all(k, " + InheritedMetadata.IS_ALLOWED + ")",
         fieldPath = ".annotations",
         message = "each annotation needs a valid key" + InheritedMetadata.NOT_RESERVED)
 public record InheritedMetadata(
-        @JsonPropertyDescription("Labels. Those of a pool take precedence on its Pods.")
-                @Size(max = 32)
+        @JsonPropertyDescription("Labels. Those of a pool take precedence on its Pods.") @Size(max = 32)
                 Map<String, @Pattern("^(" + NAME + ")?$") @Size(max = 63) String> labels,
-        @JsonPropertyDescription("Annotations. Those of a pool or Service take precedence there.")
-                @Size(max = 32)
+        @JsonPropertyDescription("Annotations. Those of a pool or Service take precedence there.") @Size(max = 32)
                 Map<String, @Size(max = 1024) String> annotations) {
     /** No labels and no annotations. */
     public static final InheritedMetadata NONE = new InheritedMetadata(Map.of(), Map.of());

@@ -33,8 +33,7 @@ import org.jspecify.annotations.Nullable;
         value =
                 "!has(self.volumes) || !self.volumes.exists(v, v.name in ['data', 'genesis', 'key', 'peers', 'settings', 'tmp'])",
         fieldPath = ".volumes",
-        message =
-                "data, genesis, key, peers, settings and tmp are reserved volume names: choose another name")
+        message = "data, genesis, key, peers, settings and tmp are reserved volume names: choose another name")
 @ValidationRule(
         value = "!has(self.initContainers) || !self.initContainers.exists(c, c.name == 'node')",
         fieldPath = ".initContainers",
@@ -44,11 +43,9 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".collateralAddress",
         message = "tiers None and Free lock no collateral: remove collateralAddress")
 @ValidationRule(
-        value =
-                "!has(self.collateralAddress) || !self.collateralAddress.contains('ChangeThisToYourAddress')",
+        value = "!has(self.collateralAddress) || !self.collateralAddress.contains('ChangeThisToYourAddress')",
         fieldPath = ".collateralAddress",
-        message =
-                "nobody has the key of this placeholder: use an address from time-cli wallet addresses")
+        message = "nobody has the key of this placeholder: use an address from time-cli wallet addresses")
 public record MasternodePool(
         @JsonPropertyDescription(
                         "Name of the pool, unique in the network. Its masternodes are named <network>-<name>-<ordinal>.")
@@ -60,10 +57,7 @@ public record MasternodePool(
                         "Tier of the masternodes; Free only on Testnet. None: RPC-only nodes, which follow the chain and serve it, never vote and need no collateral.")
                 @Required
                 Tier tier,
-        @JsonPropertyDescription("Number of masternodes in the pool.")
-                @Default("1")
-                @Min(0)
-                @Max(1000)
+        @JsonPropertyDescription("Number of masternodes in the pool.") @Default("1") @Min(0) @Max(1000)
                 Integer replicas,
         @JsonPropertyDescription(
                         "Address that receives the rewards, registered with each masternode. Default: the address of the masternode's own key.")
@@ -73,31 +67,26 @@ public record MasternodePool(
         @JsonPropertyDescription(
                         "Secret with existing keys to use instead of generated ones: one entry per masternode, named by its ordinal.")
                 @Nullable SecretRef keySecretRef,
-        @JsonPropertyDescription("Persistent volume of each masternode.") @Default("{}")
-                StorageSpec storage,
+        @JsonPropertyDescription("Persistent volume of each masternode.") @Default("{}") StorageSpec storage,
         @JsonPropertyDescription(
                         "CPU and memory, as in a Pod. If empty, the operator sets default requests and a memory limit.")
                 @Default("{}")
                 ResourceRequirements resources,
-        @JsonPropertyDescription("Additional Pod labels.") @Size(max = 32)
-                Map<String, @Size(max = 63) String> labels,
+        @JsonPropertyDescription("Additional Pod labels.") @Size(max = 32) Map<String, @Size(max = 63) String> labels,
         @JsonPropertyDescription("Additional Pod annotations.") @Size(max = 32)
                 Map<String, @Size(max = 1024) String> annotations,
         @JsonPropertyDescription("Node selector, as in a Pod.") @Size(max = 32)
                 Map<String, @Size(max = 63) String> nodeSelector,
-        @JsonPropertyDescription("Tolerations, as in a Pod.") @Size(max = 16)
-                List<Toleration> tolerations,
+        @JsonPropertyDescription("Tolerations, as in a Pod.") @Size(max = 16) List<Toleration> tolerations,
         @JsonPropertyDescription("Affinity of the Pods, as in a Pod.") @Nullable Affinity affinity,
-        @JsonPropertyDescription("Priority class of the Pods.") @Size(max = 253)
-                @Nullable String priorityClassName,
+        @JsonPropertyDescription("Priority class of the Pods.") @Size(max = 253) @Nullable String priorityClassName,
         @JsonPropertyDescription(
                         "Topology spread constraints, as in a Pod. Default: spread over hosts and zones with ScheduleAnyway.")
                 @Size(max = 8)
                 List<TopologySpreadConstraint> topologySpreadConstraints,
         @JsonPropertyDescription("Environment variables, which set node settings.") @Size(max = 32)
                 List<EnvSetting> env,
-        @JsonPropertyDescription(
-                        "Pod security context. Default: user 65532, or the namespace's user on OpenShift.")
+        @JsonPropertyDescription("Pod security context. Default: user 65532, or the namespace's user on OpenShift.")
                 @Nullable PodSecurityContext podSecurityContext,
         @JsonPropertyDescription(
                         "Secrets and ConfigMaps to read environment variables from, as in a Pod. env takes precedence.")
@@ -108,12 +97,9 @@ public record MasternodePool(
                 @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
                 @Size(max = 253)
                 @Nullable String serviceAccountName,
-        @JsonPropertyDescription(
-                        "Additional volumes, as in a Pod (kubectl explain pod.spec.volumes).")
-                @Size(max = 32)
+        @JsonPropertyDescription("Additional volumes, as in a Pod (kubectl explain pod.spec.volumes).") @Size(max = 32)
                 List<Volume> volumes,
-        @JsonPropertyDescription("Additional volume mounts of the node container, as in a Pod.")
-                @Size(max = 32)
+        @JsonPropertyDescription("Additional volume mounts of the node container, as in a Pod.") @Size(max = 32)
                 List<VolumeMount> volumeMounts,
         @JsonPropertyDescription(
                         "Init containers, as in a Pod (kubectl explain pod.spec.initContainers). With restartPolicy: Always they are sidecars, which start before the node and stop after it.")
@@ -131,23 +117,12 @@ public record MasternodePool(
         replicas = requireNonNullElse(replicas, 1);
         storage = requireNonNullElse(storage, StorageSpec.DEFAULT);
         resources = requireNonNullElse(resources, new ResourceRequirements());
-        labels =
-                labels == null
-                        ? Map.of()
-                        : Collections.unmodifiableMap(new LinkedHashMap<>(labels));
-        annotations =
-                annotations == null
-                        ? Map.of()
-                        : Collections.unmodifiableMap(new LinkedHashMap<>(annotations));
-        nodeSelector =
-                nodeSelector == null
-                        ? Map.of()
-                        : Collections.unmodifiableMap(new LinkedHashMap<>(nodeSelector));
+        labels = labels == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(labels));
+        annotations = annotations == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(annotations));
+        nodeSelector = nodeSelector == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(nodeSelector));
         tolerations = tolerations == null ? List.of() : List.copyOf(tolerations);
         topologySpreadConstraints =
-                topologySpreadConstraints == null
-                        ? List.of()
-                        : List.copyOf(topologySpreadConstraints);
+                topologySpreadConstraints == null ? List.of() : List.copyOf(topologySpreadConstraints);
         env = env == null ? List.of() : List.copyOf(env);
         envFrom = envFrom == null ? List.of() : List.copyOf(envFrom);
         volumes = volumes == null ? List.of() : List.copyOf(volumes);

@@ -12,12 +12,10 @@ import java.util.Map;
 /** Configures the Prometheus integration. */
 @ApiBlock
 public record MonitoringSpec(
-        @JsonPropertyDescription(
-                        "Whether to create a ServiceMonitor. Requires the Prometheus operator.")
+        @JsonPropertyDescription("Whether to create a ServiceMonitor. Requires the Prometheus operator.")
                 @Default("false")
                 boolean serviceMonitor,
-        @JsonPropertyDescription(
-                        "Additional ServiceMonitor labels for your Prometheus to select, such as release.")
+        @JsonPropertyDescription("Additional ServiceMonitor labels for your Prometheus to select, such as release.")
                 @Size(max = 32)
                 Map<String, @Size(max = 63) String> labels) {
 
@@ -25,10 +23,7 @@ public record MonitoringSpec(
     public static final MonitoringSpec DEFAULT = Defaults.of(MonitoringSpec.class);
 
     public MonitoringSpec {
-        labels =
-                labels == null
-                        ? Map.of()
-                        : Collections.unmodifiableMap(new LinkedHashMap<>(labels));
+        labels = labels == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     }
 
     /**

@@ -10,8 +10,7 @@ import io.timecoin.crds.v1alpha1.Defaults;
 /** Configures the NetworkPolicy that restricts access to the masternodes. */
 @ApiBlock
 public record NetworkPolicySpec(
-        @JsonPropertyDescription("Whether to create a NetworkPolicy.") @Default("true")
-                Boolean enabled) {
+        @JsonPropertyDescription("Whether to create a NetworkPolicy.") @Default("true") Boolean enabled) {
 
     /** The value used when the field is omitted. */
     public static final NetworkPolicySpec DEFAULT = Defaults.of(NetworkPolicySpec.class);

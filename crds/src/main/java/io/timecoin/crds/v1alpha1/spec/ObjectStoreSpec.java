@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Locates backups in an S3-compatible object store, and names the credentials for it. */
 @ApiBlock
 public record ObjectStoreSpec(
-        @JsonPropertyDescription(
-                        "Bucket and optional prefix, such as s3://backups/testnet. The bucket must exist.")
+        @JsonPropertyDescription("Bucket and optional prefix, such as s3://backups/testnet. The bucket must exist.")
                 @Required
                 @Pattern("^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$")
                 @Size(max = 512)
@@ -24,8 +23,7 @@ public record ObjectStoreSpec(
                         "^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\\[[0-9A-Fa-f:]+\\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$")
                 @Size(max = 512)
                 @Nullable String endpoint,
-        @JsonPropertyDescription(
-                        "Region of the bucket. Default: that of the workload identity, or us-east-1.")
+        @JsonPropertyDescription("Region of the bucket. Default: that of the workload identity, or us-east-1.")
                 @Pattern("^[-_A-Za-z0-9]+$")
                 @Size(max = 63)
                 @Nullable String region,
@@ -34,8 +32,7 @@ public record ObjectStoreSpec(
                 @Pattern("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
                 @Size(max = 253)
                 @Nullable String credentialsSecret,
-        @JsonPropertyDescription(
-                        "Secret with ca.crt, the certificate authorities to trust instead of the public ones.")
+        @JsonPropertyDescription("Secret with ca.crt, the certificate authorities to trust instead of the public ones.")
                 @Pattern("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
                 @Size(max = 253)
                 @Nullable String caSecret,
@@ -47,8 +44,7 @@ public record ObjectStoreSpec(
         @JsonPropertyDescription(
                         "true puts the bucket in the path of URLs, false in the host name (virtual-hosted style). Default: true with an endpoint, false for Amazon S3.")
                 @Nullable Boolean forcePathStyle,
-        @JsonPropertyDescription(
-                        "HTTP proxy for requests to the store and to AWS STS. Default: none.")
+        @JsonPropertyDescription("HTTP proxy for requests to the store and to AWS STS. Default: none.")
                 @Nullable ProxySpec proxy) {
     public ObjectStoreSpec {
         requireNonNull(url, "objectStore.url");

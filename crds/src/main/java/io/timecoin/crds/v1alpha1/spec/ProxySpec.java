@@ -18,8 +18,7 @@ public record ProxySpec(
                 @Pattern("^http://([A-Za-z0-9][-.A-Za-z0-9]*|\\[[0-9A-Fa-f:]+\\]):[0-9]{1,5}/?$")
                 @Size(max = 512)
                 String url,
-        @JsonPropertyDescription(
-                        "Secret with username and password, for a proxy that needs Basic authentication.")
+        @JsonPropertyDescription("Secret with username and password, for a proxy that needs Basic authentication.")
                 @Pattern("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
                 @Size(max = 253)
                 @Nullable String credentialsSecret) {

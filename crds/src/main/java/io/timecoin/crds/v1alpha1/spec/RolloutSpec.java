@@ -23,14 +23,12 @@ import org.jspecify.annotations.Nullable;
         value =
                 "type(self.maxUnavailable) == int ? self.maxUnavailable >= 1 && self.maxUnavailable <= 1000 : self.maxUnavailable == 'Quorum' || self.maxUnavailable.matches('^(100|[1-9][0-9]?)%$')",
         fieldPath = ".maxUnavailable",
-        message =
-                "maxUnavailable must be Quorum, a number from 1 to 1000, or a percentage from 1% to 100%")
+        message = "maxUnavailable must be Quorum, a number from 1 to 1000, or a percentage from 1% to 100%")
 @ValidationRule(
         value =
                 "duration(self.progressDeadline.replace(' ', '')) >= duration('1s') && duration(self.progressDeadline.replace(' ', '')) > duration(self.gates.handshakes.stableFor.replace(' ', ''))",
         fieldPath = ".progressDeadline",
-        message =
-                "progressDeadline must be 1s or more and longer than gates.handshakes.stableFor: no wave could pass")
+        message = "progressDeadline must be 1s or more and longer than gates.handshakes.stableFor: no wave could pass")
 @ValidationRule(
         value =
                 "((!has(self.promotion) || self.promotion == 'Automatic') && (!has(self.soak) || duration(self.soak.replace(' ', '')) == duration('0s'))) || (self.canary >= 1 && self.strategy != 'AllAtOnce')",
@@ -52,21 +50,18 @@ public record RolloutSpec(
                 @Min(0)
                 @Max(1000)
                 @Nullable Integer reserve,
-        @JsonPropertyDescription(
-                        "Number of masternodes to upgrade and check before the first wave.")
+        @JsonPropertyDescription("Number of masternodes to upgrade and check before the first wave.")
                 @Default("0")
                 @Min(0)
                 @Max(1000)
                 int canary,
-        @JsonPropertyDescription("Health checks that must pass after each wave.") @Default("{}")
-                GatesSpec gates,
+        @JsonPropertyDescription("Health checks that must pass after each wave.") @Default("{}") GatesSpec gates,
         @JsonPropertyDescription("Time allowed for a wave to pass its gates.")
                 @Default("10m")
                 @Size(max = TimeSpan.MAX_LENGTH)
                 @Pattern(TimeSpan.PATTERN)
                 TimeSpan progressDeadline,
-        @JsonPropertyDescription("Action to take when a wave fails.") @Default("Rollback")
-                FailureAction onFailure,
+        @JsonPropertyDescription("Action to take when a wave fails.") @Default("Rollback") FailureAction onFailure,
         @JsonPropertyDescription(
                         "Pauses the rollout: no masternode is replaced, deadlines are suspended, and the status shows the plan. To end the pause, run timenet resume or set this to false.")
                 @Default("false")
@@ -75,10 +70,7 @@ public record RolloutSpec(
                         "Any new value rolls out the same spec again, to restart the masternodes or retry a failed revision.")
                 @Size(max = 64)
                 @Nullable String restartAt,
-        @JsonPropertyDescription("Number of past rollouts to keep in the status.")
-                @Default("10")
-                @Min(0)
-                @Max(100)
+        @JsonPropertyDescription("Number of past rollouts to keep in the status.") @Default("10") @Min(0) @Max(100)
                 Integer historyLimit,
         @JsonPropertyDescription(
                         "Maintenance window in which waves may start. Ignored by rollbacks, on a halted chain, and by changes that stop no live masternode. Default: any time.")

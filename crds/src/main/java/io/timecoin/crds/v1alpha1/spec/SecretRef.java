@@ -10,8 +10,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 /** A Secret in the namespace of the network. */
 @ApiBlock
 public record SecretRef(
-        @JsonPropertyDescription("Name of the Secret.") @Required @Size(min = 1, max = 253)
-                String name) {
+        @JsonPropertyDescription("Name of the Secret.") @Required @Size(min = 1, max = 253) String name) {
 
     public SecretRef {
         requireNonNull(name, "name of a Secret");

@@ -20,11 +20,9 @@ public record ServiceSpec(
         @JsonPropertyDescription("Type of the Service.") @Default("ClusterIP") ServiceType type,
         @JsonPropertyDescription("Annotations of the Service.") @Size(max = 32)
                 Map<String, @Size(max = 1024) String> annotations,
-        @JsonPropertyDescription(
-                        "CIDR ranges allowed to use the load balancer, such as 203.0.113.0/24. Default: all.")
+        @JsonPropertyDescription("CIDR ranges allowed to use the load balancer, such as 203.0.113.0/24. Default: all.")
                 @Size(max = 32)
-                List<@Pattern("^[0-9a-fA-F.:]+/[0-9]{1,3}$") @Size(max = 49) String>
-                        loadBalancerSourceRanges,
+                List<@Pattern("^[0-9a-fA-F.:]+/[0-9]{1,3}$") @Size(max = 49) String> loadBalancerSourceRanges,
         @JsonPropertyDescription(
                         "P2P only: creates one Service per masternode instead of a shared one. Their addresses are advertised to peers and in the join string. Default: false.")
                 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
@@ -35,14 +33,8 @@ public record ServiceSpec(
 
     public ServiceSpec {
         type = requireNonNullElse(type, ServiceType.CLUSTER_IP);
-        annotations =
-                annotations == null
-                        ? Map.of()
-                        : Collections.unmodifiableMap(new LinkedHashMap<>(annotations));
-        loadBalancerSourceRanges =
-                loadBalancerSourceRanges == null
-                        ? List.of()
-                        : List.copyOf(loadBalancerSourceRanges);
+        annotations = annotations == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(annotations));
+        loadBalancerSourceRanges = loadBalancerSourceRanges == null ? List.of() : List.copyOf(loadBalancerSourceRanges);
     }
 
     /**

@@ -23,8 +23,7 @@ public record StorageSpec(
                 @Pattern(StorageSpec.QUANTITY)
                 @Size(max = 12)
                 String size,
-        @JsonPropertyDescription(
-                        "Storage class. Default: the cluster's default class. Immutable once the pool exists.")
+        @JsonPropertyDescription("Storage class. Default: the cluster's default class. Immutable once the pool exists.")
                 @Size(max = 253)
                 @Nullable String storageClassName,
         @JsonPropertyDescription(
@@ -50,8 +49,7 @@ public record StorageSpec(
      * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
      */
     @Deprecated(since = "1.5.0")
-    public StorageSpec(
-            String size, @Nullable String storageClassName, @Nullable ReclaimPolicy reclaim) {
+    public StorageSpec(String size, @Nullable String storageClassName, @Nullable ReclaimPolicy reclaim) {
         this(size, storageClassName, reclaim, null);
     }
 

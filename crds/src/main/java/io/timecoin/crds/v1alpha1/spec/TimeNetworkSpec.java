@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
         value =
                 "has(self.chain.join) || has(self.recovery) || self.masternodes.map(p, p.tier == 'None' ? 0 : p.replicas).sum() >= 3",
         fieldPath = ".masternodes",
-        message =
-                "a network needs 3 masternodes or more in all pools together, not counting tier None")
+        message = "a network needs 3 masternodes or more in all pools together, not counting tier None")
 @ValidationRule(
         value = "!has(self.chain.join) || self.masternodes.map(p, p.replicas).sum() >= 1",
         fieldPath = ".masternodes",
@@ -58,11 +57,9 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".masternodes",
         message = "collateralAddress begins with TIME0 on Testnet and with TIME1 on Mainnet")
 @ValidationRule(
-        value =
-                "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || p.tier == o.tier))",
+        value = "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || p.tier == o.tier))",
         fieldPath = ".masternodes",
-        message =
-                "tier of a pool cannot change: its collateral is on the chain; add a pool and shrink this one")
+        message = "tier of a pool cannot change: its collateral is on the chain; add a pool and shrink this one")
 @ValidationRule(
         value =
                 "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || (has(p.rewardAddress) == has(o.rewardAddress) && (!has(p.rewardAddress) || p.rewardAddress == o.rewardAddress))))",
@@ -79,8 +76,7 @@ import org.jspecify.annotations.Nullable;
         value =
                 "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || (has(p.storage.storageClassName) == has(o.storage.storageClassName) && (!has(p.storage.storageClassName) || p.storage.storageClassName == o.storage.storageClassName))))",
         fieldPath = ".masternodes",
-        message =
-                "storageClassName of a pool cannot change: add a pool with the new class and shrink this one")
+        message = "storageClassName of a pool cannot change: add a pool with the new class and shrink this one")
 @ValidationRule(
         value =
                 "(self.rpc.service.type == 'LoadBalancer' || !has(self.rpc.service.loadBalancerSourceRanges)) && (self.p2p.service.type == 'LoadBalancer' || !has(self.p2p.service.loadBalancerSourceRanges))",
@@ -96,8 +92,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.restore) || !self.restore.rewind || !has(self.chain.join)",
         fieldPath = ".restore.rewind",
-        message =
-                "a joined chain continues with the masternodes of other owners: set rewind to false")
+        message = "a joined chain continues with the masternodes of other owners: set rewind to false")
 @ValidationRule(
         value = "!has(oldSelf.recovery) || !has(oldSelf.recovery.accepted)  || has(self.recovery)",
         fieldPath = ".recovery",
@@ -111,28 +106,21 @@ public record TimeNetworkSpec(
                 String image,
         @JsonPropertyDescription("Image pull policy, as in a Pod.") @Default("IfNotPresent")
                 ImagePullPolicy imagePullPolicy,
-        @JsonPropertyDescription("Image pull secrets, as in a Pod.") @Size(max = 16)
-                List<SecretRef> imagePullSecrets,
-        @JsonPropertyDescription("Chain parameters. Immutable once the network exists.") @Required
-                ChainSpec chain,
+        @JsonPropertyDescription("Image pull secrets, as in a Pod.") @Size(max = 16) List<SecretRef> imagePullSecrets,
+        @JsonPropertyDescription("Chain parameters. Immutable once the network exists.") @Required ChainSpec chain,
         @JsonPropertyDescription(
                         "Pools of identical masternodes: at least three masternodes in total, or one with chain.join.")
                 @Required
                 @Size(min = 1, max = 16)
                 List<MasternodePool> masternodes,
-        @JsonPropertyDescription(
-                        "Additional peers outside this network, such as seeds or reference nodes.")
+        @JsonPropertyDescription("Additional peers outside this network, such as seeds or reference nodes.")
                 @Size(max = 64)
                 List<Peer> peers,
-        @JsonPropertyDescription("How changes are rolled out to the masternodes.") @Default("{}")
-                RolloutSpec rollout,
-        @JsonPropertyDescription("The RPC port: JSON-RPC, status, metrics.") @Default("{}")
-                EndpointSpec rpc,
+        @JsonPropertyDescription("How changes are rolled out to the masternodes.") @Default("{}") RolloutSpec rollout,
+        @JsonPropertyDescription("The RPC port: JSON-RPC, status, metrics.") @Default("{}") EndpointSpec rpc,
         @JsonPropertyDescription("The peer-to-peer port.") @Default("{}") EndpointSpec p2p,
-        @JsonPropertyDescription("Prometheus integration.") @Default("{}")
-                MonitoringSpec monitoring,
-        @JsonPropertyDescription("NetworkPolicy for the masternodes.") @Default("{}")
-                NetworkPolicySpec networkPolicy,
+        @JsonPropertyDescription("Prometheus integration.") @Default("{}") MonitoringSpec monitoring,
+        @JsonPropertyDescription("NetworkPolicy for the masternodes.") @Default("{}") NetworkPolicySpec networkPolicy,
         @JsonPropertyDescription(
                         "Stops all masternodes and keeps their volumes, keys and chain. Set it to false to resume.")
                 @Default("false")
@@ -140,15 +128,12 @@ public record TimeNetworkSpec(
         @JsonPropertyDescription(
                         "Masternodes to stop for repair, such as gold-0. Each stops once the quorum can tolerate it and keeps its volume. Remove it from the list to start it again.")
                 @Size(max = 64)
-                List<@Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?-[0-9]+$") @Size(max = 63) String>
-                        hibernate,
-        @JsonPropertyDescription("Scheduled backups of the chain. Kubernetes only.")
-                @Nullable BackupSpec backup,
+                List<@Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?-[0-9]+$") @Size(max = 63) String> hibernate,
+        @JsonPropertyDescription("Scheduled backups of the chain. Kubernetes only.") @Nullable BackupSpec backup,
         @JsonPropertyDescription(
                         "Backup from which a new network starts. Kubernetes only; ignored if the network has volumes.")
                 @Nullable RestoreSpec restore,
-        @JsonPropertyDescription("The web console on Kubernetes. A local network always has one.")
-                @Default("{}")
+        @JsonPropertyDescription("The web console on Kubernetes. A local network always has one.") @Default("{}")
                 ConsoleSpec console,
         @JsonPropertyDescription(
                         "Node IDs of other owners' masternodes that this network's voters vote to seat. The network's own masternodes are always endorsed. Changing the list restarts nothing, and removing an ID does not take a seat away.")

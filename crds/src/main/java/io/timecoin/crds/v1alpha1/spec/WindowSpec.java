@@ -25,16 +25,14 @@ import java.util.List;
         fieldPath = ".timeZone",
         message = "timeZone must be UTC or a name such as Europe/Berlin")
 public record WindowSpec(
-        @JsonPropertyDescription("Days on which the window opens. Default: every day.")
-                @Size(max = 7)
+        @JsonPropertyDescription("Days on which the window opens. Default: every day.") @Size(max = 7)
                 List<Weekday> days,
         @JsonPropertyDescription("Time of day at which the window opens, such as 22:00.")
                 @Required
                 @Pattern("^([01][0-9]|2[0-3]):[0-5][0-9]$")
                 @Size(max = 5)
                 String start,
-        @JsonPropertyDescription(
-                        "Length of the window, from 1m to 24h. It may extend into the next day.")
+        @JsonPropertyDescription("Length of the window, from 1m to 24h. It may extend into the next day.")
                 @Required
                 @Size(max = TimeSpan.MAX_LENGTH)
                 @Pattern(TimeSpan.PATTERN)

@@ -11,14 +11,12 @@ import org.jspecify.annotations.Nullable;
 @ApiBlock
 public record ChainMemberStatus(
         @JsonPropertyDescription("Node ID, 64 hex digits.") @Required String nodeId,
-        @JsonPropertyDescription("Name of the masternode; not unique across owners.")
-                @Nullable String name,
+        @JsonPropertyDescription("Name of the masternode; not unique across owners.") @Nullable String name,
         @JsonPropertyDescription("Whether it belongs to this network.") boolean here,
         @JsonPropertyDescription("Whether this network's nodes see it as live.") boolean live,
         @JsonPropertyDescription("Version that it runs, if known.") @Nullable String version,
         @JsonPropertyDescription("Whether others run a newer version.") boolean outdated,
-        @JsonPropertyDescription(
-                        "What it waits for, if it is delaying its shutdown to protect the quorum.")
+        @JsonPropertyDescription("What it waits for, if it is delaying its shutdown to protect the quorum.")
                 @Nullable String waitsToStop) {
 
     public ChainMemberStatus {

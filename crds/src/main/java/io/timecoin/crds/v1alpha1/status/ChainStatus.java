@@ -14,32 +14,24 @@ public record ChainStatus(
         @JsonPropertyDescription("Hash of the newest block.") @Nullable String headHash,
         @JsonPropertyDescription("Slot time of the newest block.") @SchemaFrom(type = String.class)
                 @Nullable Instant lastBlockTime,
-        @JsonPropertyDescription("When the height was last seen to increase.")
-                @SchemaFrom(type = String.class)
+        @JsonPropertyDescription("When the height was last seen to increase.") @SchemaFrom(type = String.class)
                 @Nullable Instant advancedAt,
-        @JsonPropertyDescription(
-                        "Number of voters, which the quorum is counted from. Standbys are in seats.")
+        @JsonPropertyDescription("Number of voters, which the quorum is counted from. Standbys are in seats.")
                 int members,
         @JsonPropertyDescription("Number of votes that a block needs.") int quorum,
         @JsonPropertyDescription("When the quorum was lost.") @SchemaFrom(type = String.class)
                 @Nullable Instant quorumLostSince,
-        @JsonPropertyDescription(
-                        "Number of missed slots, as reported by most nodes. It never falls.")
-                long missedSlots,
+        @JsonPropertyDescription("Number of missed slots, as reported by most nodes. It never falls.") long missedSlots,
         @JsonPropertyDescription("Join string of the chain.") @Nullable String join,
         @JsonPropertyDescription("Number of live voters, of all owners.") int live,
-        @JsonPropertyDescription("Number of masternodes that run an older version than others.")
-                int outdated,
+        @JsonPropertyDescription("Number of masternodes that run an older version than others.") int outdated,
         @JsonPropertyDescription(
                         "Voters of all owners. Above 60, lists at most 100 that are down, waiting to stop or outdated.")
                 List<ChainMemberStatus> masternodes,
-        @JsonPropertyDescription("The active rule set and any pending protocol upgrade.")
-                @Nullable RulesStatus rules,
-        @JsonPropertyDescription(
-                        "Number of this network's masternodes that are registered, with or without a seat.")
+        @JsonPropertyDescription("The active rule set and any pending protocol upgrade.") @Nullable RulesStatus rules,
+        @JsonPropertyDescription("Number of this network's masternodes that are registered, with or without a seat.")
                 int registered,
-        @JsonPropertyDescription("Voting seats and standbys; absent before rule set 3.")
-                @Nullable SeatsStatus seats,
+        @JsonPropertyDescription("Voting seats and standbys; absent before rule set 3.") @Nullable SeatsStatus seats,
         @JsonPropertyDescription(
                         "Present while the chain decides overdue slots. BlocksAdvancing says how long that takes.")
                 @Nullable CatchUpStatus catchUp) {
@@ -160,10 +152,7 @@ public record ChainStatus(
 
     /** Returns a copy with these masternodes and rule sets. */
     public ChainStatus withMasternodes(
-            int live,
-            int outdated,
-            List<ChainMemberStatus> masternodes,
-            @Nullable RulesStatus rules) {
+            int live, int outdated, List<ChainMemberStatus> masternodes, @Nullable RulesStatus rules) {
         return new ChainStatus(
                 height,
                 headHash,
@@ -240,16 +229,7 @@ public record ChainStatus(
             int quorum,
             @Nullable Instant quorumLostSince,
             long missedSlots) {
-        this(
-                height,
-                headHash,
-                lastBlockTime,
-                advancedAt,
-                members,
-                quorum,
-                quorumLostSince,
-                missedSlots,
-                null);
+        this(height, headHash, lastBlockTime, advancedAt, members, quorum, quorumLostSince, missedSlots, null);
     }
 
     /** Returns the status of a head and its quorum. The {@code with} methods add the join string, rules and seats. */

@@ -14,15 +14,11 @@ public record CollateralStatus(
         @JsonPropertyDescription("Public key of the masternode.") @Required String publicKey,
         @JsonPropertyDescription("Address that owns the collateral.") @Required String address,
         @JsonPropertyDescription("Amount in TIME.") @Required String amount,
-        @JsonPropertyDescription("The registration transaction, whose output 0 is the collateral.")
-                @Required
+        @JsonPropertyDescription("The registration transaction, whose output 0 is the collateral.") @Required
                 String txid,
-        @JsonPropertyDescription(
-                        "Locked while the masternode is registered with it, then Released.")
-                @Required
+        @JsonPropertyDescription("Locked while the masternode is registered with it, then Released.") @Required
                 CollateralState state,
-        @JsonPropertyDescription(
-                        "How the owner spends released collateral, or why the state may be outdated.")
+        @JsonPropertyDescription("How the owner spends released collateral, or why the state may be outdated.")
                 @Nullable String message) {
     public CollateralStatus {
         requireNonNull(masternode, "status.collateral.masternode");

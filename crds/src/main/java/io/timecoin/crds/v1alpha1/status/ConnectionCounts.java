@@ -12,8 +12,7 @@ public record ConnectionCounts(
         @JsonPropertyDescription("Pairs with an established connection.") int established,
         @JsonPropertyDescription("Duplicate connections within a pair.") int duplicate,
         @JsonPropertyDescription("Established of expected, such as 6/6.") @Nullable String summary,
-        @JsonPropertyDescription(
-                        "The first 100 pairs without a connection, such as gold-0 with silver-1.")
+        @JsonPropertyDescription("The first 100 pairs without a connection, such as gold-0 with silver-1.")
                 List<String> missing) {
 
     public ConnectionCounts {
@@ -26,8 +25,7 @@ public record ConnectionCounts(
      * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
      */
     @Deprecated(since = "1.5.0")
-    public ConnectionCounts(
-            int expected, int established, int duplicate, @Nullable String summary) {
+    public ConnectionCounts(int expected, int established, int duplicate, @Nullable String summary) {
         this(expected, established, duplicate, summary, List.of());
     }
 }

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record GateStatus(
         @JsonPropertyDescription("Name of the gate, such as handshakes.") @Required String name,
         @JsonPropertyDescription("Whether the gate passes.") boolean passed,
-        @JsonPropertyDescription(
-                        "Why it does not pass: the masternode, and the measured and required values.")
+        @JsonPropertyDescription("Why it does not pass: the masternode, and the measured and required values.")
                 @Nullable String message) {
 
     public GateStatus {

@@ -10,8 +10,7 @@ import java.time.Instant;
 /** The hibernation state of a network. */
 @ApiBlock
 public record HibernationStatus(
-        @JsonPropertyDescription("Whether the masternodes are stopping, stopped or resuming.")
-                @Required
+        @JsonPropertyDescription("Whether the masternodes are stopping, stopped or resuming.") @Required
                 HibernationStep step,
         @JsonPropertyDescription("When this step began.") @Required Instant since) {
 

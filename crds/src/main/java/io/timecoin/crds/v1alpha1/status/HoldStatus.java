@@ -12,13 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** The hold of a rollout at its canaries. */
 @ApiBlock
 public record HoldStatus(
-        @JsonPropertyDescription(
-                        "When the soak ends. Time in which the rollout is paused does not count.")
+        @JsonPropertyDescription("When the soak ends. Time in which the rollout is paused does not count.")
                 @SchemaFrom(type = String.class)
                 @Required
                 Instant soakUntil,
-        @JsonPropertyDescription(
-                        "When the hold began, plus the time in which the rollout was paused.")
+        @JsonPropertyDescription("When the hold began, plus the time in which the rollout was paused.")
                 @SchemaFrom(type = String.class)
                 @Required
                 Instant since,

@@ -10,8 +10,6 @@ public record MasternodeCounts(
         @JsonPropertyDescription("Number of masternodes in the spec.") int desired,
         @JsonPropertyDescription("Number of ready masternodes.") int ready,
         @JsonPropertyDescription("Number of masternodes that take part in consensus.") int live,
-        @JsonPropertyDescription("Number of active masternodes, as reported by the nodes.")
-                int active,
-        @JsonPropertyDescription("Number of masternodes that run the desired revision.")
-                int upgraded,
+        @JsonPropertyDescription("Number of active masternodes, as reported by the nodes.") int active,
+        @JsonPropertyDescription("Number of masternodes that run the desired revision.") int upgraded,
         @JsonPropertyDescription("Ready of desired, such as 4/4.") @Nullable String summary) {}

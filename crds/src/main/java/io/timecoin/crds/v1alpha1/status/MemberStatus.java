@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The observed status of one masternode. */
 @ApiBlock
 public record MemberStatus(
-        @JsonPropertyDescription("Name of the masternode, without the network prefix.") @Required
-                String pod,
+        @JsonPropertyDescription("Name of the masternode, without the network prefix.") @Required String pod,
         @JsonPropertyDescription("Pool of the masternode.") @Required String pool,
         @JsonPropertyDescription("Tier of the masternode.") @Nullable Tier tier,
         @JsonPropertyDescription("Node ID, 64 hex digits.") @Nullable String nodeId,
@@ -21,14 +20,10 @@ public record MemberStatus(
         @JsonPropertyDescription("Whether it is ready.") boolean ready,
         @JsonPropertyDescription("Height of its newest block.") long height,
         @JsonPropertyDescription("Established connections to other masternodes.") int peers,
-        @JsonPropertyDescription("Completed of started handshakes, such as 3/3.")
-                @Nullable String handshakes,
-        @JsonPropertyDescription("Last height that another masternode saw it sign; 0 for none.")
-                long lastSigned,
-        @JsonPropertyDescription("What it is doing; absent while it does not answer.")
-                @Nullable MemberState state,
-        @JsonPropertyDescription("Commit of the build that the node reports.")
-                @Nullable String commit,
+        @JsonPropertyDescription("Completed of started handshakes, such as 3/3.") @Nullable String handshakes,
+        @JsonPropertyDescription("Last height that another masternode saw it sign; 0 for none.") long lastSigned,
+        @JsonPropertyDescription("What it is doing; absent while it does not answer.") @Nullable MemberState state,
+        @JsonPropertyDescription("Commit of the build that the node reports.") @Nullable String commit,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. Hash of the image and settings assigned to it. A change restarts it only if it changes this hash.")
                 @Nullable String template) {
@@ -92,18 +87,6 @@ public record MemberStatus(
             int peers,
             @Nullable String handshakes,
             long lastSigned) {
-        this(
-                pod,
-                pool,
-                tier,
-                nodeId,
-                version,
-                revision,
-                ready,
-                height,
-                peers,
-                handshakes,
-                lastSigned,
-                null);
+        this(pod, pool, tier, nodeId, version, revision, ready, height, peers, handshakes, lastSigned, null);
     }
 }

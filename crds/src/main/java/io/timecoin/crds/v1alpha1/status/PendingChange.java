@@ -10,8 +10,7 @@ public record PendingChange(
         @JsonPropertyDescription("Masternodes to create.") List<String> made,
         @JsonPropertyDescription("Running masternodes to restart.") List<String> restarted,
         @JsonPropertyDescription("Masternodes to deregister and remove.") List<String> removed,
-        @JsonPropertyDescription("Fault tolerance at the start of each wave of status.plan.")
-                List<Integer> spare,
+        @JsonPropertyDescription("Fault tolerance at the start of each wave of status.plan.") List<Integer> spare,
         @JsonPropertyDescription("Estimated duration in seconds.") long seconds,
         @JsonPropertyDescription("Manual steps required first.") List<String> held,
         @JsonPropertyDescription("Effects that cannot be rolled back.") List<String> permanent) {

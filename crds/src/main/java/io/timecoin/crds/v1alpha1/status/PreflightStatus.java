@@ -15,10 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record PreflightStatus(
         @JsonPropertyDescription("State of the preflight.") @Required PreflightStep step,
         @JsonPropertyDescription("Pools whose settings are checked.") List<String> pools,
-        @JsonPropertyDescription("When the preflight began.")
-                @SchemaFrom(type = String.class)
-                @Required
-                Instant since,
+        @JsonPropertyDescription("When the preflight began.") @SchemaFrom(type = String.class) @Required Instant since,
         @JsonPropertyDescription("Why it failed or was skipped, or the pull that it waits for.")
                 @Nullable String message,
         @JsonPropertyDescription(
@@ -37,8 +34,7 @@ public record PreflightStatus(
      * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
      */
     @Deprecated(since = "1.5.0")
-    public PreflightStatus(
-            PreflightStep step, List<String> pools, Instant since, @Nullable String message) {
+    public PreflightStatus(PreflightStep step, List<String> pools, Instant since, @Nullable String message) {
         this(step, pools, since, message, null);
     }
 }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a rollout has yet to prove about its change, and the facts that it needs to judge that. Its JSON always has a field, because a server-side apply
- * that removes the last one leaves a null, which the API server refuses.
+ * What a rollout has yet to prove about its change, and the facts that it needs to judge that. Its JSON always has a
+ * field, because a server-side apply that removes the last one leaves a null, which the API server refuses.
  */
 @ApiBlock
 public record ProofStatus(
@@ -31,14 +31,12 @@ public record ProofStatus(
                 boolean paymentsWereStopped) {
 
     /** The proof of a rollout that has restarted no masternode. */
-    public static final ProofStatus NONE =
-            new ProofStatus(List.of(), List.of(), null, Map.of(), false);
+    public static final ProofStatus NONE = new ProofStatus(List.of(), List.of(), null, Map.of(), false);
 
     public ProofStatus {
         unproven = unproven == null ? List.of() : List.copyOf(unproven);
         downOnStable = downOnStable == null ? List.of() : List.copyOf(downOnStable);
-        seatedAt =
-                seatedAt == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(seatedAt));
+        seatedAt = seatedAt == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(seatedAt));
     }
 
     public ProofStatus withUnproven(List<String> names) {

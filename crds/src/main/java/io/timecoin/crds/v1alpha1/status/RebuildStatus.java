@@ -15,12 +15,10 @@ public record RebuildStatus(
         @JsonPropertyDescription("Name of the masternode.") @Required String masternode,
         @JsonPropertyDescription("Highest percentage that the node has reported for each step.")
                 Map<String, Integer> progress,
-        @JsonPropertyDescription("Whether the node has finished its start since.")
-                boolean finished) {
+        @JsonPropertyDescription("Whether the node has finished its start since.") boolean finished) {
 
     public RebuildStatus {
         requireNonNull(masternode, "status.rollout.rebuilds.masternode");
-        progress =
-                progress == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(progress));
+        progress = progress == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(progress));
     }
 }

@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The status of a data repair on a hibernated masternode. */
 @ApiBlock
 public record RepairStatus(
-        @JsonPropertyDescription(
-                        "Value of the time-coin.io/repair annotation, such as gold-0 verify.")
-                @Required
+        @JsonPropertyDescription("Value of the time-coin.io/repair annotation, such as gold-0 verify.") @Required
                 String request,
         @JsonPropertyDescription("Progress of the repair.") @Required RepairStep step,
         @JsonPropertyDescription("What it waits for, or how it ended.") @Nullable String message) {

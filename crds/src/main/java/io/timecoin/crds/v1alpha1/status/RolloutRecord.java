@@ -52,7 +52,6 @@ public record RolloutRecord(
 
     /** Returns a copy with the newest rule set that the image supports. */
     public RolloutRecord withRules(int newest) {
-        return new RolloutRecord(
-                revision, image, outcome, reason, startedAt, duration, waves, missedSlots, newest);
+        return new RolloutRecord(revision, image, outcome, reason, startedAt, duration, waves, missedSlots, newest);
     }
 }

@@ -25,33 +25,26 @@ public record RolloutStatus(
                 RolloutStep step,
         @JsonPropertyDescription("Number of the wave, from 1.") int wave,
         @JsonPropertyDescription("Total number of waves.") int waves,
-        @JsonPropertyDescription("Masternodes of the current wave. Only these are replaced.")
-                List<String> upgrading,
+        @JsonPropertyDescription("Masternodes of the current wave. Only these are replaced.") List<String> upgrading,
         @JsonPropertyDescription(
                         "Masternodes that are down for a cause other than the change. They are not gated until they are live on it.")
                 List<String> excused,
         @JsonPropertyDescription("What the rollout is waiting for.") @Nullable String waitingFor,
         @JsonPropertyDescription("Number of consecutive gate samples that passed.") int passes,
-        @JsonPropertyDescription(
-                        "Internal; do not rely on it. Time of the last sample that counted.")
+        @JsonPropertyDescription("Internal; do not rely on it. Time of the last sample that counted.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant sampledAt,
-        @JsonPropertyDescription(
-                        "Internal; do not rely on it. Baseline for the gates, taken once the wave is ready.")
+        @JsonPropertyDescription("Internal; do not rely on it. Baseline for the gates, taken once the wave is ready.")
                 @Nullable GateBaseline baseline,
         @JsonPropertyDescription("Slots missed since the rollout began.") long missedSlots,
         @JsonPropertyDescription("Why the rollout failed.") @Nullable String failure,
-        @JsonPropertyDescription("When the rollout began.")
-                @SchemaFrom(type = String.class)
-                @Required
+        @JsonPropertyDescription("When the rollout began.") @SchemaFrom(type = String.class) @Required
                 Instant startedAt,
         @JsonPropertyDescription("When the wave began.") @SchemaFrom(type = String.class)
                 @Nullable Instant waveStartedAt,
-        @JsonPropertyDescription("When the wave fails if its gates have not passed.")
-                @SchemaFrom(type = String.class)
+        @JsonPropertyDescription("When the wave fails if its gates have not passed.") @SchemaFrom(type = String.class)
                 @Nullable Instant deadlineAt,
-        @JsonPropertyDescription(
-                        "When the rollout was suspended, as by rollout.paused or hibernation.")
+        @JsonPropertyDescription("When the rollout was suspended, as by rollout.paused or hibernation.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant pausedAt,
         @JsonPropertyDescription("When the rollout ended.") @SchemaFrom(type = String.class)
@@ -60,17 +53,13 @@ public record RolloutStatus(
                         "Internal; do not rely on it. When the nodes were last notified that the rollout is complete.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant finalizedAt,
-        @JsonPropertyDescription("Summary of the rollout, such as wave 2/4.")
-                @Nullable String summary,
-        @JsonPropertyDescription("Results of the gates at the last sample of the current wave.")
-                List<GateStatus> gates,
-        @JsonPropertyDescription("The hold at the canaries, once it has begun.")
-                @Nullable HoldStatus hold,
+        @JsonPropertyDescription("Summary of the rollout, such as wave 2/4.") @Nullable String summary,
+        @JsonPropertyDescription("Results of the gates at the last sample of the current wave.") List<GateStatus> gates,
+        @JsonPropertyDescription("The hold at the canaries, once it has begun.") @Nullable HoldStatus hold,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. Value that the annotation time-coin.io/promote had before this rollout began. It does not promote this rollout.")
                 @Nullable String stalePromotion,
-        @JsonPropertyDescription(
-                        "Fields of the spec that differ from the stable revision; at most 20.")
+        @JsonPropertyDescription("Fields of the spec that differ from the stable revision; at most 20.")
                 List<String> changes,
         @JsonPropertyDescription("The check of the image and settings before the first wave.")
                 @Nullable PreflightStatus preflight,
@@ -85,8 +74,7 @@ public record RolloutStatus(
                 @Nullable String staleAbort,
         @JsonPropertyDescription("Masternodes that caused the failure, if it is specific to some.")
                 List<String> failedMasternodes,
-        @JsonPropertyDescription("Masternodes that the rollout is waiting for.")
-                List<String> awaitedMasternodes,
+        @JsonPropertyDescription("Masternodes that the rollout is waiting for.") List<String> awaitedMasternodes,
         @JsonPropertyDescription(
                         "Excused masternodes whose Pod or host is away. They keep the stable revision until the last wave.")
                 List<String> lostMasternodes,
@@ -99,8 +87,7 @@ public record RolloutStatus(
         @JsonPropertyDescription(
                         "What the rollout has yet to prove. Operators before 1.6.0 do not set it, and the waves that they have passed count as proof.")
                 @Nullable ProofStatus proof,
-        @JsonPropertyDescription(
-                        "Internal; do not rely on it. The times from which the rollout measures its limits.")
+        @JsonPropertyDescription("Internal; do not rely on it. The times from which the rollout measures its limits.")
                 @Nullable RolloutTimers timers,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. The rebuilds for which the deadline waits, or has waited; one for each masternode.")
@@ -116,8 +103,7 @@ public record RolloutStatus(
         gates = gates == null ? List.of() : List.copyOf(gates);
         changes = changes == null ? List.of() : List.copyOf(changes);
         failedMasternodes = failedMasternodes == null ? List.of() : List.copyOf(failedMasternodes);
-        awaitedMasternodes =
-                awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
+        awaitedMasternodes = awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
         lostMasternodes = lostMasternodes == null ? List.of() : List.copyOf(lostMasternodes);
         rebuilds = rebuilds == null ? List.of() : List.copyOf(rebuilds);
     }
@@ -485,8 +471,7 @@ public record RolloutStatus(
     }
 
     /** Returns a builder for a new rollout. */
-    public static Builder builder(
-            String revision, String image, RolloutStep step, Instant startedAt) {
+    public static Builder builder(String revision, String image, RolloutStep step, Instant startedAt) {
         return new Builder(revision, image, step, startedAt);
     }
 

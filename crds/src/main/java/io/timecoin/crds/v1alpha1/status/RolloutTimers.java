@@ -13,11 +13,9 @@ public record RolloutTimers(
                         "The time of a recent reconcile. A long gap after it does not count towards the deadline.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant decidedAt,
-        @JsonPropertyDescription("When the running deadline began.")
-                @SchemaFrom(type = String.class)
+        @JsonPropertyDescription("When the running deadline began.") @SchemaFrom(type = String.class)
                 @Nullable Instant deadlineSince,
-        @JsonPropertyDescription(
-                        "Since when the network's own live voters have been a quorum without interruption.")
+        @JsonPropertyDescription("Since when the network's own live voters have been a quorum without interruption.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant quorumSince,
         @JsonPropertyDescription(

@@ -8,13 +8,10 @@ import java.util.List;
 @ApiBlock
 public record SeatsStatus(
         @JsonPropertyDescription("Number of seats that this network's masternodes hold.") int held,
-        @JsonPropertyDescription("Number of registered masternodes without a seat, of all owners.")
-                int standbys,
-        @JsonPropertyDescription(
-                        "Number of other owners' live standbys that this network does not endorse.")
+        @JsonPropertyDescription("Number of registered masternodes without a seat, of all owners.") int standbys,
+        @JsonPropertyDescription("Number of other owners' live standbys that this network does not endorse.")
                 int unendorsed,
-        @JsonPropertyDescription(
-                        "Up to 50 standbys: this network's first, then those it endorses, then live ones.")
+        @JsonPropertyDescription("Up to 50 standbys: this network's first, then those it endorses, then live ones.")
                 List<StandbyStatus> waiting) {
 
     public SeatsStatus {

@@ -11,11 +11,9 @@ import org.jspecify.annotations.Nullable;
 @ApiBlock
 public record StandbyStatus(
         @JsonPropertyDescription("Node ID, 64 hex digits.") @Required String nodeId,
-        @JsonPropertyDescription("Name of the masternode; not unique across owners.")
-                @Nullable String name,
+        @JsonPropertyDescription("Name of the masternode; not unique across owners.") @Nullable String name,
         @JsonPropertyDescription("Whether it belongs to this network.") boolean here,
-        @JsonPropertyDescription("Whether this network's nodes see it follow the chain.")
-                boolean live,
+        @JsonPropertyDescription("Whether this network's nodes see it follow the chain.") boolean live,
         @JsonPropertyDescription("Whether this network endorses it.") boolean endorsed,
         @JsonPropertyDescription("Whether it lost its seat for inactivity.") boolean unseated) {
 

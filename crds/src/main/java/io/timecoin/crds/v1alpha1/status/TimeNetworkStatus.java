@@ -9,37 +9,29 @@ import org.jspecify.annotations.Nullable;
 /** The observed state of a network. */
 @ApiBlock
 public record TimeNetworkStatus(
-        @JsonPropertyDescription("Generation of the spec that this status reflects.")
-                @Nullable Long observedGeneration,
+        @JsonPropertyDescription("Generation of the spec that this status reflects.") @Nullable Long observedGeneration,
         @JsonPropertyDescription("Phase of the network.") @Nullable Phase phase,
         @JsonPropertyDescription("Version of the last completed rollout, as reported by the nodes.")
                 @Nullable String version,
         @JsonPropertyDescription("Image of the last completed rollout.") @Nullable String image,
         @JsonPropertyDescription("Masternode counts.") @Nullable MasternodeCounts masternodes,
-        @JsonPropertyDescription("Connections between the masternodes.")
-                @Nullable ConnectionCounts connections,
+        @JsonPropertyDescription("Connections between the masternodes.") @Nullable ConnectionCounts connections,
         @JsonPropertyDescription("State of the chain.") @Nullable ChainStatus chain,
-        @JsonPropertyDescription("The rollout in progress, or the last one.")
-                @Nullable RolloutStatus rollout,
+        @JsonPropertyDescription("The rollout in progress, or the last one.") @Nullable RolloutStatus rollout,
         @JsonPropertyDescription("The masternode that is currently joining or leaving.")
                 @Nullable ScalingStatus scaling,
-        @JsonPropertyDescription(
-                        "Hibernation state; absent unless the network is hibernating, hibernated or resuming.")
+        @JsonPropertyDescription("Hibernation state; absent unless the network is hibernating, hibernated or resuming.")
                 @Nullable HibernationStatus hibernation,
         @JsonPropertyDescription("Masternodes stopped by spec.hibernate.") List<String> hibernated,
-        @JsonPropertyDescription("The repair Job of a hibernated masternode.")
-                @Nullable RepairStatus repair,
-        @JsonPropertyDescription("The revision that a rollback returns to.")
-                @Nullable StableRevision stable,
-        @JsonPropertyDescription("Waves of the pending change, shown while paused.")
-                List<PlannedWave> plan,
+        @JsonPropertyDescription("The repair Job of a hibernated masternode.") @Nullable RepairStatus repair,
+        @JsonPropertyDescription("The revision that a rollback returns to.") @Nullable StableRevision stable,
+        @JsonPropertyDescription("Waves of the pending change, shown while paused.") List<PlannedWave> plan,
         @JsonPropertyDescription("Other effects of the pending change, as in timenet plan.")
                 @Nullable PendingChange pending,
         @JsonPropertyDescription("Revision that failed. It is not retried until the spec changes.")
                 @Nullable String failedRevision,
         @JsonPropertyDescription("Past rollouts, newest first.") List<RolloutRecord> history,
-        @JsonPropertyDescription(
-                        "Status of each masternode. Above 60, only unhealthy ones are listed.")
+        @JsonPropertyDescription("Status of each masternode. Above 60, only unhealthy ones are listed.")
                 List<MemberStatus> members,
         @JsonPropertyDescription(
                         "Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal, VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or Stalled while true; Seated and FaultTolerant on an open chain under rule set 3; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable once nodes report their disks; VolumesMatch and MasternodesSpread on Kubernetes; BackedUp and ConsoleAvailable where the spec asks for them; VariablesApplied, RewardsSpendable, Monitored and FundingKeyAvailable only while false.")

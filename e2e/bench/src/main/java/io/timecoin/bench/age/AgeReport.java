@@ -15,9 +15,7 @@ import java.util.stream.Stream;
 
 /** Compares the costs at two lengths of the chain. */
 public record AgeReport(
-        @JsonProperty int smallBlocks,
-        @JsonProperty int largeBlocks,
-        @JsonProperty List<Row> measures) {
+        @JsonProperty int smallBlocks, @JsonProperty int largeBlocks, @JsonProperty List<Row> measures) {
     /** How many times as long a payment may take from the reward address as from a small wallet. */
     private static final double MAX_SEND_RATIO = 2;
 
@@ -51,10 +49,7 @@ public record AgeReport(
 
     /** Reports the measurements that were taken at both lengths. */
     public static AgeReport of(
-            int smallBlocks,
-            Map<AgeMeasure, Cost> small,
-            int largeBlocks,
-            Map<AgeMeasure, Cost> large) {
+            int smallBlocks, Map<AgeMeasure, Cost> small, int largeBlocks, Map<AgeMeasure, Cost> large) {
         List<Row> rows = new ArrayList<>();
         for (AgeMeasure measure : AgeMeasure.values()) {
             Cost before = small.get(measure);
@@ -66,9 +61,7 @@ public record AgeReport(
                                 before,
                                 after,
                                 after.seconds() / before.seconds(),
-                                1e3
-                                        * (after.cpuSeconds() - before.cpuSeconds())
-                                        / (largeBlocks - smallBlocks),
+                                1e3 * (after.cpuSeconds() - before.cpuSeconds()) / (largeBlocks - smallBlocks),
                                 measure.allowed.text(),
                                 Growth.between(before, after).compareTo(measure.allowed) <= 0));
             }
@@ -98,9 +91,7 @@ public record AgeReport(
                 both(row, "%.3f", Cost::seconds),
                 both(row, "%.2f", Cost::cpuSeconds),
                 row.large().megabytes() > 0 ? both(row, "%.0f", Cost::megabytes) : "-",
-                row.large().diskBytes() > 0
-                        ? both(row, "%.1f", cost -> cost.diskBytes() / 1e6)
-                        : "-",
+                row.large().diskBytes() > 0 ? both(row, "%.1f", cost -> cost.diskBytes() / 1e6) : "-",
                 String.format(Locale.ROOT, "%.1f×", row.growth()),
                 row.atMost().equals(Growth.LINEAR.text())
                         ? String.format(Locale.ROOT, "%.3f ms", row.cpuMillisPerBlock())

@@ -28,11 +28,7 @@ import java.util.function.Predicate;
  * @param costs receives each measurement as soon as it is taken
  */
 public record AgedChain(
-        BenchSandbox sandbox,
-        Image image,
-        int blocks,
-        Set<AgeStep> steps,
-        Map<AgeMeasure, Cost> costs) {
+        BenchSandbox sandbox, Image image, int blocks, Set<AgeStep> steps, Map<AgeMeasure, Cost> costs) {
     /** The time that a step may take: this much, and {@link #PATIENCE_PER_BLOCK}. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -75,12 +71,7 @@ public record AgedChain(
     }
 
     /** Polls the node in this slot until its status fulfils the condition. */
-    void await(
-            Process node,
-            PortBlock ports,
-            int slot,
-            Duration interval,
-            Predicate<NodeStatus> condition) {
+    void await(Process node, PortBlock ports, int slot, Duration interval, Predicate<NodeStatus> condition) {
         try (NodeClient client = new NodeClient(sandbox.context().clock())) {
             boolean ended =
                     Poller.until(
@@ -88,18 +79,14 @@ public record AgedChain(
                             interval,
                             () ->
                                     !node.isAlive()
-                                            || (client.health(ports.rpcUri(slot), "")
-                                                            instanceof Health.Answered answer
+                                            || (client.health(ports.rpcUri(slot), "") instanceof Health.Answered answer
                                                     && condition.test(answer.status())));
             if (!node.isAlive()) {
-                throw CommandException.failed(
-                        "benchmark aborted: a node exited with code " + node.exitValue());
+                throw CommandException.failed("benchmark aborted: a node exited with code " + node.exitValue());
             }
             if (!ended) {
                 throw CommandException.failed(
-                        "benchmark aborted: a node did not catch up within "
-                                + patience().toSeconds()
-                                + " s");
+                        "benchmark aborted: a node did not catch up within " + patience().toSeconds() + " s");
             }
         }
     }

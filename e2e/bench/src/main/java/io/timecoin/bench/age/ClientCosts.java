@@ -52,8 +52,7 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
     static void measure(AgedChain chain) throws Exception {
         chain.announce("starting the voters");
         PortBlock ports = PortBlock.anyFree(ForgeChain.VOTERS);
-        try (UnsupervisedNodes nodes =
-                new UnsupervisedNodes(chain.sandbox().context(), chain.folder(), ports)) {
+        try (UnsupervisedNodes nodes = new UnsupervisedNodes(chain.sandbox().context(), chain.folder(), ports)) {
             List<Process> voters = new ArrayList<>();
             for (int i = 0; i < ForgeChain.VOTERS; i++) {
                 List<Integer> earlier = IntStream.range(0, i).boxed().toList();
@@ -63,8 +62,7 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
                 chain.await(voters.get(i), ports, i, POLL_INTERVAL, ClientCosts::takesPayments);
             }
             Path cookie = nodes.cookie(ForgeChain.voter(0));
-            NodeAccess access =
-                    new NodeAccess(ports.rpcUri(0), Optional.of(Files.readString(cookie).strip()));
+            NodeAccess access = new NodeAccess(ports.rpcUri(0), Optional.of(Files.readString(cookie).strip()));
             new ClientCosts(chain, voters.getFirst(), access, cookie).measure();
         }
     }
@@ -100,16 +98,12 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
         // Connects, and loads the classes of the call.
         client.call(Calls.balance(ForgeChain.address(ForgeChain.SMALL_WALLET)));
         chain.announce(AgeMeasure.FIRST_GETBALANCE.title);
-        chain.costs()
-                .put(AgeMeasure.FIRST_GETBALANCE, ofRequest(() -> awaitBalance(client, rewards)));
-        repeat(
-                AgeMeasure.REPEATED_GETBALANCE,
-                () -> ofRequest(() -> client.call(Calls.balance(rewards))));
+        chain.costs().put(AgeMeasure.FIRST_GETBALANCE, ofRequest(() -> awaitBalance(client, rewards)));
+        repeat(AgeMeasure.REPEATED_GETBALANCE, () -> ofRequest(() -> client.call(Calls.balance(rewards))));
     }
 
     /** Asks again while the node needs longer than one call may take. */
-    private long awaitBalance(RpcClient client, Address address)
-            throws RpcException, InterruptedException {
+    private long awaitBalance(RpcClient client, Address address) throws RpcException, InterruptedException {
         long end = System.nanoTime() + chain.patience().toNanos();
         while (true) {
             try {
@@ -132,9 +126,7 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
                         Map.entry(AgeMeasure.BLOCKS_PAGE, "blocks"),
                         Map.entry(AgeMeasure.BLOCK_PAGE, "blocks/" + middle),
                         Map.entry(AgeMeasure.TRANSACTION_PAGE, "transactions/" + coinbase.toHex()),
-                        Map.entry(
-                                AgeMeasure.ADDRESS_PAGE,
-                                "addresses/" + ForgeChain.address(ForgeChain.REWARDS)));
+                        Map.entry(AgeMeasure.ADDRESS_PAGE, "addresses/" + ForgeChain.address(ForgeChain.REWARDS)));
         try (Console console =
                         Console.start(
                                 new ExploredNode(ForgeChain.voter(0), access),
@@ -143,15 +135,13 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
                                 chain.sandbox().context().clock());
                 HttpClient browser = HttpClient.newHttpClient()) {
             for (Map.Entry<AgeMeasure, String> page : pages) {
-                HttpRequest request =
-                        HttpRequest.newBuilder(console.address().resolve(page.getValue())).build();
+                HttpRequest request = HttpRequest.newBuilder(console.address().resolve(page.getValue())).build();
                 repeat(page.getKey(), () -> ofRequest(() -> load(browser, request)));
             }
         }
     }
 
-    private static String load(HttpClient browser, HttpRequest request)
-            throws IOException, InterruptedException {
+    private static String load(HttpClient browser, HttpRequest request) throws IOException, InterruptedException {
         HttpResponse<String> page = browser.send(request, HttpResponse.BodyHandlers.ofString());
         if (page.statusCode() != HttpURLConnection.HTTP_OK) {
             throw CommandException.failed(
@@ -167,24 +157,19 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
     }
 
     private void measureWalletBalance() throws Exception {
-        repeat(
-                AgeMeasure.WALLET_BALANCE,
-                () -> timeCli(ForgeChain.REWARDS, "wallet", "balance", "-o", "json"));
+        repeat(AgeMeasure.WALLET_BALANCE, () -> timeCli(ForgeChain.REWARDS, "wallet", "balance", "-o", "json"));
         long coins = JSON.readTree(output()).path("coins").asLong();
         long forged = (long) ForgeChain.VOTERS * chain.blocks();
         if (coins < forged) {
             throw CommandException.failed(
-                    "benchmark aborted: %d coins in the balance, expected at least %d"
-                            .formatted(coins, forged));
+                    "benchmark aborted: %d coins in the balance, expected at least %d".formatted(coins, forged));
         }
     }
 
     private void measureSend() throws Exception {
         createWallet(ForgeChain.SMALL_WALLET);
         String recipient = ForgeChain.address(ForgeChain.OBSERVER).toString();
-        repeat(
-                AgeMeasure.SMALL_SEND,
-                () -> timeCli(ForgeChain.SMALL_WALLET, "send", recipient, "1"));
+        repeat(AgeMeasure.SMALL_SEND, () -> timeCli(ForgeChain.SMALL_WALLET, "send", recipient, "1"));
         repeat(AgeMeasure.SEND, () -> timeCli(ForgeChain.REWARDS, "send", recipient, "1"));
     }
 
@@ -225,8 +210,7 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
                                 "TIME_RPC_URL", access.uri().toString(),
                                 "TIME_RPC_COOKIE", cookie.toString()));
         Duration before = nodeCpu();
-        return Cost.ofCommand("time-cli " + String.join(" ", arguments), command)
-                .plusCpu(nodeCpu().minus(before));
+        return Cost.ofCommand("time-cli " + String.join(" ", arguments), command).plusCpu(nodeCpu().minus(before));
     }
 
     private File output() {

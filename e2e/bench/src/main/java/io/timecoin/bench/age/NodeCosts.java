@@ -46,20 +46,8 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
         }
         if (isSelected(AgeStep.SNAPSHOT)) {
             Path file = place("snapshot");
-            run(
-                    AgeMeasure.SNAPSHOT_EXPORT,
-                    ForgeChain.MEMBER,
-                    file,
-                    "snapshot",
-                    "export",
-                    file.toString());
-            run(
-                    AgeMeasure.SNAPSHOT_IMPORT,
-                    ForgeChain.OBSERVER,
-                    observer,
-                    "snapshot",
-                    "import",
-                    file.toString());
+            run(AgeMeasure.SNAPSHOT_EXPORT, ForgeChain.MEMBER, file, "snapshot", "export", file.toString());
+            run(AgeMeasure.SNAPSHOT_IMPORT, ForgeChain.OBSERVER, observer, "snapshot", "import", file.toString());
         }
         if (isSelected(AgeStep.REBUILD)) {
             run(AgeMeasure.REBUILD, ForgeChain.MEMBER, place(ForgeChain.MEMBER), "rebuild");
@@ -91,12 +79,7 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
             startMember(nodes);
             long start = System.nanoTime();
             Process observer = nodes.start(chain.variant(), ForgeChain.OBSERVER, 1, List.of(0));
-            chain.await(
-                    observer,
-                    ports,
-                    1,
-                    SYNC_POLL_INTERVAL,
-                    status -> status.chain().height() >= chain.blocks());
+            chain.await(observer, ports, 1, SYNC_POLL_INTERVAL, status -> status.chain().height() >= chain.blocks());
             cost = Cost.soFar(observer.toHandle(), start);
         }
         add(AgeMeasure.SYNC, cost, place(ForgeChain.OBSERVER));
@@ -109,10 +92,7 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
         chain.announce(measure.title);
         try (UnsupervisedNodes nodes = nodes()) {
             nodes.configure(node, 0, List.of());
-            add(
-                    measure,
-                    Cost.ofCommand(measure.title, nodes.command(chain.variant(), node, arguments)),
-                    result);
+            add(measure, Cost.ofCommand(measure.title, nodes.command(chain.variant(), node, arguments)), result);
         }
     }
 

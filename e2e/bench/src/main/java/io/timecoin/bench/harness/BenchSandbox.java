@@ -38,9 +38,7 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
     public static BenchSandbox of(CliContext context) throws IOException {
         Path folder = Files.createTempDirectory("timenet-bench-");
         BenchSandbox sandbox = new BenchSandbox(context.in(folder), folder);
-        Runtime.getRuntime()
-                .addShutdownHook(
-                        new Thread(sandbox::cleanUpAfterInterrupt, "end of the benchmark"));
+        Runtime.getRuntime().addShutdownHook(new Thread(sandbox::cleanUpAfterInterrupt, "end of the benchmark"));
         return sandbox;
     }
 
@@ -75,8 +73,7 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
     /** Returns the variables of the nodes of {@link #BUSY}. */
     public Map<String, String> busySettings() throws IOException {
         TimeNetworkSpec spec =
-                TimeNetworkCodec.parse(Files.readString(context.requireCheckout().resolve(BUSY)))
-                        .getSpec();
+                TimeNetworkCodec.parse(Files.readString(context.requireCheckout().resolve(BUSY))).getSpec();
         return new SpecSettings(spec).literalEnvironment(spec.masternodes().getFirst());
     }
 
@@ -145,17 +142,14 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
     public double seconds(String... arguments) throws IOException, InterruptedException {
         long start = System.nanoTime();
         if (start(arguments).waitFor() != 0) {
-            throw CommandException.failed(
-                    "benchmark aborted: timenet " + String.join(" ", arguments) + " failed");
+            throw CommandException.failed("benchmark aborted: timenet " + String.join(" ", arguments) + " failed");
         }
         return Samples.secondsSince(start);
     }
 
     /** Starts a command through the launcher, as a user would. */
     public Process start(String... arguments) throws IOException {
-        return command("timenet", arguments)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        return command("timenet", arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     }
 
     /** Prepares a run of one of the checkout's launchers in this sandbox. */

@@ -50,8 +50,8 @@ import java.util.stream.Stream;
 /**
  * Generates the stores of a network with a long chain of empty blocks, by signing them directly with the voters' keys.
  *
- * <p>The arguments are {@code FOLDER BLOCKS SIGNATURES}. It writes {@code genesis.json}, a key {@code NAME.pem} for each
- * name below, and a data directory for {@link #MEMBER} and for each {@link #voter}.
+ * <p>The arguments are {@code FOLDER BLOCKS SIGNATURES}. It writes {@code genesis.json}, a key {@code NAME.pem} for
+ * each name below, and a data directory for {@link #MEMBER} and for each {@link #voter}.
  */
 public final class ForgeChain {
     public static final int VOTERS = 4;
@@ -78,8 +78,7 @@ public final class ForgeChain {
     /** The newest blocks, which nodes may send to each other, always have valid signatures. */
     private static final int ALWAYS_SIGNED = 20;
 
-    private static final Signature NO_SIGNATURE =
-            new Signature(Bytes.of(new byte[Signature.LENGTH]));
+    private static final Signature NO_SIGNATURE = new Signature(Bytes.of(new byte[Signature.LENGTH]));
 
     /** Which blocks have valid signatures. Signing takes most of the time. */
     public enum Signatures {
@@ -91,19 +90,14 @@ public final class ForgeChain {
     private final Path folder;
     private final int blocks;
     private final long firstSigned;
-    private final List<Signer> signers =
-            IntStream.range(0, VOTERS).mapToObj(i -> signer(voter(i))).toList();
+    private final List<Signer> signers = IntStream.range(0, VOTERS).mapToObj(i -> signer(voter(i))).toList();
     private final Genesis genesis;
     private final Hash chain;
     private ChainState state;
     private Membership membership;
 
     /** A block that has no certificate yet, with the new membership if the block changes it. */
-    private record Built(
-            Block block,
-            ChainState after,
-            List<UtxoChange> changes,
-            Optional<Membership> membership) {}
+    private record Built(Block block, ChainState after, List<UtxoChange> changes, Optional<Membership> membership) {}
 
     private ForgeChain(Path folder, int blocks, Signatures signatures) {
         this.folder = folder;
@@ -118,17 +112,12 @@ public final class ForgeChain {
                         Instant.now().getEpochSecond() - (long) blocks * BLOCK_INTERVAL_SECONDS,
                         IntStream.range(0, VOTERS)
                                 .mapToObj(i ->
-                                        new Member(
-                                                signers.get(i).publicKey(),
-                                                MasternodeTier.FREE,
-                                                rewards,
-                                                voter(i)))
+                                        new Member(signers.get(i).publicKey(), MasternodeTier.FREE, rewards, voter(i)))
                                 .toList(),
                         Collections.nCopies(
                                 SMALL_WALLET_COINS,
                                 new Genesis.Allocation(
-                                        address(SMALL_WALLET).toString(),
-                                        10 * TxOutput.UNITS_PER_TIME)));
+                                        address(SMALL_WALLET).toString(), 10 * TxOutput.UNITS_PER_TIME)));
         this.chain = genesis.hash();
         this.state = ChainState.genesis(genesis);
         this.membership = Membership.genesis(genesis.memberSet());
@@ -137,11 +126,7 @@ public final class ForgeChain {
     /** Writes the genesis, the keys and the stores. */
     public static void main(String[] arguments) throws IOException, ConfigException {
         AmazonCorrettoCryptoProvider.install();
-        new ForgeChain(
-                        Path.of(arguments[0]),
-                        Integer.parseInt(arguments[1]),
-                        Signatures.valueOf(arguments[2]))
-                .write();
+        new ForgeChain(Path.of(arguments[0]), Integer.parseInt(arguments[1]), Signatures.valueOf(arguments[2])).write();
     }
 
     /** Returns the name of a voter. Together, the voters continue the chain. */
@@ -181,8 +166,8 @@ public final class ForgeChain {
                 }
                 writing.join();
                 writing =
-                        CompletableFuture.runAsync(() ->
-                                store.write(batch.parallelStream().map(this::commit).toList()));
+                        CompletableFuture.runAsync(
+                                () -> store.write(batch.parallelStream().map(this::commit).toList()));
             }
             writing.join();
             // A voter without a signing record would abstain.
@@ -191,11 +176,8 @@ public final class ForgeChain {
     }
 
     private Built buildNext() {
-        RuleSet rules =
-                RuleSet.of(Math.toIntExact(Math.min(state.height() + 1, RuleSet.THIRD.number())))
-                        .orElseThrow();
-        Block block =
-                BlockBuilder.next(genesis, state, membership, new BlockTerms(rules), List.of(), 0);
+        RuleSet rules = RuleSet.of(Math.toIntExact(Math.min(state.height() + 1, RuleSet.THIRD.number()))).orElseThrow();
+        Block block = BlockBuilder.next(genesis, state, membership, new BlockTerms(rules), List.of(), 0);
         List<UtxoChange> changes =
                 Utxo.createdBy(block.transactions().getFirst()).stream()
                         .<UtxoChange>map(UtxoChange.Created::new)
@@ -203,29 +185,22 @@ public final class ForgeChain {
         Membership before = membership;
         membership = before.after(block, genesis.type(), genesis.admission());
         state = state.after(block, changes);
-        return new Built(
-                block,
-                state,
-                changes,
-                Optional.of(membership).filter(after -> !after.equals(before)));
+        return new Built(block, state, changes, Optional.of(membership).filter(after -> !after.equals(before)));
     }
 
     private Write commit(Built built) {
         long height = built.block().height();
         Hash hash = built.after().hash();
         Hash utxo = built.after().utxo().digest();
-        Bytes vote =
-                SignedBytes.vote(chain, height, 0, VoteStep.PRECOMMIT, Optional.of(hash), utxo);
+        Bytes vote = SignedBytes.vote(chain, height, 0, VoteStep.PRECOMMIT, Optional.of(hash), utxo);
         List<CommitSignature> precommits =
                 signers.stream()
                         .map(signer ->
                                 new CommitSignature(
-                                        signer.publicKey(),
-                                        height < firstSigned ? NO_SIGNATURE : signer.sign(vote)))
+                                        signer.publicKey(), height < firstSigned ? NO_SIGNATURE : signer.sign(vote)))
                         .toList();
         return new Write.Commit(
-                new CertifiedBlock(
-                        built.block(), new CommitCertificate(height, 0, hash, utxo, precommits)),
+                new CertifiedBlock(built.block(), new CommitCertificate(height, 0, hash, utxo, precommits)),
                 built.after(),
                 built.changes(),
                 built.membership());

@@ -34,8 +34,7 @@ final class NodeLogs {
                     }
 
                     @Override
-                    public FileVisitResult visitFileFailed(Path file, IOException cause)
-                            throws IOException {
+                    public FileVisitResult visitFileFailed(Path file, IOException cause) throws IOException {
                         if (cause instanceof NoSuchFileException) {
                             return FileVisitResult.CONTINUE;
                         }

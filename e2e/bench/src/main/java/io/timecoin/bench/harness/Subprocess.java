@@ -25,8 +25,7 @@ public final class Subprocess {
                         "-XX:+UseTransparentHugePages",
                         "-Xlog:pagesize=off",
                         "--enable-native-access=ALL-UNNAMED",
-                        "-Djava.library.path="
-                                + context.requireCheckout().resolve(Distribution.NATIVES),
+                        "-Djava.library.path=" + context.requireCheckout().resolve(Distribution.NATIVES),
                         "-cp",
                         System.getProperty("java.class.path"),
                         program.getName());
@@ -40,13 +39,11 @@ public final class Subprocess {
      * @throws CommandException if it fails; its own stderr gives the reason
      */
     public static List<String> run(List<String> command) throws IOException, InterruptedException {
-        Process process =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (var output = process.inputReader()) {
             List<String> lines = output.lines().toList();
             if (process.waitFor() != 0) {
-                throw CommandException.failed(
-                        "benchmark aborted: command failed: " + String.join(" ", command));
+                throw CommandException.failed("benchmark aborted: command failed: " + String.join(" ", command));
             }
             return lines;
         } finally {

@@ -57,20 +57,14 @@ public final class UnsupervisedNetwork implements AutoCloseable {
      * @param folder the directory for its files; created if missing
      * @param blockInterval whole seconds; the first slot opens one interval from now
      */
-    public static UnsupervisedNetwork start(
-            CliContext context, Image image, Path folder, Duration blockInterval)
+    public static UnsupervisedNetwork start(CliContext context, Image image, Path folder, Duration blockInterval)
             throws IOException {
-        return start(
-                context,
-                Collections.nCopies(MASTERNODES, NodeVariant.of(image)),
-                folder,
-                blockInterval);
+        return start(context, Collections.nCopies(MASTERNODES, NodeVariant.of(image)), folder, blockInterval);
     }
 
     /** The same, with one masternode of each variant. */
     public static UnsupervisedNetwork start(
-            CliContext context, List<NodeVariant> variants, Path folder, Duration blockInterval)
-            throws IOException {
+            CliContext context, List<NodeVariant> variants, Path folder, Duration blockInterval) throws IOException {
         Files.createDirectories(folder);
         UnsupervisedNetwork network = new UnsupervisedNetwork(context, folder, variants);
         try {
@@ -129,13 +123,10 @@ public final class UnsupervisedNetwork implements AutoCloseable {
             boolean connected =
                     Poller.until(
                             CONNECT_TIMEOUT,
-                            () ->
-                                    IntStream.range(0, variants.size())
-                                            .allMatch(slot -> isConnected(client, slot)));
+                            () -> IntStream.range(0, variants.size()).allMatch(slot -> isConnected(client, slot)));
             if (!connected) {
                 throw CommandException.failed(
-                        "benchmark aborted: its masternodes did not connect within "
-                                + CONNECT_TIMEOUT);
+                        "benchmark aborted: its masternodes did not connect within " + CONNECT_TIMEOUT);
             }
         }
     }
@@ -146,8 +137,7 @@ public final class UnsupervisedNetwork implements AutoCloseable {
     }
 
     private static Member member(String name, PublicKey key) {
-        return new Member(
-                key, MasternodeTier.FREE, Address.of(key, NetworkType.TESTNET).toString(), name);
+        return new Member(key, MasternodeTier.FREE, Address.of(key, NetworkType.TESTNET).toString(), name);
     }
 
     private static String name(int slot) {
@@ -189,9 +179,7 @@ public final class UnsupervisedNetwork implements AutoCloseable {
     }
 
     private NodeAccess accessTo(int slot) {
-        return new NodeAccess(
-                ports.rpcUri(slot),
-                StateFiles.readText(nodes.cookie(name(slot))).map(String::strip));
+        return new NodeAccess(ports.rpcUri(slot), StateFiles.readText(nodes.cookie(name(slot))).map(String::strip));
     }
 
     /** The P2P port of the first node. */
@@ -201,8 +189,7 @@ public final class UnsupervisedNetwork implements AutoCloseable {
 
     /** Reads the nodes' logs as they are now. */
     public NodeLogTimings logs() {
-        return NodeLogTimings.read(
-                IntStream.range(0, variants.size()).mapToObj(i -> nodes.log(name(i))).toList());
+        return NodeLogTimings.read(IntStream.range(0, variants.size()).mapToObj(i -> nodes.log(name(i))).toList());
     }
 
     @Override

@@ -39,8 +39,7 @@ public final class UnsupervisedNodes implements AutoCloseable {
      * @param slot its place in the port block
      * @param peers the slots of the peers that it dials
      */
-    public Process start(NodeVariant variant, String name, int slot, List<Integer> peers)
-            throws IOException {
+    public Process start(NodeVariant variant, String name, int slot, List<Integer> peers) throws IOException {
         configure(name, slot, peers);
         Process process = command(variant, name, "run").redirectOutput(log(name).toFile()).start();
         processes.add(process);
@@ -68,10 +67,7 @@ public final class UnsupervisedNodes implements AutoCloseable {
                                 key(name),
                                 ports.p2p(slot),
                                 ports.rpc(slot),
-                                peers.stream()
-                                        .map(ports::p2p)
-                                        .map("{address: \"127.0.0.1:%d\"}"::formatted)
-                                        .toList()));
+                                peers.stream().map(ports::p2p).map("{address: \"127.0.0.1:%d\"}"::formatted).toList()));
     }
 
     /** Prepares a {@code time-node} command of a configured node, whose output is added to the node's log. */

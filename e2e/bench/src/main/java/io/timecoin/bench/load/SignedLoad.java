@@ -42,8 +42,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs payments ahead of the measurement, sends them in batches to the nodes in turn, and resends those rejected as busy.
- * Each spends its own coin, so a rejection affects no other.
+ * Signs payments ahead of the measurement, sends them in batches to the nodes in turn, and resends those rejected as
+ * busy. Each spends its own coin, so a rejection affects no other.
  */
 public final class SignedLoad implements AutoCloseable {
     private static final int OWNERS = 200;
@@ -81,16 +81,14 @@ public final class SignedLoad implements AutoCloseable {
     }
 
     /** Creates the coins for this many payments, and signs the payments. */
-    public static SignedLoad sign(Funds funds, int count)
-            throws InterruptedException, RpcException, WalletException {
+    public static SignedLoad sign(Funds funds, int count) throws InterruptedException, RpcException, WalletException {
         try (Funds.Hold _ = funds.lock();
                 RpcClient node = funds.client()) {
             GenesisFunds treasury = GenesisFunds.of(funds.key(), node);
             Hash chainId = treasury.genesis().hash();
             NetworkType network = treasury.genesis().type();
             List<LoadCoin> coins = new CoinSupply(treasury, VALUE).create(count, OWNERS);
-            IntFunction<Address> nextOwner =
-                    i -> coins.get((i + 1) % count).owner().address(network);
+            IntFunction<Address> nextOwner = i -> coins.get((i + 1) % count).owner().address(network);
             return new SignedLoad(
                     IntStream.range(0, count)
                             .parallel()
@@ -119,20 +117,24 @@ public final class SignedLoad implements AutoCloseable {
         saturate(payments, Integer.MAX_VALUE);
     }
 
-    /** Like {@link #saturate(int)}, but no node gets more than its share. A fast one would otherwise do more of the work. */
+    /**
+     * Like {@link #saturate(int)}, but no node gets more than its share. A fast one would otherwise do more of the
+     * work.
+     */
     public void saturateEvenly(int payments) throws InterruptedException {
         saturate(payments, 2);
     }
 
-    /** @param maxLead how many batches a node may be ahead of the slowest */
+    /**
+     * @param maxLead how many batches a node may be ahead of the slowest
+     */
     private void saturate(int payments, int maxLead) throws InterruptedException {
         int goal = accepted.size() + payments;
         Map<RpcSocket, Integer> batches = new HashMap<>();
         sockets.forEach(socket -> batches.put(socket, 0));
         List<RpcSocket> ahead = new ArrayList<>();
         BlockingQueue<RpcSocket> idle = new LinkedBlockingQueue<>(sockets);
-        Executor later =
-                CompletableFuture.delayedExecutor(BACK_OFF.toMillis(), TimeUnit.MILLISECONDS);
+        Executor later = CompletableFuture.delayedExecutor(BACK_OFF.toMillis(), TimeUnit.MILLISECONDS);
         while (accepted.size() < goal) {
             RpcSocket socket = next(idle);
             if (batches.getOrDefault(socket, 0) - Collections.min(batches.values()) >= maxLead) {
@@ -158,8 +160,7 @@ public final class SignedLoad implements AutoCloseable {
     }
 
     private RpcSocket next(BlockingQueue<RpcSocket> idle) throws InterruptedException {
-        return Optional.ofNullable(idle.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                .orElseThrow(this::stalled);
+        return Optional.ofNullable(idle.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).orElseThrow(this::stalled);
     }
 
     /** Sends at a fixed rate until the time or the payments run out. The first node reports finality. */
@@ -168,8 +169,7 @@ public final class SignedLoad implements AutoCloseable {
     }
 
     /** Like {@link #offer(double, Duration)}, with this many payments in each batch. */
-    public Overload offer(double rate, Duration time, int batchSize)
-            throws InterruptedException, RpcException {
+    public Overload offer(double rate, Duration time, int batchSize) throws InterruptedException, RpcException {
         sockets.getFirst().call(Calls.subscribeToFinality(List.of()));
         Queue<Double> finalMillis = new ConcurrentLinkedQueue<>();
         Queue<Double> busyMillis = new ConcurrentLinkedQueue<>();
@@ -186,11 +186,7 @@ public final class SignedLoad implements AutoCloseable {
                     };
             List<Signed> batch = nextBatch(batchSize);
             batch.forEach(payment -> whenFinal.put(payment.txid(), () -> note.accept(finalMillis)));
-            var _ =
-                    send(
-                            sockets.get(sent / batchSize % sockets.size()),
-                            batch,
-                            () -> note.accept(busyMillis));
+            var _ = send(sockets.get(sent / batchSize % sockets.size()), batch, () -> note.accept(busyMillis));
         }
         if (!answered.tryAcquire(sent, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw stalled();
@@ -204,14 +200,11 @@ public final class SignedLoad implements AutoCloseable {
 
     /** Completes when every payment is answered; exceptionally if any is rejected. */
     private CompletableFuture<Void> send(RpcSocket socket, List<Signed> batch, Runnable busy) {
-        List<CompletableFuture<Hash>> answers =
-                socket.sendAll(batch.stream().map(Signed::call).toList());
+        List<CompletableFuture<Hash>> answers = socket.sendAll(batch.stream().map(Signed::call).toList());
         return CompletableFuture.allOf(
                 IntStream.range(0, batch.size())
-                        .mapToObj(i ->
-                                answers.get(i)
-                                        .whenComplete((_, failure) ->
-                                                answered(batch.get(i), failure, busy)))
+                        .mapToObj(
+                                i -> answers.get(i).whenComplete((_, failure) -> answered(batch.get(i), failure, busy)))
                         .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -228,8 +221,7 @@ public final class SignedLoad implements AutoCloseable {
     }
 
     private static boolean isBusy(Throwable failure) {
-        return failure.getCause() instanceof RpcException refusal
-                && refusal.reason().equals("BUSY");
+        return failure.getCause() instanceof RpcException refusal && refusal.reason().equals("BUSY");
     }
 
     private CommandException stalled() {
@@ -237,9 +229,7 @@ public final class SignedLoad implements AutoCloseable {
                 "benchmark aborted: payments were neither final nor BUSY after %d s%s"
                         .formatted(
                                 TIMEOUT.toSeconds(),
-                                lastFailure
-                                        .map(failure -> ": " + failure.getMessage())
-                                        .orElse("")));
+                                lastFailure.map(failure -> ": " + failure.getMessage()).orElse("")));
     }
 
     /** The payments that a node has accepted. */

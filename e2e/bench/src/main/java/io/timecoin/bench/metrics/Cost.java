@@ -26,8 +26,7 @@ public record Cost(
      *
      * @throws CommandException that gives this name if the command fails
      */
-    public static Cost ofCommand(String name, ProcessBuilder command)
-            throws IOException, InterruptedException {
+    public static Cost ofCommand(String name, ProcessBuilder command) throws IOException, InterruptedException {
         long start = System.nanoTime();
         Process process = command.start();
         double cpu = 0;
@@ -60,10 +59,7 @@ public record Cost(
 
     /** Returns the attempt with the median time. */
     public static Cost median(List<Cost> attempts) {
-        return attempts.stream()
-                .sorted(Comparator.comparingDouble(Cost::seconds))
-                .toList()
-                .get(attempts.size() / 2);
+        return attempts.stream().sorted(Comparator.comparingDouble(Cost::seconds)).toList().get(attempts.size() / 2);
     }
 
     public Cost plusCpu(Duration more) {

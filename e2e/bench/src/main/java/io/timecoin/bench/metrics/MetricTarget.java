@@ -34,9 +34,7 @@ public record MetricTarget(@JsonProperty Bound bound, @JsonProperty double value
 
     /** Formats the target for display, such as {@code ≤ 15 s}. */
     String text(String unit) {
-        return bound == Bound.NONE
-                ? bound.sign
-                : "%s %s %s".formatted(bound.sign, number(value), unit).strip();
+        return bound == Bound.NONE ? bound.sign : "%s %s %s".formatted(bound.sign, number(value), unit).strip();
     }
 
     private static String number(double value) {

@@ -28,17 +28,14 @@ public final class NodeLogTimings {
     /** Reads each node's log file as it is now. */
     public static NodeLogTimings read(List<Path> files) {
         return new NodeLogTimings(
-                files.stream()
-                        .map(file -> StateFiles.readText(file).orElse("").lines().toList())
-                        .toList());
+                files.stream().map(file -> StateFiles.readText(file).orElse("").lines().toList()).toList());
     }
 
     /** Keeps only the lines that were logged after an earlier reading of the same files. */
     public NodeLogTimings since(NodeLogTimings earlier) {
         return new NodeLogTimings(
                 IntStream.range(0, logs.size())
-                        .mapToObj(i ->
-                                logs.get(i).subList(earlier.logs.get(i).size(), logs.get(i).size()))
+                        .mapToObj(i -> logs.get(i).subList(earlier.logs.get(i).size(), logs.get(i).size()))
                         .toList());
     }
 
@@ -59,9 +56,7 @@ public final class NodeLogTimings {
 
     /** The same for one height. */
     public List<Double> commits(long height) {
-        return values(
-                lines(COMMITTED).filter(line -> line.contains(" height=" + height + " ")),
-                "afterSlotMillis");
+        return values(lines(COMMITTED).filter(line -> line.contains(" height=" + height + " ")), "afterSlotMillis");
     }
 
     /** Time from the last node's start to the last handshake; empty if either was never logged. */
@@ -73,10 +68,7 @@ public final class NodeLogTimings {
 
     private static List<Double> values(Stream<String> lines, String key) {
         Pattern value = Pattern.compile(" " + key + "=([0-9.]+)");
-        return lines.map(value::matcher)
-                .filter(Matcher::find)
-                .map(found -> Double.valueOf(found.group(1)))
-                .toList();
+        return lines.map(value::matcher).filter(Matcher::find).map(found -> Double.valueOf(found.group(1))).toList();
     }
 
     private Stream<Instant> times(String event) {

@@ -26,8 +26,7 @@ public record NodeScrape(List<MetricsText> nodes, long nanos) {
                                 HttpRequest.newBuilder(node.resolve("/metrics")).build(),
                                 HttpResponse.BodyHandlers.ofString());
                 if (answer.statusCode() != 200) {
-                    throw CommandException.failed(
-                            node + "/metrics answered " + answer.statusCode() + ", expected 200");
+                    throw CommandException.failed(node + "/metrics answered " + answer.statusCode() + ", expected 200");
                 }
                 read.add(new MetricsText(answer.body()));
             }
@@ -60,8 +59,6 @@ public record NodeScrape(List<MetricsText> nodes, long nanos) {
     }
 
     private static double value(MetricsText node, String meter) {
-        return node.find(meter)
-                .orElseThrow(
-                        () -> CommandException.failed("the metrics of a node have no " + meter));
+        return node.find(meter).orElseThrow(() -> CommandException.failed("the metrics of a node have no " + meter));
     }
 }

@@ -23,8 +23,7 @@ public final class ProcessStats {
     }
 
     /** Sleeps for a period, and returns each process's CPU usage in it, in percent of one core. */
-    public static List<Double> cpuPercent(List<ProcessHandle> processes, Duration period)
-            throws InterruptedException {
+    public static List<Double> cpuPercent(List<ProcessHandle> processes, Duration period) throws InterruptedException {
         List<Duration> before = cpuTimes(processes);
         Thread.sleep(period);
         return IntStream.range(0, processes.size())
@@ -43,8 +42,7 @@ public final class ProcessStats {
         return megabytes(handle, "VmHWM:");
     }
 
-    private static Optional<Double> megabytes(ProcessHandle handle, String field)
-            throws IOException {
+    private static Optional<Double> megabytes(ProcessHandle handle, String field) throws IOException {
         Path status = Path.of("/proc", Long.toString(handle.pid()), "status");
         if (!Files.exists(status)) {
             return Optional.empty();

@@ -42,16 +42,13 @@ public final class Samples {
                     "%s %s".formatted(number(median), unit).strip(),
                     number(least) + " to " + number(most),
                     target.text(unit),
-                    target.value() == 0
-                            ? "-"
-                            : String.format(Locale.ROOT, "%.2f", median / target.value()),
+                    target.value() == 0 ? "-" : String.format(Locale.ROOT, "%.2f", median / target.value()),
                     Integer.toString(samples));
         }
 
         /** Ratios are close to 1, so they get two decimals. */
         private String number(double value) {
-            return String.format(
-                    Locale.ROOT, unit.equals(BenchMetric.TIMES) ? "%.2f" : "%.1f", value);
+            return String.format(Locale.ROOT, unit.equals(BenchMetric.TIMES) ? "%.2f" : "%.1f", value);
         }
     }
 
@@ -102,13 +99,7 @@ public final class Samples {
         switch (format) {
             case TEXT ->
                     new Table(
-                                    List.of(
-                                            "METRIC",
-                                            "MEDIAN",
-                                            "SPREAD",
-                                            "TARGET",
-                                            "OF TARGET",
-                                            "SAMPLES"),
+                                    List.of("METRIC", "MEDIAN", "SPREAD", "TARGET", "OF TARGET", "SAMPLES"),
                                     results().stream().map(Result::row).toList())
                             .lines()
                             .forEach(terminal::print);
@@ -129,9 +120,7 @@ public final class Samples {
         List<Double> sorted = new ArrayList<>(values);
         Collections.sort(sorted);
         int middle = sorted.size() / 2;
-        return sorted.size() % 2 == 1
-                ? sorted.get(middle)
-                : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
+        return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
     public static double seconds(Duration time) {

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Locale;
 
-/** Adds the samples of one network size, and prints each immediately, because a round is long and a later part may fail. */
+/**
+ * Adds the samples of one network size, and prints each immediately, because a round is long and a later part may fail.
+ */
 public record ScaleSamples(Samples samples, int masternodes, Terminal terminal) {
     public BenchMetric metric(String title, String unit, MetricTarget target) {
         return new BenchMetric(masternodes + " masternodes: " + title, unit, target);
@@ -19,9 +21,7 @@ public record ScaleSamples(Samples samples, int masternodes, Terminal terminal) 
 
     private void add(BenchMetric metric, double value) {
         samples.add(metric, value);
-        terminal.printErr(
-                String.format(Locale.ROOT, "%s: %.2f %s", metric.title(), value, metric.unit())
-                        .strip());
+        terminal.printErr(String.format(Locale.ROOT, "%s: %.2f %s", metric.title(), value, metric.unit()).strip());
     }
 
     /** Adds a time that has no target. */
@@ -38,7 +38,10 @@ public record ScaleSamples(Samples samples, int masternodes, Terminal terminal) 
         }
     }
 
-    /** Adds the time and the waiting of each phase of an upgrade that had this many cores, and the CPU time of all processes in it. */
+    /**
+     * Adds the time and the waiting of each phase of an upgrade that had this many cores, and the CPU time of all
+     * processes in it.
+     */
     public void add(String upgrade, WaveProfile profile, int cores) {
         for (WavePhase phase : WavePhase.values()) {
             String title = upgrade + ", " + phase.label();

@@ -28,8 +28,7 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
     private static final double MAX_MULTIPLE = 1.4;
     private static final Pattern TOTAL = Pattern.compile(" in (\\S+);");
     private static final Pattern LOG_TIME = Pattern.compile("\\{\"timestamp\":(\\d+),");
-    private static final Pattern JVM_START =
-            Pattern.compile("\"millisSinceProcessStart\":\"(\\d+)");
+    private static final Pattern JVM_START = Pattern.compile("\"millisSinceProcessStart\":\"(\\d+)");
 
     /** The steps of a wave that restarts one masternode. */
     public record Wave(
@@ -41,8 +40,7 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
             Duration probeAndPoll,
             Duration stableFor) {
         Duration total() {
-            return Stream.of(
-                            hold, drain, replacement, jvmStart, handshakes, probeAndPoll, stableFor)
+            return Stream.of(hold, drain, replacement, jvmStart, handshakes, probeAndPoll, stableFor)
                     .reduce(Duration.ZERO, Duration::plus);
         }
     }
@@ -66,32 +64,22 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
      * @throws CommandException if a step is missing
      */
     public static UpgradeSteps of(List<String> recording, Duration stableFor) {
-        List<Entry> entries =
-                recording.stream()
-                        .map(Entry::parse)
-                        .sorted(Comparator.comparing(Entry::time))
-                        .toList();
+        List<Entry> entries = recording.stream().map(Entry::parse).sorted(Comparator.comparing(Entry::time)).toList();
         List<Entry> starts = all(entries, "WaveStarted");
         List<Entry> ends = all(entries, "WavePassed");
         if (starts.isEmpty() || starts.size() != ends.size()) {
             throw CommandException.failed(
-                    "benchmark aborted: %d waves started and %d passed"
-                            .formatted(starts.size(), ends.size()));
+                    "benchmark aborted: %d waves started and %d passed".formatted(starts.size(), ends.size()));
         }
         List<Wave> waves = new ArrayList<>();
         for (int i = 0; i < starts.size(); i++) {
             waves.add(
-                    wave(
-                            entries.subList(
-                                    entries.indexOf(starts.get(i)),
-                                    entries.indexOf(ends.get(i)) + 1),
-                            stableFor));
+                    wave(entries.subList(entries.indexOf(starts.get(i)), entries.indexOf(ends.get(i)) + 1), stableFor));
         }
         // No event marks the start: RolloutStarted follows the preflight.
         Entry complete = last(entries, "RolloutComplete");
         Duration total = TimeSpan.parse(find(TOTAL, complete)).duration();
-        return new UpgradeSteps(
-                total.minus(between(starts.getFirst(), complete)), List.copyOf(waves), total);
+        return new UpgradeSteps(total.minus(between(starts.getFirst(), complete)), List.copyOf(waves), total);
     }
 
     private static Wave wave(List<Entry> entries, Duration stableFor) {
@@ -127,8 +115,7 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
     }
 
     private static CommandException missing(String text) {
-        return CommandException.failed(
-                "benchmark aborted: the upgrade has no record of \"" + text + "\"");
+        return CommandException.failed("benchmark aborted: the upgrade has no record of \"" + text + "\"");
     }
 
     private static Duration between(Entry from, Entry to) {
@@ -140,10 +127,8 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
      *
      * @param drains the sum over all waves
      */
-    public static double multiple(
-            Duration upgrade, Duration drains, int waves, Duration stableFor) {
-        return Samples.seconds(upgrade)
-                / Samples.seconds(drains.plus(stableFor.multipliedBy(waves)));
+    public static double multiple(Duration upgrade, Duration drains, int waves, Duration stableFor) {
+        return Samples.seconds(upgrade) / Samples.seconds(drains.plus(stableFor.multipliedBy(waves)));
     }
 
     /** Adds one sample of each step for each wave, and one of each figure of the whole upgrade. */
@@ -158,16 +143,11 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
             add(samples, "wave: probe and poll", wave.probeAndPoll());
             add(samples, "wave: stableFor", wave.stableFor());
         }
-        add(
-                samples,
-                "between the waves, and the final gate",
-                total.minus(preflight).minus(sum(Wave::total)));
+        add(samples, "between the waves, and the final gate", total.minus(preflight).minus(sum(Wave::total)));
         add(samples, "upgrade", total);
         samples.add(
                 new BenchMetric(
-                        "upgrade / drains and gate windows",
-                        BenchMetric.TIMES,
-                        MetricTarget.atMost(MAX_MULTIPLE)),
+                        "upgrade / drains and gate windows", BenchMetric.TIMES, MetricTarget.atMost(MAX_MULTIPLE)),
                 multiple(total, sum(Wave::drain), waves.size(), waves.getFirst().stableFor()));
     }
 

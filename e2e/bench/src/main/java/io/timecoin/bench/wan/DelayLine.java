@@ -7,8 +7,8 @@ import java.util.Queue;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides which packets arrive, and when. All have the same delay, so they keep their order. Times are readings of {@link
- * System#nanoTime}, and the class is thread-safe.
+ * Decides which packets arrive, and when. All have the same delay, so they keep their order. Times are readings of
+ * {@link System#nanoTime}, and the class is thread-safe.
  */
 final class DelayLine {
     /** Bounds memory. At a round trip of 150 ms it is filled by 3.5 Gbit/s, more than the relay can carry. */
@@ -43,8 +43,7 @@ final class DelayLine {
     synchronized void send(byte[] packet, long now) {
         if (inOutage) {
             lostInOutages++;
-        } else if (random.nextDouble(100) < lossPercent
-                || bytesInFlight + packet.length > MAX_BYTES_IN_FLIGHT) {
+        } else if (random.nextDouble(100) < lossPercent || bytesInFlight + packet.length > MAX_BYTES_IN_FLIGHT) {
             lost++;
         } else {
             inFlight.add(new InFlight(packet, now + delayNanos));
@@ -66,8 +65,7 @@ final class DelayLine {
 
     /** Returns the time until the oldest packet is due: zero if it is overdue, and empty if none is in flight. */
     synchronized Optional<Duration> untilNext(long now) {
-        return Optional.ofNullable(inFlight.peek())
-                .map(oldest -> Duration.ofNanos(Math.max(0, oldest.due - now)));
+        return Optional.ofNullable(inFlight.peek()).map(oldest -> Duration.ofNanos(Math.max(0, oldest.due - now)));
     }
 
     /** Begins or ends an outage. Packets that are already in flight still arrive. */

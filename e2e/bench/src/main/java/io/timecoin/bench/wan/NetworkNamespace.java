@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A new Linux network namespace. It has its own loopback interface and no route to this machine or beyond. Methods throw {@link
- * CommandException} with the output of a program that fails.
+ * A new Linux network namespace. It has its own loopback interface and no route to this machine or beyond. Methods
+ * throw {@link CommandException} with the output of a program that fails.
  */
 public final class NetworkNamespace implements AutoCloseable {
     /** Unique, so that several tests and benchmarks can share a machine. */
@@ -49,9 +49,7 @@ public final class NetworkNamespace implements AutoCloseable {
      * @param files a shell pattern for files in {@code /proc/sys/net/ipv4}
      */
     public void setIpv4(String files, int value) {
-        String script =
-                "for file in /proc/sys/net/ipv4/%s; do echo %d >$file; done"
-                        .formatted(files, value);
+        String script = "for file in /proc/sys/net/ipv4/%s; do echo %d >$file; done".formatted(files, value);
         run(inside(List.of("sh", "-ec", script)));
     }
 

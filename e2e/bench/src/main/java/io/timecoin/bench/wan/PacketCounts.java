@@ -9,7 +9,6 @@ package io.timecoin.bench.wan;
 public record PacketCounts(long delivered, long lost, long lostInOutages) {
     /** Describes the counts as a sentence fragment. */
     public String summary() {
-        return "%d packets delivered, %d lost, and %d more in outages"
-                .formatted(delivered, lost, lostInOutages);
+        return "%d packets delivered, %d lost, and %d more in outages".formatted(delivered, lost, lostInOutages);
     }
 }

@@ -10,7 +10,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.stream.Stream;
 
-/** A function of the C library that returns -1 and sets {@code errno} when it fails. One thread at a time may call it. */
+/**
+ * A function of the C library that returns -1 and sets {@code errno} when it fails. One thread at a time may call it.
+ */
 final class SystemCall {
     private static final int EINTR = 4;
 
@@ -24,15 +26,11 @@ final class SystemCall {
     SystemCall(String name, FunctionDescriptor signature, Linker.Option... options) {
         Linker linker = Linker.nativeLinker();
         Linker.Option[] withErrno =
-                Stream.concat(
-                                Stream.of(options),
-                                Stream.of(Linker.Option.captureCallState("errno")))
+                Stream.concat(Stream.of(options), Stream.of(Linker.Option.captureCallState("errno")))
                         .toArray(Linker.Option[]::new);
         this.name = name;
         this.function =
-                linker.downcallHandle(
-                                linker.defaultLookup().findOrThrow(name), signature, withErrno)
-                        .bindTo(errno);
+                linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature, withErrno).bindTo(errno);
     }
 
     /** Returns the function's result. A call that a signal interrupts is repeated. */

@@ -17,8 +17,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A network interface whose other end is this process: it reads the IP packets that the kernel routes there, and the kernel receives
- * those that it writes. One thread at a time may use it. The constants are those of Linux on amd64 and arm64.
+ * A network interface whose other end is this process: it reads the IP packets that the kernel routes there, and the
+ * kernel receives those that it writes. One thread at a time may use it. The constants are those of Linux on amd64 and
+ * arm64.
  */
 final class TunDevice implements Closeable {
     static final Path DRIVER = Path.of("/dev/net/tun");
@@ -38,28 +39,22 @@ final class TunDevice implements Closeable {
     /** The largest IP packet. */
     private static final int BUFFER_BYTES = 65_535;
 
-    private static final FunctionDescriptor TRANSFER =
-            FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
+    private static final FunctionDescriptor TRANSFER = FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
 
     private final SystemCall open =
             new SystemCall(
-                    "open",
-                    FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT),
-                    Linker.Option.firstVariadicArg(2));
-    private final SystemCall setns =
-            new SystemCall("setns", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+                    "open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), Linker.Option.firstVariadicArg(2));
+    private final SystemCall setns = new SystemCall("setns", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
     private final SystemCall ioctl =
             new SystemCall(
                     "ioctl",
                     FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS),
                     Linker.Option.firstVariadicArg(2));
     private final SystemCall ppoll =
-            new SystemCall(
-                    "ppoll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, ADDRESS, ADDRESS));
+            new SystemCall("ppoll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, ADDRESS, ADDRESS));
     private final SystemCall read = new SystemCall("read", TRANSFER);
     private final SystemCall write = new SystemCall("write", TRANSFER);
-    private final SystemCall close =
-            new SystemCall("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private final SystemCall close = new SystemCall("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
     private final Arena arena = Arena.ofAuto();
     private final MemorySegment buffer = arena.allocate(BUFFER_BYTES);
@@ -68,8 +63,8 @@ final class TunDevice implements Closeable {
     private final int descriptor;
 
     /**
-     * Creates the interface, which exists until it is closed. This moves the calling thread into the namespace for good, so call it on
-     * a platform thread that opens no socket and starts no other thread.
+     * Creates the interface, which exists until it is closed. This moves the calling thread into the namespace for
+     * good, so call it on a platform thread that opens no socket and starts no other thread.
      */
     TunDevice(NetworkNamespace namespace, String name) throws IOException {
         enter(namespace);

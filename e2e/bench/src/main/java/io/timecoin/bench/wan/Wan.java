@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Emulates a wide-area network in a namespace. Routing rules send packets to a TUN device, and a thread of this process hands them
- * back late or never, so the kernel's own TCP retransmits and backs off. Bandwidth is not limited. Closing it removes the device,
- * and with it the delay.
+ * Emulates a wide-area network in a namespace. Routing rules send packets to a TUN device, and a thread of this process
+ * hands them back late or never, so the kernel's own TCP retransmits and backs off. Bandwidth is not limited. Closing
+ * it removes the device, and with it the delay.
  */
 public final class Wan implements AutoCloseable {
     private static final String DEVICE = "wan";
@@ -72,9 +72,11 @@ public final class Wan implements AutoCloseable {
         return wan;
     }
 
-    /** Affects TCP from and to the P2P ports of these blocks on 127.0.0.1. RPC clients and supervisors stay next to their nodes. */
-    public static Wan betweenLocalNodes(
-            NetworkNamespace namespace, WanConditions conditions, List<PortBlock> blocks) {
+    /**
+     * Affects TCP from and to the P2P ports of these blocks on 127.0.0.1. RPC clients and supervisors stay next to
+     * their nodes.
+     */
+    public static Wan betweenLocalNodes(NetworkNamespace namespace, WanConditions conditions, List<PortBlock> blocks) {
         Wan wan = new Wan(namespace, conditions);
         // The kernel otherwise refuses loopback addresses on any other interface.
         namespace.setIpv4("conf/" + DEVICE + "/route_localnet", 1);
@@ -87,8 +89,7 @@ public final class Wan implements AutoCloseable {
             for (String end : List.of("sport", "dport")) {
                 namespace.ip(
                         "rule add pref 1 iif lo ipproto tcp %s %d-%d lookup %s"
-                                .formatted(
-                                        end, block.p2p(0), block.p2p(PortBlock.SLOTS - 1), TABLE));
+                                .formatted(end, block.p2p(0), block.p2p(PortBlock.SLOTS - 1), TABLE));
             }
         }
         return wan;

@@ -3,7 +3,8 @@ package io.timecoin.bench.wan;
 import java.time.Duration;
 
 /**
- * The delay and loss of a {@link Wan}. The constructor throws {@link IllegalArgumentException} for a value out of range.
+ * The delay and loss of a {@link Wan}. The constructor throws {@link IllegalArgumentException} for a value out of
+ * range.
  *
  * @param roundTrip each direction takes half of it
  * @param lossPercent the chance that a packet is lost, from 0 to 100
@@ -19,8 +20,7 @@ public record WanConditions(Duration roundTrip, double lossPercent) {
                             .formatted(MAX_ROUND_TRIP.toMillis(), roundTrip.toMillis()));
         }
         if (Double.isNaN(lossPercent) || lossPercent < 0 || lossPercent > 100) {
-            throw new IllegalArgumentException(
-                    "the loss must be from 0 to 100 percent, not " + lossPercent);
+            throw new IllegalArgumentException("the loss must be from 0 to 100 percent, not " + lossPercent);
         }
     }
 }

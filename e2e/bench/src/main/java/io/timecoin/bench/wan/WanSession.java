@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs a command in a namespace whose local networks are behind a {@link Wan}. The command has its own state and data directories,
- * because the user's networks cannot be reached from there. Closing the session ends every process in it and deletes those directories.
+ * Runs a command in a namespace whose local networks are behind a {@link Wan}. The command has its own state and data
+ * directories, because the user's networks cannot be reached from there. Closing the session ends every process in it
+ * and deletes those directories.
  */
 public final class WanSession implements AutoCloseable {
     /** Names a file for the command: an outage lasts while it exists. */
@@ -46,15 +47,20 @@ public final class WanSession implements AutoCloseable {
                 .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
     }
 
-    /** The port blocks of the largest network at either end of the range: {@code up} takes the lowest, and benchmarks the highest. */
+    /**
+     * The port blocks of the largest network at either end of the range: {@code up} takes the lowest, and benchmarks
+     * the highest.
+     */
     static List<PortBlock> delayedBlocks() {
         List<PortBlock> all = PortBlock.candidates(Collections.emptySortedSet(), 1).toList();
         int blocks = PortBlock.MAX_SLOTS / PortBlock.SLOTS;
-        return Stream.concat(all.stream().limit(blocks), all.reversed().stream().limit(blocks))
-                .toList();
+        return Stream.concat(all.stream().limit(blocks), all.reversed().stream().limit(blocks)).toList();
     }
 
-    /** Runs the command on this process's standard streams, prints the packet counts, and returns the command's exit code. */
+    /**
+     * Runs the command on this process's standard streams, prints the packet counts, and returns the command's exit
+     * code.
+     */
     public int run(List<String> command) throws IOException, InterruptedException {
         Path outage = folder.resolve("outage");
         ProcessBuilder builder = new ProcessBuilder(namespace.inside(command)).inheritIO();

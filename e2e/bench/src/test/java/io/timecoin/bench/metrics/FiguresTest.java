@@ -51,16 +51,9 @@ class FiguresTest {
         samples.add(StartupBenchMetrics.MISSED_SLOTS, 0);
 
         assertThat(samples.results().getFirst().row())
-                .containsExactly(
-                        "resident memory of an idle node",
-                        "25.0 MB",
-                        "20.0 to 30.0",
-                        "≤ 100 MB",
-                        "0.25",
-                        "3");
+                .containsExactly("resident memory of an idle node", "25.0 MB", "20.0 to 30.0", "≤ 100 MB", "0.25", "3");
         assertThat(samples.results().getLast().row())
-                .containsExactly(
-                        "slots missed by the upgrade", "0.0", "0.0 to 0.0", "≤ 0", "-", "1");
+                .containsExactly("slots missed by the upgrade", "0.0", "0.0 to 0.0", "≤ 0", "-", "1");
     }
 
     @Test

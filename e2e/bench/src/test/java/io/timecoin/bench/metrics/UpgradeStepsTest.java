@@ -37,9 +37,7 @@ class UpgradeStepsTest {
     @Test
     void eachWaveIsDividedIntoItsSteps() {
         assertThat(UpgradeSteps.of(RECORDING, STABLE_FOR).waves())
-                .containsExactly(
-                        wave(1100, 3200, 3000, 2200, 4200, 900),
-                        wave(300, 3000, 2600, 900, 600, 400));
+                .containsExactly(wave(1100, 3200, 3000, 2200, 4200, 900), wave(300, 3000, 2600, 900, 600, 400));
     }
 
     @Test
@@ -60,8 +58,7 @@ class UpgradeStepsTest {
 
     @Test
     void withoutDrainsTheMultipleIsThatOfTheGateWindows() {
-        assertThat(UpgradeSteps.multiple(Duration.ofMinutes(2), Duration.ZERO, 4, STABLE_FOR))
-                .isEqualTo(3.0);
+        assertThat(UpgradeSteps.multiple(Duration.ofMinutes(2), Duration.ZERO, 4, STABLE_FOR)).isEqualTo(3.0);
     }
 
     @Test
@@ -76,8 +73,7 @@ class UpgradeStepsTest {
         return RECORDING.stream().filter(line -> !line.contains(time)).toList();
     }
 
-    private static UpgradeSteps.Wave wave(
-            int hold, int drain, int replacement, int jvm, int handshakes, int probe) {
+    private static UpgradeSteps.Wave wave(int hold, int drain, int replacement, int jvm, int handshakes, int probe) {
         return new UpgradeSteps.Wave(
                 Duration.ofMillis(hold),
                 Duration.ofMillis(drain),

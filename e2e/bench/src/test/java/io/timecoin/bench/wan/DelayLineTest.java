@@ -102,13 +102,7 @@ class DelayLineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, 0, round trip",
-        "10001, 0, round trip",
-        "150, -1, loss",
-        "150, 101, loss",
-        "150, NaN, loss"
-    })
+    @CsvSource({"0, 0, round trip", "10001, 0, round trip", "150, -1, loss", "150, 101, loss", "150, NaN, loss"})
     void conditionsOutOfRangeAreRefused(long millis, double percent, String culprit) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new WanConditions(Duration.ofMillis(millis), percent))

@@ -13,8 +13,7 @@ class WanSessionTest {
     @ParameterizedTest
     @ValueSource(ints = {4, PortBlock.SLOTS, PortBlock.MAX_MASTERNODES})
     void theLowestAndTheHighestPortsThatANetworkCanTakeAreDelayed(int masternodes) {
-        List<PortBlock> candidates =
-                PortBlock.candidates(Collections.emptySortedSet(), masternodes).toList();
+        List<PortBlock> candidates = PortBlock.candidates(Collections.emptySortedSet(), masternodes).toList();
 
         for (PortBlock first : List.of(candidates.getFirst(), candidates.getLast())) {
             assertThat(WanSession.delayedBlocks())

@@ -21,11 +21,7 @@ public final class Churn {
     private boolean stopped;
 
     /** Creates churn in which only these nodes join and leave. */
-    public Churn(
-            VirtualNetwork network,
-            Random random,
-            SimulatedRegistrar registrar,
-            List<VirtualNode> guests) {
+    public Churn(VirtualNetwork network, Random random, SimulatedRegistrar registrar, List<VirtualNode> guests) {
         this.guests = List.copyOf(guests);
         this.network = network;
         this.random = random;

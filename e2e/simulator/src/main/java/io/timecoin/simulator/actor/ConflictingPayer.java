@@ -27,8 +27,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Simulates an owner who does all that a key allows: payments with several inputs, chains of them, conflicting spends that overlap in part, ones
- * long after the first spend, and payments with one wrong input among right ones.
+ * Simulates an owner who does all that a key allows: payments with several inputs, chains of them, conflicting spends
+ * that overlap in part, ones long after the first spend, and payments with one wrong input among right ones.
  */
 public final class ConflictingPayer {
     private enum Move {
@@ -81,8 +81,7 @@ public final class ConflictingPayer {
     private boolean isPaying;
 
     /** Creates a payer that submits through the spender, which records every transaction. */
-    public ConflictingPayer(
-            Simulation simulation, VirtualNetwork network, Random random, Spender spender) {
+    public ConflictingPayer(Simulation simulation, VirtualNetwork network, Random random, Spender spender) {
         this.simulation = simulation;
         this.network = network;
         this.random = random;
@@ -126,9 +125,7 @@ public final class ConflictingPayer {
 
     /** Returns signed payments that are invalid, or whose parents no node has. */
     public List<Transaction> unpublished() {
-        return Stream.concat(withheld.stream().map(Withheld::child), forged.stream())
-                .distinct()
-                .toList();
+        return Stream.concat(withheld.stream().map(Withheld::child), forged.stream()).distinct().toList();
     }
 
     /** Requires that no node has locked a payment with a wrong input. */
@@ -137,8 +134,7 @@ public final class ConflictingPayer {
             FinalityStore store = node.disk().load().finality();
             for (Transaction payment : forged) {
                 simulation.require(
-                        store.transaction(payment.txid()).isEmpty()
-                                && !store.isInBlock(payment.txid()),
+                        store.transaction(payment.txid()).isEmpty() && !store.isInBlock(payment.txid()),
                         node + " accepts the invalid " + payment.txid());
             }
         }
@@ -207,20 +203,16 @@ public final class ConflictingPayer {
         Forgery forgery = any(List.of(Forgery.values()));
         int wrong = random.nextInt(inputs.size() + 1);
         switch (forgery) {
-            case FOREIGN_INPUT, BAD_SIGNATURE ->
-                    inputs.add(wrong, bystander.genesisCoins(BYSTANDER_COIN).getFirst());
+            case FOREIGN_INPUT, BAD_SIGNATURE -> inputs.add(wrong, bystander.genesisCoins(BYSTANDER_COIN).getFirst());
             case REPEATED_INPUT -> inputs.add(wrong, any(inputs));
             case MISSING_OUTPUT ->
                     inputs.add(
                             wrong,
-                            Utxo.of(
-                                    new OutPoint(parent.txid(), parent.outputs().size()),
-                                    parent.outputs().getFirst()));
+                            Utxo.of(new OutPoint(parent.txid(), parent.outputs().size()), parent.outputs().getFirst()));
             case OVERSPEND -> {}
         }
         Transaction signed = sign(inputs, forgery == Forgery.OVERSPEND ? -1 : fee(inputs));
-        Transaction payment =
-                forgery == Forgery.BAD_SIGNATURE ? claimedBy(bystander, signed, wrong) : signed;
+        Transaction payment = forgery == Forgery.BAD_SIGNATURE ? claimedBy(bystander, signed, wrong) : signed;
         forged.add(payment);
         if (random.nextBoolean()) {
             send(parent, network.nodes());
@@ -234,16 +226,9 @@ public final class ConflictingPayer {
     private static Transaction claimedBy(StubWallet victim, Transaction payment, int input) {
         List<TxInput> inputs = new ArrayList<>(payment.inputs());
         TxInput own = inputs.get(input);
-        SpendProof proof =
-                new SpendProof(
-                        victim.key(), SpendProof.parse(own.scriptSig()).orElseThrow().signature());
+        SpendProof proof = new SpendProof(victim.key(), SpendProof.parse(own.scriptSig()).orElseThrow().signature());
         inputs.set(input, new TxInput(own.previousOutput(), proof.toScriptSig(), own.sequence()));
-        return new Transaction(
-                payment.version(),
-                inputs,
-                payment.outputs(),
-                payment.lockTime(),
-                payment.timestamp());
+        return new Transaction(payment.version(), inputs, payment.outputs(), payment.lockTime(), payment.timestamp());
     }
 
     private Transaction conflictingWith(Transaction payment) {
@@ -272,12 +257,8 @@ public final class ConflictingPayer {
         inputs.forEach(coin -> coins.put(coin.outpoint(), coin));
         long rest = sum(inputs) - fee;
         return wallet.sign(
-                inputs.stream()
-                        .map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, random.nextInt()))
-                        .toList(),
-                List.of(
-                        new TxOutput(rest / 2, wallet.script()),
-                        new TxOutput(rest - rest / 2, wallet.script())));
+                inputs.stream().map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, random.nextInt())).toList(),
+                List.of(new TxOutput(rest / 2, wallet.script()), new TxOutput(rest - rest / 2, wallet.script())));
     }
 
     private static long fee(List<Utxo> inputs) {

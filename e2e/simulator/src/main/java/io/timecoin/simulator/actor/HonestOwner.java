@@ -27,9 +27,7 @@ public final class HonestOwner {
 
     /** Returns spends for a Byzantine voter to report: a rejected variant of the first, and a forged second. */
     public List<Transaction> baitFor(VirtualNode liar) {
-        return List.of(
-                spender.withoutFee(first),
-                SpendProof.sign(network.chainId(), second, liar.signer()));
+        return List.of(spender.withoutFee(first), SpendProof.sign(network.chainId(), second, liar.signer()));
     }
 
     /** Submits both payments, and requires that they become final. */

@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Simulates somebody without a vote who tries to stop other people's payments, as a client of every node and through their peers. */
+/**
+ * Simulates somebody without a vote who tries to stop other people's payments, as a client of every node and through
+ * their peers.
+ */
 public final class HostilePayer {
     /** What it can do. */
     public enum Move {
@@ -150,8 +153,7 @@ public final class HostilePayer {
             case CHEAP_FLOOD -> flood();
             case SPLIT -> split(signConflicts());
             case SPLIT_DUST -> split(conflicts(smallCoins.remove(), Fees.MINIMUM));
-            case SPLIT_WITH_FEE ->
-                    split(conflicts(coins.remove(), Fees.forSize(TransactionRules.MAX_BYTES)));
+            case SPLIT_WITH_FEE -> split(conflicts(coins.remove(), Fees.forSize(TransactionRules.MAX_BYTES)));
             case RESEND -> splits.forEach(this::deliver);
         }
     }
@@ -160,27 +162,22 @@ public final class HostilePayer {
         Transaction seen = sign(coins.remove(), Fees.least(COIN), 1);
         spender.submit(seen, network.nodes());
         Hash parent = random.nextBoolean() ? seen.txid() : Hash.ZERO;
-        List<TxInput> inputs =
-                new ArrayList<>(List.of(input(new OutPoint(parent, 1)), input(victim.nextCoin())));
+        List<TxInput> inputs = new ArrayList<>(List.of(input(new OutPoint(parent, 1)), input(victim.nextCoin())));
         Collections.shuffle(inputs, random);
         sendEverywhere(outsider.sign(inputs, List.of(new TxOutput(0, outsider.script()))));
     }
 
     private void fill() {
         List<Transaction> conflicts =
-                network.nodes().stream()
-                        .map(_ -> sign(coins.element(), Fees.least(COIN), 2))
-                        .toList();
+                network.nodes().stream().map(_ -> sign(coins.element(), Fees.least(COIN), 2)).toList();
         coins.remove();
         split(conflicts);
         for (Transaction parent : conflicts.subList(0, 2)) {
-            sendEverywhere(
-                    sign(Utxo.createdBy(parent).getFirst(), Fees.least(COIN), largeOutputs()));
+            sendEverywhere(sign(Utxo.createdBy(parent).getFirst(), Fees.least(COIN), largeOutputs()));
             sendEverywhere(
                     outsider.sign(
                             List.of(input(new OutPoint(parent.txid(), 2))),
-                            Collections.nCopies(
-                                    largeOutputs(), new TxOutput(0, outsider.script()))));
+                            Collections.nCopies(largeOutputs(), new TxOutput(0, outsider.script()))));
         }
     }
 
@@ -223,8 +220,7 @@ public final class HostilePayer {
 
     /** Outputs beyond the first have no value, and only add bytes. */
     private Transaction sign(Utxo coin, long fee, int outputs) {
-        List<TxOutput> to =
-                new ArrayList<>(Collections.nCopies(outputs, new TxOutput(0, wallet.script())));
+        List<TxOutput> to = new ArrayList<>(Collections.nCopies(outputs, new TxOutput(0, wallet.script())));
         to.set(0, new TxOutput(coin.value() - fee, wallet.script()));
         return wallet.sign(List.of(input(coin.outpoint())), to);
     }

@@ -23,8 +23,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Runs a recovery as owners under stress do: they restart nodes between its steps, begin again, withdraw at any point, and offer an
- * outdated record. A node may refuse any step; {@link SurvivorGroup} is for scenarios in which none may.
+ * Runs a recovery as owners under stress do: they restart nodes between its steps, begin again, withdraw at any point,
+ * and offer an outdated record. A node may refuse any step; {@link SurvivorGroup} is for scenarios in which none may.
  */
 public final class ImpatientSurvivors {
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
@@ -40,8 +40,7 @@ public final class ImpatientSurvivors {
     private boolean hasSignature;
     private String lastRefusal = "none";
 
-    public ImpatientSurvivors(
-            Simulation simulation, VirtualNetwork network, Random random, List<VirtualNode> nodes) {
+    public ImpatientSurvivors(Simulation simulation, VirtualNetwork network, Random random, List<VirtualNode> nodes) {
         this.simulation = simulation;
         this.network = network;
         this.random = random;
@@ -49,7 +48,10 @@ public final class ImpatientSurvivors {
         this.ids = new TreeSet<>(nodes.stream().map(VirtualNode::id).toList());
     }
 
-    /** Returns the completed recovery, or empty if all have withdrawn. Once one has signed a record, they must complete it. */
+    /**
+     * Returns the completed recovery, or empty if all have withdrawn. Once one has signed a record, they must complete
+     * it.
+     */
     public Optional<RecoveryPlan> recover() {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             boolean isImpatient = attempt < 3 && random.nextBoolean();
@@ -65,8 +67,7 @@ public final class ImpatientSurvivors {
             }
         }
         throw new Violation(
-                "the survivors have signed a record, and cannot complete a recovery; last refusal: "
-                        + lastRefusal);
+                "the survivors have signed a record, and cannot complete a recovery; last refusal: " + lastRefusal);
     }
 
     private Optional<RecoveryPlan> attempt(boolean isImpatient) {
@@ -86,9 +87,7 @@ public final class ImpatientSurvivors {
         try {
             return Optional.of(record.plan(network.genesis(), network.keys()));
         } catch (RecoveryRefused inconsistent) {
-            simulation.require(
-                    !hasSignature,
-                    "a signed record cannot be completed: " + inconsistent.getMessage());
+            simulation.require(!hasSignature, "a signed record cannot be completed: " + inconsistent.getMessage());
             return Optional.empty();
         }
     }
@@ -100,13 +99,11 @@ public final class ImpatientSurvivors {
         }
         boolean areSynced =
                 network.runUntil(
-                        () -> nodes.stream().allMatch(node -> node.height() >= plan.headHeight()),
-                        STEP_TIMEOUT);
+                        () -> nodes.stream().allMatch(node -> node.height() >= plan.headHeight()), STEP_TIMEOUT);
         if (!areSynced || (isImpatient && random.nextBoolean())) {
             return false;
         }
-        List<RecoverySignature> signatures =
-                nodes.stream().flatMap(node -> sign(node, record).stream()).toList();
+        List<RecoverySignature> signatures = nodes.stream().flatMap(node -> sign(node, record).stream()).toList();
         if (isImpatient) {
             ask(any(nodes), new RecoveryRequest.Withdraw());
         }
@@ -116,7 +113,10 @@ public final class ImpatientSurvivors {
                         instanceof RecoveryAnswer.Completed;
     }
 
-    /** Returns the record as an owner might edit it: one statement lacks its locked block and payments, and keeps its signature. */
+    /**
+     * Returns the record as an owner might edit it: one statement lacks its locked block and payments, and keeps its
+     * signature.
+     */
     private RecoveryRecord withoutLocks(RecoveryRecord record) {
         List<SignedStatement> statements = new ArrayList<>(record.statements());
         SignedStatement genuine = statements.remove(random.nextInt(statements.size()));

@@ -87,27 +87,19 @@ public final class MasternodeOwners {
         shuttingDown.remove(node);
         seenReady.remove(node);
         startLater(node);
-        simulation.require(
-                !quiet || reason == ShutdownReason.SPARED,
-                node + " stops for another reason: " + reason);
+        simulation.require(!quiet || reason == ShutdownReason.SPARED, node + " stops for another reason: " + reason);
         if (reason == ShutdownReason.SPARED) {
             recordReady();
-            long others =
-                    network.nodes().stream().filter(other -> isAvailable(node, other)).count();
+            long others = network.nodes().stream().filter(other -> isAvailable(node, other)).count();
             int quorum = network.members().quorum();
-            simulation.require(
-                    others >= quorum,
-                    "%s stops, and %d of %d are there".formatted(node, others, quorum));
+            simulation.require(others >= quorum, "%s stops, and %d of %d are there".formatted(node, others, quorum));
         }
     }
 
     private boolean isAvailable(VirtualNode node, VirtualNode other) {
         Instant aMomentAgo = network.now().minus(DETECTION_DELAY);
-        boolean isCutOff =
-                network.conditions().arePartitioned(node, other) && cutSince.isBefore(aMomentAgo);
-        return other != node
-                && !isCutOff
-                && seenReady.getOrDefault(other, Instant.MIN).isAfter(aMomentAgo);
+        boolean isCutOff = network.conditions().arePartitioned(node, other) && cutSince.isBefore(aMomentAgo);
+        return other != node && !isCutOff && seenReady.getOrDefault(other, Instant.MIN).isAfter(aMomentAgo);
     }
 
     private void startLater(VirtualNode node) {

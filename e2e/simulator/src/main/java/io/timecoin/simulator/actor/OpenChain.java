@@ -17,7 +17,9 @@ public final class OpenChain {
     /** Registrations and deregistrations that the registrar can pay for. */
     private static final int COINS = 60;
 
-    /** A change takes a block for its transaction, one for its motion, and a few more if a leader is not ready for it. */
+    /**
+     * A change takes a block for its transaction, one for its motion, and a few more if a leader is not ready for it.
+     */
     private static final int CHANGE_BLOCKS = 20;
 
     /** A payment needs no block: it is final after a lock handover and a few rebroadcasts at most. */
@@ -33,10 +35,7 @@ public final class OpenChain {
         this.timescale = timescale;
         this.network =
                 simulation.network(
-                        voters,
-                        timescale.interval(),
-                        AdmissionRule.FREE,
-                        SimulatedRegistrar.allocations(COINS));
+                        voters, timescale.interval(), AdmissionRule.FREE, SimulatedRegistrar.allocations(COINS));
         this.spender = new Spender(network, simulation.random(), false);
         this.registrar = new SimulatedRegistrar(network, simulation.random(), spender);
         network.nodes().forEach(this::configure);
@@ -81,9 +80,7 @@ public final class OpenChain {
 
     /** Runs until rule set 3 is in force at every running node. */
     public void awaitSeats() {
-        await(
-                () -> network.up().stream().allMatch(node -> node.disk().rules().hasSeats()),
-                "rule set 3 is in force");
+        await(() -> network.up().stream().allMatch(node -> node.disk().rules().hasSeats()), "rule set 3 is in force");
     }
 
     /** Adds a node with its own key, without starting it. */
@@ -138,10 +135,7 @@ public final class OpenChain {
     public void requireLiveness(String circumstances) {
         Transaction payment = spender.pay();
         spender.resubmitUntilInBlock(payment);
-        network.await(
-                FINAL_WITHIN,
-                () -> spender.isFinal(payment),
-                "a payment is final " + circumstances);
+        network.await(FINAL_WITHIN, () -> spender.isFinal(payment), "a payment is final " + circumstances);
         await(() -> spender.isInBlock(payment), "a block is decided " + circumstances);
     }
 }

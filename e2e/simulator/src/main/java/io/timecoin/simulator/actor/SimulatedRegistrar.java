@@ -66,28 +66,20 @@ public final class SimulatedRegistrar {
     /** Submits the node's registration, with or without collateral. */
     public void register(VirtualNode node) {
         MasternodeTier tier = random.nextBoolean() ? MasternodeTier.FREE : MasternodeTier.BRONZE;
-        Member member =
-                new Member(
-                        node.publicKey(), tier, wallet.address().toString(), node.address().host());
+        Member member = new Member(node.publicKey(), tier, wallet.address().toString(), node.address().host());
         Transaction transaction =
                 transaction(
                         coins.remove(),
                         tier.collateralTime() * TIME,
                         first ->
-                                MembershipRecord.join(
-                                                member,
-                                                wallet.address(),
-                                                network.chainId(),
-                                                first,
-                                                node.signer())
+                                MembershipRecord.join(member, wallet.address(), network.chainId(), first, node.signer())
                                         .toScript());
         spender.resubmitUntilInBlock(transaction);
     }
 
     /** Deregisters the node, either by spending its collateral or with a leave record that it signs. */
     public void leave(VirtualNode node) {
-        Optional<Utxo> deposit =
-                deposit(node).filter(coin -> coin.value() > 0 && random.nextBoolean());
+        Optional<Utxo> deposit = deposit(node).filter(coin -> coin.value() > 0 && random.nextBoolean());
         Transaction transaction =
                 deposit.map(coin -> transaction(coin, 0, _ -> wallet.script()))
                         .orElseGet(() ->
@@ -95,10 +87,7 @@ public final class SimulatedRegistrar {
                                         coins.remove(),
                                         0,
                                         first ->
-                                                MembershipRecord.leave(
-                                                                network.chainId(),
-                                                                first,
-                                                                node.signer())
+                                                MembershipRecord.leave(network.chainId(), first, node.signer())
                                                         .toScript()));
         spender.resubmitUntilInBlock(transaction);
     }
@@ -131,8 +120,6 @@ public final class SimulatedRegistrar {
         OutPoint outpoint = coin.outpoint();
         return wallet.sign(
                 List.of(new TxInput(outpoint, Bytes.EMPTY, 0)),
-                List.of(
-                        new TxOutput(locked, script.apply(outpoint)),
-                        new TxOutput(rest, wallet.script())));
+                List.of(new TxOutput(locked, script.apply(outpoint)), new TxOutput(rest, wallet.script())));
     }
 }

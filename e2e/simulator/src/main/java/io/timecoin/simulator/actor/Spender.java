@@ -105,8 +105,7 @@ public final class Spender {
 
     /** Whether a running node has the payment's certificate. */
     boolean isFinal(Transaction payment) {
-        return network.up().stream()
-                .anyMatch(node -> node.disk().certified().contains(payment.txid()));
+        return network.up().stream().anyMatch(node -> node.disk().certified().contains(payment.txid()));
     }
 
     boolean isInBlock(Transaction transaction) {
@@ -142,7 +141,8 @@ public final class Spender {
     }
 
     /**
-     * Signs two spends of a remaining coin, and submits one to these nodes and the other to the rest, before any can gossip.
+     * Signs two spends of a remaining coin, and submits one to these nodes and the other to the rest, before any can
+     * gossip.
      *
      * @return both txids, or none if no coin is left
      */

@@ -14,8 +14,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Simulates owners who back up, repair and rewind their stores at any moment. The first node keeps every block, because the manual
- * allows a repair only while another node has the chain.
+ * Simulates owners who back up, repair and rewind their stores at any moment. The first node keeps every block, because
+ * the manual allows a repair only while another node has the chain.
  */
 public final class StoreOwners {
     private enum Repair {
@@ -24,7 +24,10 @@ public final class StoreOwners {
         SNAPSHOT_IMPORT
     }
 
-    /** More than clocks may differ by. A rewind that followed sooner could mistake the block of the last one for its own. */
+    /**
+     * More than clocks may differ by. A rewind that followed sooner could mistake the block of the last one for its
+     * own.
+     */
     private static final Duration BETWEEN_REWINDS = Duration.ofSeconds(61);
 
     private final Simulation simulation;
@@ -54,11 +57,12 @@ public final class StoreOwners {
         }
     }
 
-    /** Whether the archive has all the blocks that a repair would take from the node. It would also undo a rewind that is under way. */
+    /**
+     * Whether the archive has all the blocks that a repair would take from the node. It would also undo a rewind that
+     * is under way.
+     */
     public boolean mayRepair(VirtualNode node) {
-        return node != archive
-                && node.height() <= archive.height()
-                && !archive.disk().awaitsRewindBlock();
+        return node != archive && node.height() <= archive.height() && !archive.disk().awaitsRewindBlock();
     }
 
     /** Stops the node and replaces its blocks in any way. */
@@ -95,7 +99,10 @@ public final class StoreOwners {
         network.startAll();
     }
 
-    /** Stops these nodes, and restores one of the archive's backups on each with {@code --rewind}. Some get a new volume first. */
+    /**
+     * Stops these nodes, and restores one of the archive's backups on each with {@code --rewind}. Some get a new volume
+     * first.
+     */
     public void rewind(List<VirtualNode> reached, List<VirtualNode> fullNodes) {
         VirtualDisk backup = any(rewindable);
         reached.forEach(VirtualNode::crash);
@@ -108,15 +115,16 @@ public final class StoreOwners {
         }
         reached.stream().filter(_ -> random.nextInt(3) == 0).forEach(simulation::loseDisk);
         fullNodes.forEach(simulation::resetBlocks);
-        simulation.rewind(
-                reached.stream().filter(node -> !fullNodes.contains(node)).toList(), backup);
+        simulation.rewind(reached.stream().filter(node -> !fullNodes.contains(node)).toList(), backup);
         // The backups up to this one are of the kept chain.
         backups.subList(backups.indexOf(backup) + 1, backups.size()).clear();
         backups.removeIf(older -> older.head().height() > backup.head().height());
         rewindable.retainAll(backups);
     }
 
-    /** A backup from before voters were lost or switched off still serves a repair, but a rewind to it would need them. */
+    /**
+     * A backup from before voters were lost or switched off still serves a repair, but a rewind to it would need them.
+     */
     public void votersGone() {
         rewindable.clear();
     }

@@ -65,11 +65,7 @@ public final class SurvivorGroup {
     public RecoveryRecord declare() {
         return new RecoveryRecord(
                 nodes.stream()
-                        .map(node ->
-                                expect(
-                                        node,
-                                        new RecoveryRequest.Declare(ids),
-                                        RecoveryAnswer.Declared.class))
+                        .map(node -> expect(node, new RecoveryRequest.Declare(ids), RecoveryAnswer.Declared.class))
                         .map(RecoveryAnswer.Declared::statement)
                         .toList());
     }
@@ -80,31 +76,19 @@ public final class SurvivorGroup {
 
     public List<RecoverySignature> sign(RecoveryRecord record) {
         long head = plan(record).headHeight();
-        network.await(
-                TIMEOUT,
-                () -> nodes.stream().allMatch(node -> node.height() >= head),
-                "survivors sync");
+        network.await(TIMEOUT, () -> nodes.stream().allMatch(node -> node.height() >= head), "survivors sync");
         return nodes.stream()
-                .map(node ->
-                        expect(
-                                node,
-                                new RecoveryRequest.Sign(record, false),
-                                RecoveryAnswer.Signed.class))
+                .map(node -> expect(node, new RecoveryRequest.Sign(record, false), RecoveryAnswer.Signed.class))
                 .map(RecoveryAnswer.Signed::signature)
                 .toList();
     }
 
-    public void complete(
-            VirtualNode node, RecoveryRecord record, List<RecoverySignature> signatures) {
-        expect(
-                node,
-                new RecoveryRequest.Complete(record, signatures),
-                RecoveryAnswer.Completed.class);
+    public void complete(VirtualNode node, RecoveryRecord record, List<RecoverySignature> signatures) {
+        expect(node, new RecoveryRequest.Complete(record, signatures), RecoveryAnswer.Completed.class);
     }
 
     public void withdraw() {
-        nodes.forEach(node ->
-                expect(node, new RecoveryRequest.Withdraw(), RecoveryAnswer.Withdrawn.class));
+        nodes.forEach(node -> expect(node, new RecoveryRequest.Withdraw(), RecoveryAnswer.Withdrawn.class));
     }
 
     /** Configures the recovery record on a node, whether or not it is running. */
@@ -132,14 +116,11 @@ public final class SurvivorGroup {
     public void awaitInBlocks(Collection<Hash> txids) {
         network.await(
                 TIMEOUT,
-                () ->
-                        nodes.stream()
-                                .allMatch(node -> node.disk().transactions().containsAll(txids)),
+                () -> nodes.stream().allMatch(node -> node.disk().transactions().containsAll(txids)),
                 "final payments are in blocks");
     }
 
-    private static <A extends RecoveryAnswer> A expect(
-            VirtualNode node, RecoveryRequest request, Class<A> kind) {
+    private static <A extends RecoveryAnswer> A expect(VirtualNode node, RecoveryRequest request, Class<A> kind) {
         RecoveryAnswer answer = node.requestRecovery(request);
         if (answer instanceof RecoveryAnswer.Refused(String reason, _)) {
             throw new Violation(node + " refuses a step of the recovery: " + reason);

@@ -40,8 +40,7 @@ public final class Treasury {
         List<Utxo> spent = Stream.generate(coins::remove).limit(inputs).toList();
         long sum = spent.stream().mapToLong(Utxo::value).sum();
         TxOutput share = new TxOutput((sum - Fees.least(sum)) / outputs, wallet.script());
-        List<TxInput> unsigned =
-                spent.stream().map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0)).toList();
+        List<TxInput> unsigned = spent.stream().map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0)).toList();
         Transaction payment = wallet.sign(unsigned, Collections.nCopies(outputs, share));
         coins.addAll(Utxo.createdBy(payment));
         return payment;

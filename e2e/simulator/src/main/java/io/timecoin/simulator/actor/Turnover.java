@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Replaces the founders one at a time: a newcomer gets a seat, a founder leaves, and its owner switches it off (join.md, Leave a network). */
+/**
+ * Replaces the founders one at a time: a newcomer gets a seat, a founder leaves, and its owner switches it off
+ * (join.md, Leave a network).
+ */
 public final class Turnover {
     private sealed interface Phase {}
 
@@ -87,14 +90,16 @@ public final class Turnover {
         }
     }
 
-    /** An owner sees this in a later payment that is final. The archive has that block too, so its next backup needs no founder that is gone. */
+    /**
+     * An owner sees this in a later payment that is final. The archive has that block too, so its next backup needs no
+     * founder that is gone.
+     */
     private boolean hasQuorumTakenOver() {
         Membership current = network.highest().disk().membership();
         return archive.disk().membership().number() == current.number()
                 && network.up().stream()
                                 .filter(registrar::isMember)
-                                .filter(voter ->
-                                        voter.core().finality().adoptedSet() == current.number())
+                                .filter(voter -> voter.core().finality().adoptedSet() == current.number())
                                 .count()
                         >= current.set().quorum();
     }

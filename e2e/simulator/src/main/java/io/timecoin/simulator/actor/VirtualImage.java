@@ -47,13 +47,11 @@ public record VirtualImage(String version, Build build, Optional<SoftwareFault> 
         ObjectNode json = (ObjectNode) StatusCodec.toTree(status);
         if (build != Build.CURRENT) {
             json.withObject("/payments").remove("probes");
-            json.at("/consensus/members")
-                    .forEach(member -> asFirstRelease((ObjectNode) member, status, genesis));
+            json.at("/consensus/members").forEach(member -> asFirstRelease((ObjectNode) member, status, genesis));
         }
         if (build == Build.EARLY_1_0) {
             json.remove(List.of("rules", "payments"));
-            json.at("/consensus/members")
-                    .forEach(member -> ((ObjectNode) member).remove("lastApproval"));
+            json.at("/consensus/members").forEach(member -> ((ObjectNode) member).remove("lastApproval"));
         }
         return json.toString();
     }

@@ -39,13 +39,15 @@ import java.util.stream.Collectors;
  */
 public final class VirtualOperator {
 
-    private static final JsonMapper JSON =
-            JsonMapper.builder().addModule(new JavaTimeModule()).build();
+    private static final JsonMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
     /** The delay of an immediate requeue. */
     private static final Duration RECONCILE = Duration.ofMillis(100);
 
-    /** The poll interval of an operator that {@link #pollsRarely}, and half of the time around a slot in which it does not. */
+    /**
+     * The poll interval of an operator that {@link #pollsRarely}, and half of the time around a slot in which it does
+     * not.
+     */
     private static final Duration RARE_POLL = Duration.ofSeconds(15);
 
     private final VirtualNetwork network;
@@ -89,7 +91,9 @@ public final class VirtualOperator {
         return this;
     }
 
-    /** Polls rarely while no wave runs and no slot is near. Those polls are most of the cost of a run with slow blocks. */
+    /**
+     * Polls rarely while no wave runs and no slot is near. Those polls are most of the cost of a run with slow blocks.
+     */
     public VirtualOperator pollsRarely() {
         pollsRarely = true;
         return this;
@@ -146,8 +150,7 @@ public final class VirtualOperator {
     }
 
     public Condition condition(ConditionType type) {
-        return type.findIn(status)
-                .orElseThrow(() -> new Violation("the status has no condition " + type.text()));
+        return type.findIn(status).orElseThrow(() -> new Violation("the status has no condition " + type.text()));
     }
 
     public boolean isTrue(ConditionType type) {
@@ -164,9 +167,7 @@ public final class VirtualOperator {
         }
         Observation observed =
                 new Observation(
-                        pods.values().stream().map(VirtualPod::observe).toList(),
-                        registrations(),
-                        network.now());
+                        pods.values().stream().map(VirtualPod::observe).toList(), registrations(), network.now());
         Decision decision = Rollout.decide(resource, observed, status, network.now());
         status = decision.status();
         events.addAll(decision.events());
@@ -178,9 +179,7 @@ public final class VirtualOperator {
     /** Whether nothing is left to do until the next block, and both that and the last are far away. */
     private boolean isBetweenBlocks() {
         RolloutStatus last = status.rollout();
-        boolean hasWaves =
-                last == null
-                        || (last.step() != RolloutStep.FINAL_GATE && last.completedAt() == null);
+        boolean hasWaves = last == null || (last.step() != RolloutStep.FINAL_GATE && last.completedAt() == null);
         long due = Math.max(0, network.due());
         return !hasWaves && isFar(due) && isFar(due + 1);
     }
@@ -195,9 +194,7 @@ public final class VirtualOperator {
                 ? RegistrationState.NONE
                 : new RegistrationState(
                         pods.values().stream()
-                                .collect(
-                                        Collectors.toMap(
-                                                VirtualPod::name, pod -> pod.node().id().toHex())),
+                                .collect(Collectors.toMap(VirtualPod::name, pod -> pod.node().id().toHex())),
                         Map.of());
     }
 
@@ -205,28 +202,21 @@ public final class VirtualOperator {
         VirtualPod pod = Optional.ofNullable(pods.get(action.masternode())).orElseThrow();
         switch (action) {
             case Action.Assign(_, String revision, boolean atOnce, _) ->
-                    pod.assign(
-                            revision,
-                            Optional.ofNullable(images.get(revision)).orElseThrow(),
-                            atOnce);
+                    pod.assign(revision, Optional.ofNullable(images.get(revision)).orElseThrow(), atOnce);
             case Action.DeleteStuck _ -> pod.kill();
             case Action.FinalizeUpgrade _ -> pod.finalizeUpgrade();
             case Action.Register _ -> submitOnce(action, paying -> paying.register(pod.node()));
             case Action.Deregister _ -> submitOnce(action, paying -> paying.leave(pod.node()));
             case Action.Remove _ -> pod.remove();
-            case Action.Recreate _ ->
-                    throw new Violation("no masternode was deleted, but: " + action);
-            case Action.Terminate _ ->
-                    throw new Violation("the spec does not hibernate, but: " + action);
+            case Action.Recreate _ -> throw new Violation("no masternode was deleted, but: " + action);
+            case Action.Terminate _ -> throw new Violation("the spec does not hibernate, but: " + action);
         }
     }
 
     /** Submits a change only once: the core repeats the action, but the registrar already retries. */
     private void submitOnce(Action action, Consumer<SimulatedRegistrar> change) {
         if (submitted.add(action)) {
-            change.accept(
-                    registrar.orElseThrow(
-                            () -> new Violation("the spec does not scale, but: " + action)));
+            change.accept(registrar.orElseThrow(() -> new Violation("the spec does not scale, but: " + action)));
         }
     }
 }

@@ -68,10 +68,7 @@ final class VirtualPod {
 
     /** Kills the process unless it runs the assigned revision, and starts the next. */
     void kill() {
-        boolean isCurrent =
-                running()
-                        .map(now -> now.instance().revision())
-                        .equals(assigned.map(Template::revision));
+        boolean isCurrent = running().map(now -> now.instance().revision()).equals(assigned.map(Template::revision));
         if (!isCurrent) {
             node.crash();
             restart();
@@ -98,13 +95,10 @@ final class VirtualPod {
                 Tier.FREE,
                 assigned.map(Template::revision),
                 now.map(Started::instance),
-                now.isPresent()
-                        ? new ContainerState.Running()
-                        : new ContainerState.Stopped("no process"),
+                now.isPresent() ? new ContainerState.Running() : new ContainerState.Stopped("no process"),
                 status.filter(answer -> answer.readiness().ready()).isPresent(),
                 Optional.empty(),
-                status.map(answer -> health(now.orElseThrow(), answer))
-                        .orElseGet(Health.NotRunning::new));
+                status.map(answer -> health(now.orElseThrow(), answer)).orElseGet(Health.NotRunning::new));
     }
 
     private Health health(Started now, NodeStatus status) {
@@ -131,9 +125,7 @@ final class VirtualPod {
         node.replaceSoftware(image.fault());
         network.start(node);
         node.deliver(new NodeEvent.RolloutKnown(finalized.equals(Optional.of(image))));
-        Instance instance =
-                new Instance(
-                        name() + "#" + node.incarnation(), template.revision(), network.now(), 0);
+        Instance instance = new Instance(name() + "#" + node.incarnation(), template.revision(), network.now(), 0);
         started = Optional.of(new Started(instance, image));
     }
 }

@@ -15,15 +15,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks the limit of what a lost disk excuses (consensus.md, Persist before send): a key that finds a signature of its former store
- * in a block approves nothing until that block is no longer recent.
+ * Checks the limit of what a lost disk excuses (consensus.md, Persist before send): a key that finds a signature of its
+ * former store in a block approves nothing until that block is no longer recent.
  */
 final class AbstentionChecker implements Checker {
     private static final int RECENT_BLOCKS = 16;
 
     private final NetworkHistory history;
 
-    /** For each key that has lost a disk, the highest block with a precommit that its new store has not made; 0 until it finds one. */
+    /**
+     * For each key that has lost a disk, the highest block with a precommit that its new store has not made; 0 until it
+     * finds one.
+     */
     private final Map<VirtualNode, Long> signedBefore = new HashMap<>();
 
     /** The height of the consensus record with which each node has started, which may come from a disk snapshot. */
@@ -73,14 +76,12 @@ final class AbstentionChecker implements Checker {
     }
 
     private void committed(VirtualNode node, CommitCertificate certificate) {
-        if (certificate.signatures().stream()
-                .noneMatch(signed -> signed.voter().equals(node.publicKey()))) {
+        if (certificate.signatures().stream().noneMatch(signed -> signed.voter().equals(node.publicKey()))) {
             return;
         }
         if (certificate.round() == RecoveryId.ROUND) {
             signedBefore.remove(node);
-        } else if (Math.max(history.of(node).highestVoted(), recorded.getOrDefault(node, 0L))
-                < certificate.height()) {
+        } else if (Math.max(history.of(node).highestVoted(), recorded.getOrDefault(node, 0L)) < certificate.height()) {
             signedBefore.merge(node, certificate.height(), Math::max);
         }
     }

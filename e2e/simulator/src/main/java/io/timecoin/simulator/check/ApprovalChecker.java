@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks each approval and finality certificate as it is made, by the rules with which finality.md argues that a final payment stays
- * final. Two final spends of a coin take several faults at once, and one wrong signature does not.
+ * Checks each approval and finality certificate as it is made, by the rules with which finality.md argues that a final
+ * payment stays final. Two final spends of a coin take several faults at once, and one wrong signature does not.
  */
 final class ApprovalChecker implements Checker {
     private final Hash chainId;
@@ -48,10 +48,7 @@ final class ApprovalChecker implements Checker {
     private final Map<VirtualDisk, Set<Hash>> locked = new HashMap<>();
 
     ApprovalChecker(
-            Genesis genesis,
-            SignatureVerifier signatures,
-            NetworkHistory history,
-            StatementChecker statements) {
+            Genesis genesis, SignatureVerifier signatures, NetworkHistory history, StatementChecker statements) {
         this.chainId = genesis.hash();
         this.signatures = signatures;
         this.history = history;
@@ -102,8 +99,7 @@ final class ApprovalChecker implements Checker {
                 key.height(),
                 key.highestCommitted());
         require(
-                set == chain.setAfter(key.height())
-                        && chain.votersAt(key.height() + 1).contains(node.publicKey()),
+                set == chain.setAfter(key.height()) && chain.votersAt(key.height() + 1).contains(node.publicKey()),
                 "%s approves in set %d, in which it has no seat at height %d",
                 node,
                 set,
@@ -148,17 +144,18 @@ final class ApprovalChecker implements Checker {
                                 txid,
                                 spender));
         payments.bindingSpend(coin)
-                .filter(bound ->
-                        !bound.payment().txid().equals(txid) && payments.isOwedTo(bound, set, head))
+                .filter(bound -> !bound.payment().txid().equals(txid) && payments.isOwedTo(bound, set, head))
                 .ifPresent(bound -> {
                     throw new Violation(
                             "%s approves %s in set %d, which conflicts with %s, made final by set %d"
-                                    .formatted(
-                                            node, txid, set, bound.payment().txid(), bound.set()));
+                                    .formatted(node, txid, set, bound.payment().txid(), bound.set()));
                 });
     }
 
-    /** One spend of a coin in a set. In a later set, a conflicting spend needs a certificate, or a block in which the earlier spend has lost. */
+    /**
+     * One spend of a coin in a set. In a later set, a conflicting spend needs a certificate, or a block in which the
+     * earlier spend has lost.
+     */
     private void checkOwnConflict(VirtualNode node, Hash txid, long set, OutPoint coin) {
         KeyHistory key = history.of(node);
         key.latestSpend(coin)
@@ -173,9 +170,7 @@ final class ApprovalChecker implements Checker {
                             set);
                     require(
                             !payments.certifiedIn(txid).isEmpty()
-                                    || chain.decides(
-                                            payments.find(earlier.txid()).orElseThrow(),
-                                            key.height()),
+                                    || chain.decides(payments.find(earlier.txid()).orElseThrow(), key.height()),
                             "%s approves %s in set %d and the conflicting %s in set %d, without a certificate",
                             node,
                             earlier.txid(),
@@ -193,9 +188,7 @@ final class ApprovalChecker implements Checker {
             require(
                     approvals.stream().map(Approval::voter).distinct().count() >= Quorums.of(voters)
                             && approvals.stream()
-                                    .allMatch(one ->
-                                            voters.contains(one.voter())
-                                                    && holds(certificate, one)),
+                                    .allMatch(one -> voters.contains(one.voter()) && holds(certificate, one)),
                     "%s stores an invalid certificate of %s",
                     node,
                     certificate.txid());
@@ -206,8 +199,7 @@ final class ApprovalChecker implements Checker {
             // It may hold approvals that were never sent by themselves.
             payments.find(certificate.txid())
                     .ifPresent(payment ->
-                            approvals.forEach(one ->
-                                    payments.approved(one.voter(), payment, certificate.set())));
+                            approvals.forEach(one -> payments.approved(one.voter(), payment, certificate.set())));
         }
         payments.certified(certificate.txid(), certificate.set());
     }
@@ -215,14 +207,10 @@ final class ApprovalChecker implements Checker {
     /** Where nobody forges, the record saves the cost of verifying. */
     private boolean holds(FinalityCertificate certificate, Approval approval) {
         return (!history.quorums().hasFaultyKeys()
-                        && payments.hasApproved(
-                                approval.voter(), certificate.txid(), certificate.set()))
+                        && payments.hasApproved(approval.voter(), certificate.txid(), certificate.set()))
                 || signatures.verify(
                         approval.voter(),
-                        ApprovalBatch.signedBytes(
-                                chainId,
-                                certificate.set(),
-                                approval.path().root(certificate.txid())),
+                        ApprovalBatch.signedBytes(chainId, certificate.set(), approval.path().root(certificate.txid())),
                         approval.signature());
     }
 }

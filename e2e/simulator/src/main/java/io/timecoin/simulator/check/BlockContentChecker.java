@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Checks what a voter may prevote: a block of its chain and slot, whose payments the current set has certified, parents first. */
+/**
+ * Checks what a voter may prevote: a block of its chain and slot, whose payments the current set has certified, parents
+ * first.
+ */
 final class BlockContentChecker implements Checker {
     private record Content(BlockHeader header, List<Hash> txids) {}
 
@@ -50,11 +53,13 @@ final class BlockContentChecker implements Checker {
         }
     }
 
-    /** A leader prevotes the block that it has built, even if only forged bodies with its hash have reached any node so far. */
+    /**
+     * A leader prevotes the block that it has built, even if only forged bodies with its hash have reached any node so
+     * far.
+     */
     @Override
     public void made(VirtualNode node, NodeEffect effect) {
-        if (effect instanceof NodeAction.Send(_, Message message)
-                && (node.isByzantine() || isSeen(message))) {
+        if (effect instanceof NodeAction.Send(_, Message message) && (node.isByzantine() || isSeen(message))) {
             note(message);
         }
     }
@@ -78,8 +83,7 @@ final class BlockContentChecker implements Checker {
 
     private void note(Block block, Supplier<List<Hash>> txids) {
         if (!sound.contains(block.hash())) {
-            seen.computeIfAbsent(block.hash(), _ -> new HashSet<>())
-                    .add(new Content(block.header(), txids.get()));
+            seen.computeIfAbsent(block.hash(), _ -> new HashSet<>()).add(new Content(block.header(), txids.get()));
         }
     }
 
@@ -87,12 +91,13 @@ final class BlockContentChecker implements Checker {
         return block.transactions().stream().skip(1).map(Transaction::txid).toList();
     }
 
-    /** Checks a block that the node prevotes. Its leader's prevote comes before any peer has it, and is checked with the next. */
+    /**
+     * Checks a block that the node prevotes. Its leader's prevote comes before any peer has it, and is checked with the
+     * next.
+     */
     void check(VirtualNode node, long height, Hash block) {
         List<Optional<String>> faults =
-                seen.getOrDefault(block, Set.of()).stream()
-                        .map(content -> faultOf(content, height))
-                        .toList();
+                seen.getOrDefault(block, Set.of()).stream().map(content -> faultOf(content, height)).toList();
         if (faults.contains(Optional.<String>empty())) {
             sound.add(block);
             seen.remove(block);
@@ -115,8 +120,7 @@ final class BlockContentChecker implements Checker {
             if (!history.payments().certifiedIn(txid).contains(chain.setAfter(height - 1))) {
                 return Optional.of("holds " + txid + ", which its voter set has not certified");
             }
-            for (OutPoint coin :
-                    history.payments().find(txid).map(Transaction::spends).orElse(List.of())) {
+            for (OutPoint coin : history.payments().find(txid).map(Transaction::spends).orElse(List.of())) {
                 if (!spent.add(coin) || chain.spender(coin, height - 1).isPresent()) {
                     return Optional.of("spends an output twice");
                 }

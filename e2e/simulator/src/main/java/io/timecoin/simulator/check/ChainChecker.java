@@ -36,8 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks the blocks of every run (consensus.md, Guarantees), and records them: each height has one block, a valid certificate, the
- * correct reward, one UTXO set and one membership; no node loses a height or halts.
+ * Checks the blocks of every run (consensus.md, Guarantees), and records them: each height has one block, a valid
+ * certificate, the correct reward, one UTXO set and one membership; no node loses a height or halts.
  */
 final class ChainChecker implements Checker {
     private record Precommit(Hash block, int round, CommitSignature signed) {}
@@ -85,12 +85,7 @@ final class ChainChecker implements Checker {
             return;
         }
         long before = heights.getOrDefault(node, 0L);
-        require(
-                node.height() >= before,
-                "%s starts at height %d and had %d",
-                node,
-                node.height(),
-                before);
+        require(node.height() >= before, "%s starts at height %d and had %d", node, node.height(), before);
         BlockSource pregenerated = node.disk().load().blocks();
         for (long next = chain.height() + 1; next <= node.height(); next++) {
             CertifiedBlock block = pregenerated.block(next).orElseThrow();
@@ -109,10 +104,8 @@ final class ChainChecker implements Checker {
             case Write.SaveBackfilled(CertifiedBlock block) -> checkBackfilled(node, block);
             case Write.SaveLostChange(CertifiedBlock block) -> checkBackfilled(node, block);
             case Write.ReplaceCertificate(CommitCertificate certificate) -> check(certificate);
-            case Write.Rebuild(long height) ->
-                    throw new Violation(node + " rebuilds its UTXO set at height " + height);
-            case NodeReport.Halted(String reason) ->
-                    throw new Violation(node + " halts: " + reason);
+            case Write.Rebuild(long height) -> throw new Violation(node + " rebuilds its UTXO set at height " + height);
+            case NodeReport.Halted(String reason) -> throw new Violation(node + " halts: " + reason);
             case NodeEffect _ -> {}
         }
     }
@@ -154,9 +147,7 @@ final class ChainChecker implements Checker {
                 first.block(),
                 first.utxo());
         require(
-                commit.membership()
-                        .orElse(chain.at(block.height() - 1).membership())
-                        .equals(first.membership()),
+                commit.membership().orElse(chain.at(block.height() - 1).membership()).equals(first.membership()),
                 "%s has a different membership after height %d",
                 node,
                 block.height());
@@ -194,8 +185,7 @@ final class ChainChecker implements Checker {
     }
 
     private static long fees(Block block, List<UtxoChange> changes) {
-        long fees =
-                block.transactions().getFirst().outputs().stream().mapToLong(TxOutput::value).sum();
+        long fees = block.transactions().getFirst().outputs().stream().mapToLong(TxOutput::value).sum();
         for (UtxoChange change : changes) {
             fees +=
                     switch (change) {
@@ -210,8 +200,7 @@ final class ChainChecker implements Checker {
     private void check(CommitCertificate certificate) {
         DecidedChain.Decided decided = chain.at(certificate.height());
         require(
-                decided.block().equals(certificate.block())
-                        && decided.utxo().equals(certificate.utxo()),
+                decided.block().equals(certificate.block()) && decided.utxo().equals(certificate.utxo()),
                 "the certificate does not match the decided block: %s",
                 certificate);
         // Only nodes that accept the recovery record commit such a block; scenarios check that.
@@ -222,12 +211,9 @@ final class ChainChecker implements Checker {
         List<CommitSignature> precommits = certificate.signatures();
         require(
                 precommits.size() >= Quorums.of(voters)
-                        && precommits.stream().map(CommitSignature::voter).distinct().count()
-                                == precommits.size()
+                        && precommits.stream().map(CommitSignature::voter).distinct().count() == precommits.size()
                         && precommits.stream()
-                                .allMatch(signed ->
-                                        voters.contains(signed.voter())
-                                                && holds(certificate, signed)),
+                                .allMatch(signed -> voters.contains(signed.voter()) && holds(certificate, signed)),
                 "the certificate is invalid: %s",
                 certificate);
     }

@@ -13,7 +13,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Checks in every run that a node forgets a connection that it closes. No event reminds it, and it would refuse the peer's next one. */
+/**
+ * Checks in every run that a node forgets a connection that it closes. No event reminds it, and it would refuse the
+ * peer's next one.
+ */
 final class ConnectionChecker implements NetworkObserver {
     private final Set<ConnectionId> closed = new HashSet<>();
 

@@ -46,10 +46,7 @@ final class EndorsementChecker implements NetworkObserver {
     public void performed(VirtualNode node, NodeEffect effect) {
         if (effect instanceof Write.Commit commit && commit.block().height() > height) {
             height = commit.block().height();
-            boolean hasSeats =
-                    RuleSet.of(commit.block().block().header())
-                            .filter(RuleSet::hasSeats)
-                            .isPresent();
+            boolean hasSeats = RuleSet.of(commit.block().block().header()).filter(RuleSet::hasSeats).isPresent();
             MemberSet next = commit.membership().map(Membership::set).orElse(voters);
             for (Member member : next.members()) {
                 if (everSeated.add(member.publicKey()) && hasSeats) {
@@ -64,9 +61,7 @@ final class EndorsementChecker implements NetworkObserver {
         long endorsers =
                 voters.keys().stream()
                         .flatMap(key -> Stream.ofNullable(owners.get(key)))
-                        .filter(voter ->
-                                voter.isByzantine()
-                                        || voter.config().endorsed().contains(newcomer.nodeId()))
+                        .filter(voter -> voter.isByzantine() || voter.config().endorsed().contains(newcomer.nodeId()))
                         .count();
         if (endorsers < voters.quorum()) {
             throw new Violation(

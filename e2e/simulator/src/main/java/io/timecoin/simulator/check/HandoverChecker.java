@@ -39,7 +39,10 @@ final class HandoverChecker implements Checker {
     /** The parts of each node's newest report so far. */
     private final Map<Report, Map<Integer, List<Hash>>> parts = new HashMap<>();
 
-    /** What each running node has locked up to the effect that is being checked. Its disk holds the rest of that batch too. */
+    /**
+     * What each running node has locked up to the effect that is being checked. Its disk holds the rest of that batch
+     * too.
+     */
     private final Map<VirtualNode, Set<Hash>> locked = new HashMap<>();
 
     /** The keys that have reported on each set, and those of them that had taken it over. */
@@ -58,11 +61,7 @@ final class HandoverChecker implements Checker {
     @Override
     public void started(VirtualNode node) {
         FinalityStore store = node.disk().load().finality();
-        locked.put(
-                node,
-                store.pending()
-                        .map(Transaction::txid)
-                        .collect(Collectors.toCollection(HashSet::new)));
+        locked.put(node, store.pending().map(Transaction::txid).collect(Collectors.toCollection(HashSet::new)));
         if (history.isChecked(node) && store.adopted() == node.disk().membership().number()) {
             checkLocks(node, store.adopted());
         }
@@ -77,8 +76,7 @@ final class HandoverChecker implements Checker {
 
     @Override
     public void made(VirtualNode node, NodeEffect effect) {
-        if (effect instanceof NodeAction.Send(_, LockReports part)
-                && part.voter().equals(node.publicKey())) {
+        if (effect instanceof NodeAction.Send(_, LockReports part) && part.voter().equals(node.publicKey())) {
             reporters.computeIfAbsent(part.set(), _ -> new HashSet<>()).add(part.voter());
             if (part.takenOver().isPresent()) {
                 handingOn.computeIfAbsent(part.set(), _ -> new HashSet<>()).add(part.voter());
@@ -120,9 +118,7 @@ final class HandoverChecker implements Checker {
         known.put(part.part(), part.txids());
         if (known.size() == part.parts()) {
             parts.remove(report);
-            checkReport(
-                    report,
-                    known.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
+            checkReport(report, known.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
         }
     }
 
@@ -130,20 +126,20 @@ final class HandoverChecker implements Checker {
     private void checkReport(Report report, Set<Hash> listed) {
         KeyHistory key = history.of(report.author());
         Stream.concat(
-                        key.approvedThrough(report.set())
-                                .flatMap(txid -> payments.find(txid).stream()),
+                        key.approvedThrough(report.set()).flatMap(txid -> payments.find(txid).stream()),
                         payments.owedTo(report.set() + (report.handsOn() ? 1 : 0), key.height()))
-                .filter(payment ->
-                        !listed.contains(payment.txid()) && !chain.decides(payment, key.height()))
+                .filter(payment -> !listed.contains(payment.txid()) && !chain.decides(payment, key.height()))
                 .findFirst()
                 .ifPresent(payment -> {
                     throw new Violation(
-                            "%s reports on set %d without %s"
-                                    .formatted(report.author(), report.set(), payment.txid()));
+                            "%s reports on set %d without %s".formatted(report.author(), report.set(), payment.txid()));
                 });
     }
 
-    /** A takeover needs the reports of an honest voter of every quorum, or of an honest later voter that has completed it. */
+    /**
+     * A takeover needs the reports of an honest voter of every quorum, or of an honest later voter that has completed
+     * it.
+     */
     private void checkReporters(VirtualNode node, long set) {
         if (chain.isRecovered(set)) {
             return;
@@ -163,19 +159,19 @@ final class HandoverChecker implements Checker {
     private boolean isHandedOn(long ended) {
         Set<PublicKey> keys = handingOn.getOrDefault(ended, Set.of());
         return chain.votersAfter(ended).stream()
-                .anyMatch(voters ->
-                        history.quorums().mayHave(keys, voters, Quorums.tolerated(voters) + 1));
+                .anyMatch(voters -> history.quorums().mayHave(keys, voters, Quorums.tolerated(voters) + 1));
     }
 
-    /** After a takeover, each input of a payment that an earlier set may have made final is locked for it, or contested. */
+    /**
+     * After a takeover, each input of a payment that an earlier set may have made final is locked for it, or contested.
+     */
     private void checkLocks(VirtualNode node, long set) {
         FinalityStore store = node.disk().load().finality();
         payments.owedTo(set, Math.max(node.height(), history.of(node).highestCommitted()))
                 .forEach(payment ->
                         require(
                                 store.transaction(payment.txid()).isPresent()
-                                        && payment.spends().stream()
-                                                .allMatch(coin -> guards(store, coin, payment)),
+                                        && payment.spends().stream().allMatch(coin -> guards(store, coin, payment)),
                                 "%s completes the lock handover to set %d without %s, which an earlier set made final",
                                 node,
                                 set,
@@ -196,8 +192,7 @@ final class HandoverChecker implements Checker {
                 .filter(waiting ->
                         store.transaction(waiting.awaited())
                                 .filter(parent ->
-                                        mayBecomeFinal(parent, node)
-                                                && hasOutputsOf(parent, waiting.transaction()))
+                                        mayBecomeFinal(parent, node) && hasOutputsOf(parent, waiting.transaction()))
                                 .isPresent())
                 .findFirst()
                 .ifPresent(waiting -> {
@@ -209,9 +204,7 @@ final class HandoverChecker implements Checker {
 
     private static boolean hasOutputsOf(Transaction parent, Transaction child) {
         return child.spends().stream()
-                .allMatch(coin ->
-                        !coin.txid().equals(parent.txid())
-                                || coin.vout() < parent.outputs().size());
+                .allMatch(coin -> !coin.txid().equals(parent.txid()) || coin.vout() < parent.outputs().size());
     }
 
     private boolean mayBecomeFinal(Transaction payment, VirtualNode node) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the liveness of payments (finality.md): while the network is healthy, every final payment reaches a
- * block within {@link #BLOCKS} blocks, regardless of its size and the block interval.
+ * Checks the liveness of payments (finality.md): while the network is healthy, every final payment reaches a block
+ * within {@link #BLOCKS} blocks, regardless of its size and the block interval.
  */
 public final class InclusionChecker {
     /**
@@ -42,11 +42,8 @@ public final class InclusionChecker {
         Set<Hash> inBlocks = network.highest().disk().transactions();
         for (VirtualNode node : network.nodes()) {
             for (Hash txid : node.disk().certified()) {
-                if (!inBlocks.contains(txid)
-                        && height - finalAbove.computeIfAbsent(txid, _ -> before) >= BLOCKS) {
-                    throw new Violation(
-                            "%s is final and in none of the next %d blocks"
-                                    .formatted(txid, BLOCKS));
+                if (!inBlocks.contains(txid) && height - finalAbove.computeIfAbsent(txid, _ -> before) >= BLOCKS) {
+                    throw new Violation("%s is final and in none of the next %d blocks".formatted(txid, BLOCKS));
                 }
             }
         }

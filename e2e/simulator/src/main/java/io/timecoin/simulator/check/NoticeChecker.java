@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks what a node tells its clients about payments: final only with a certificate that counts, never for two conflicting spends, and pending only until a block. */
+/**
+ * Checks what a node tells its clients about payments: final only with a certificate that counts, never for two
+ * conflicting spends, and pending only until a block.
+ */
 final class NoticeChecker implements Checker {
     private final NetworkHistory history;
     private final Map<OutPoint, Hash> finalSpends = new HashMap<>();
@@ -53,8 +56,7 @@ final class NoticeChecker implements Checker {
 
     /** A start announces nothing, and a query finds the final payments that it has loaded. */
     @Override
-    public void stepped(
-            VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
+    public void stepped(VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
         if (event instanceof NodeEvent.Started) {
             checkMempool(node);
         }
@@ -91,11 +93,7 @@ final class NoticeChecker implements Checker {
         Set<Hash> inBlocks = confirmed.computeIfAbsent(node, _ -> new HashSet<>());
         switch (notice) {
             case FinalityNotice.Accepted(Transaction payment) -> {
-                require(
-                        !inBlocks.contains(payment.txid()),
-                        "%s admits %s again after its block",
-                        node,
-                        payment.txid());
+                require(!inBlocks.contains(payment.txid()), "%s admits %s again after its block", node, payment.txid());
                 // With the certificate of an ended set, it is final without a further notice.
                 node.core()
                         .finality()
@@ -148,16 +146,9 @@ final class NoticeChecker implements Checker {
                         || (finalSpendsOfLeft.containsKey(node)
                                 && history.payments().wasCertifiedOnDroppedBranch(txid));
         // The mark of a recovery block has no inputs, and needs no certificate.
-        require(
-                payment.spends().isEmpty() || isCertified,
-                "%s announces %s, which is not final",
-                node,
-                txid);
+        require(payment.spends().isEmpty() || isCertified, "%s announces %s, which is not final", node, txid);
         for (OutPoint coin : payment.spends()) {
-            Hash first =
-                    finalSpendsOfLeft
-                            .getOrDefault(node, finalSpends)
-                            .computeIfAbsent(coin, _ -> txid);
+            Hash first = finalSpendsOfLeft.getOrDefault(node, finalSpends).computeIfAbsent(coin, _ -> txid);
             require(first.equals(txid), "%s and the conflicting %s are both final", first, txid);
         }
     }

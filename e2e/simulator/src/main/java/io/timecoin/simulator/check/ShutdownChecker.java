@@ -37,7 +37,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks each shutdown grant as it is given, and each shutdown against the answers that it had (consensus.md, Stopping). */
+/**
+ * Checks each shutdown grant as it is given, and each shutdown against the answers that it had (consensus.md,
+ * Stopping).
+ */
 final class ShutdownChecker implements Checker {
     private static final Duration GRANT_TTL = Duration.ofSeconds(5);
     private static final Duration ANSWER_TTL = Duration.ofSeconds(2);
@@ -73,8 +76,7 @@ final class ShutdownChecker implements Checker {
         boolean mayGrant(PublicKey asker, Duration now) {
             return now.compareTo(GRANT_TTL) >= 0
                     && grant.filter(given ->
-                                    !given.holder().equals(asker)
-                                            && now.minus(given.at()).compareTo(GRANT_TTL) < 0)
+                                    !given.holder().equals(asker) && now.minus(given.at()).compareTo(GRANT_TTL) < 0)
                             .isEmpty();
         }
     }
@@ -97,13 +99,9 @@ final class ShutdownChecker implements Checker {
     }
 
     @Override
-    public void stepped(
-            VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
+    public void stepped(VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
         ShutdownRecord process = Objects.requireNonNull(processes.get(node));
-        if (event
-                instanceof
-                NodeEvent.Peers(
-                        PeerEvent.MessageReceived(ConnectionId from, StopMessage message))) {
+        if (event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(ConnectionId from, StopMessage message))) {
             keyOf(process, from).ifPresent(sender -> received(process, sender, message));
         } else if (event instanceof NodeEvent.ShutdownRequested && process.waitingSince.isEmpty()) {
             process.waitingSince = Optional.of(uptime);
@@ -119,19 +117,12 @@ final class ShutdownChecker implements Checker {
                     process.request = Optional.of(request);
                 }
                 case NodeAction.Send(List<ConnectionId> to, StopAnswer answer) ->
-                        answered(
-                                node,
-                                process,
-                                keyOf(process, to.getFirst()).orElseThrow(),
-                                answer,
-                                uptime);
+                        answered(node, process, keyOf(process, to.getFirst()).orElseThrow(), answer, uptime);
                 case NodeEffect.Stop(ShutdownReason reason) when reason == ShutdownReason.SPARED ->
                         spared(node, process, uptime);
                 case NodeAction.Send(_, BlockVote vote) when !process.hasPrecommitted ->
                         process.hasPrecommitted =
-                                Signed.by(own, vote)
-                                        .filter(signed -> !signed.utxo().equals(Hash.ZERO))
-                                        .isPresent();
+                                Signed.by(own, vote).filter(signed -> !signed.utxo().equals(Hash.ZERO)).isPresent();
                 case Write.Commit commit -> {
                     process.height = commit.block().height();
                     process.hasPrecommitted |= showsThatItKeepsUp(commit, own);
@@ -143,14 +134,10 @@ final class ShutdownChecker implements Checker {
 
     /** Whether the block has the key's precommit, or gives it a seat, before which it had nothing to sign. */
     private boolean showsThatItKeepsUp(Write.Commit commit, PublicKey key) {
-        return commit.block().certificate().signatures().stream()
-                        .anyMatch(signed -> signed.voter().equals(key))
+        return commit.block().certificate().signatures().stream().anyMatch(signed -> signed.voter().equals(key))
                 || (commit.membership().filter(after -> after.set().contains(key)).isPresent()
                         && !history.chain()
-                                .votersAt(
-                                        Math.min(
-                                                commit.block().height(),
-                                                history.chain().height() + 1))
+                                .votersAt(Math.min(commit.block().height(), history.chain().height() + 1))
                                 .contains(key));
     }
 
@@ -163,8 +150,7 @@ final class ShutdownChecker implements Checker {
             case AskToStop _ -> {}
             case StopWithdrawn(long number) ->
                     process.grant =
-                            process.grant.filter(given ->
-                                    !given.holder().equals(sender) || given.number() != number);
+                            process.grant.filter(given -> !given.holder().equals(sender) || given.number() != number);
             case Goodbye() -> {
                 process.grant = process.grant.filter(given -> !given.holder().equals(sender));
                 process.request.ifPresent(request -> request.gone.add(sender));
@@ -187,11 +173,7 @@ final class ShutdownChecker implements Checker {
     }
 
     private void answered(
-            VirtualNode node,
-            ShutdownRecord process,
-            PublicKey asker,
-            StopAnswer answer,
-            Duration uptime) {
+            VirtualNode node, ShutdownRecord process, PublicKey asker, StopAnswer answer, Duration uptime) {
         if (answer.agrees()) {
             require(
                     process.mayGrant(asker, uptime),
@@ -208,7 +190,10 @@ final class ShutdownChecker implements Checker {
         }
     }
 
-    /** A voter that says it stays is signing: after a restart it has precommitted a block, unless the next one is far away. */
+    /**
+     * A voter that says it stays is signing: after a restart it has precommitted a block, unless the next one is far
+     * away.
+     */
     private void checkStays(VirtualNode node, ShutdownRecord process) {
         Instant slot = genesis.slotTime(process.height + 1);
         require(
@@ -220,9 +205,7 @@ final class ShutdownChecker implements Checker {
     }
 
     private void spared(VirtualNode node, ShutdownRecord process, Duration uptime) {
-        Request request =
-                process.request.orElseThrow(
-                        () -> new Violation(node + " stops without having asked"));
+        Request request = process.request.orElseThrow(() -> new Violation(node + " stops without having asked"));
         MemberSet voters = node.core().membership().set();
         // A release before coordinated shutdowns grants nothing, and answers with its height.
         long unaware =
@@ -231,29 +214,18 @@ final class ShutdownChecker implements Checker {
                         .flatMap(peer -> peer.publicKey().stream())
                         .distinct()
                         .count();
+        require(uptime.minus(request.at).compareTo(ANSWER_TTL) <= 0, "%s stops on expired answers", node);
         require(
-                uptime.minus(request.at).compareTo(ANSWER_TTL) <= 0,
-                "%s stops on expired answers",
-                node);
-        require(
-                2L * (request.agreeing.size() + (request.mayCountItself ? 1 : 0))
-                        > voters.size() - unaware,
+                2L * (request.agreeing.size() + (request.mayCountItself ? 1 : 0)) > voters.size() - unaware,
                 "%s stops with the grants of %d other voters of %d",
                 node,
                 request.agreeing.size(),
                 voters.size());
         boolean hasWaited =
-                process.waitingSince
-                        .filter(since -> uptime.minus(since).compareTo(QUORUM_WAIT) >= 0)
-                        .isPresent();
+                process.waitingSince.filter(since -> uptime.minus(since).compareTo(QUORUM_WAIT) >= 0).isPresent();
         boolean fitsBetweenBlocks =
-                !node.clock()
-                        .plus(BETWEEN_BLOCKS)
-                        .minus(ANSWER_TTL)
-                        .isAfter(genesis.slotTime(process.height + 1));
-        long staying =
-                request.staying.stream().filter(key -> !request.gone.contains(key)).count()
-                        + unaware;
+                !node.clock().plus(BETWEEN_BLOCKS).minus(ANSWER_TTL).isAfter(genesis.slotTime(process.height + 1));
+        long staying = request.staying.stream().filter(key -> !request.gone.contains(key)).count() + unaware;
         require(
                 staying >= Quorums.of(voters) - (hasWaited && fitsBetweenBlocks ? 1 : 0),
                 "%s stops while %d of %d voters stay",

@@ -32,9 +32,7 @@ record Signed(Position position, Optional<Hash> block, Hash utxo, Signature sign
 
     /** Returns the node's own messages in a record, in the order in which it signed them. */
     static List<Signed> in(ConsensusRecord record) {
-        return Stream.concat(
-                        record.proposals().stream().map(Signed::of),
-                        record.votes().stream().map(Signed::of))
+        return Stream.concat(record.proposals().stream().map(Signed::of), record.votes().stream().map(Signed::of))
                 .sorted(IN_ORDER)
                 .toList();
     }
@@ -45,13 +43,11 @@ record Signed(Position position, Optional<Hash> block, Hash utxo, Signature sign
             case CompactProposal compact -> by(key, compact.outline());
             case BlockProposal proposal
                     when proposal.proposer().equals(key.toHex())
-                            && ConsensusWire.parse(proposal)
-                                    instanceof Verification.Ok<Proposal>(Proposal parsed) ->
+                            && ConsensusWire.parse(proposal) instanceof Verification.Ok<Proposal>(Proposal parsed) ->
                     Optional.of(of(parsed));
             case BlockVote vote
                     when vote.voter().equals(key.toHex())
-                            && ConsensusWire.parse(vote)
-                                    instanceof Verification.Ok<Vote>(Vote parsed) ->
+                            && ConsensusWire.parse(vote) instanceof Verification.Ok<Vote>(Vote parsed) ->
                     Optional.of(of(parsed));
             case Message _ -> Optional.empty();
         };
@@ -71,10 +67,6 @@ record Signed(Position position, Optional<Hash> block, Hash utxo, Signature sign
                     case PREVOTE -> ConsensusStep.PREVOTE;
                     case PRECOMMIT -> ConsensusStep.PRECOMMIT;
                 };
-        return new Signed(
-                new Position(vote.height(), vote.round(), step),
-                vote.block(),
-                vote.utxo(),
-                vote.signature());
+        return new Signed(new Position(vote.height(), vote.round(), step), vote.block(), vote.utxo(), vote.signature());
     }
 }

@@ -58,32 +58,21 @@ public final class Simulation {
     }
 
     /** The same, with an admission rule. */
-    public VirtualNetwork network(
-            int size, AdmissionRule admission, List<Genesis.Allocation> coins) {
+    public VirtualNetwork network(int size, AdmissionRule admission, List<Genesis.Allocation> coins) {
         return network(size, VirtualNetwork.BLOCK_INTERVAL, admission, coins);
     }
 
     /** Creates a closed network with the given block interval. */
-    public VirtualNetwork network(
-            int size, Duration blockInterval, List<Genesis.Allocation> coins) {
+    public VirtualNetwork network(int size, Duration blockInterval, List<Genesis.Allocation> coins) {
         return network(size, blockInterval, AdmissionRule.CLOSED, coins);
     }
 
     /** Creates a network with any block interval and admission rule. */
     public VirtualNetwork network(
-            int size,
-            Duration blockInterval,
-            AdmissionRule admission,
-            List<Genesis.Allocation> coins) {
+            int size, Duration blockInterval, AdmissionRule admission, List<Genesis.Allocation> coins) {
         watching = new ArrayList<>();
         VirtualNetwork network =
-                new VirtualNetwork(
-                        size,
-                        blockInterval,
-                        seed + checks.size(),
-                        new AllOf(watching),
-                        admission,
-                        coins);
+                new VirtualNetwork(size, blockInterval, seed + checks.size(), new AllOf(watching), admission, coins);
         checks.add(new NetworkChecks(network.genesis(), network.keys()));
         watching.addAll(checks.getLast().all());
         watching.addAll(observers);
@@ -116,7 +105,10 @@ public final class Simulation {
         checks.getLast().exclude(node);
     }
 
-    /** Erases everything that the node has stored, except its key. That excuses its earlier approvals, and not its votes. */
+    /**
+     * Erases everything that the node has stored, except its key. That excuses its earlier approvals, and not its
+     * votes.
+     */
     public void loseDisk(VirtualNode node) {
         node.loseDisk();
         checks.getLast().lostDisk(node);
@@ -150,7 +142,10 @@ public final class Simulation {
         reached(repair);
     }
 
-    /** Continues the chain from a backup on these stopped nodes. That excuses and voids all that any key has signed since. */
+    /**
+     * Continues the chain from a backup on these stopped nodes. That excuses and voids all that any key has signed
+     * since.
+     */
     public void rewind(List<VirtualNode> nodes, VirtualDisk backup) {
         for (VirtualNode node : nodes) {
             node.disk().restore(backup);
@@ -173,23 +168,20 @@ public final class Simulation {
 
     /** Makes a masternode Byzantine in consensus. */
     public void corrupt(VirtualNetwork network, VirtualNode node) {
-        ByzantineVoter liar =
-                new ByzantineVoter(node.signer(), network.chainId(), new Random(random.nextLong()));
+        ByzantineVoter liar = new ByzantineVoter(node.signer(), network.chainId(), new Random(random.nextLong()));
         node.corrupt(liar::tamper);
     }
 
     /** Makes a masternode propose blocks whose payments break the rules. */
     public void corruptBlocks(VirtualNetwork network, VirtualNode node) {
-        ByzantineLeader liar =
-                new ByzantineLeader(node, network.genesis(), new Random(random.nextLong()));
+        ByzantineLeader liar = new ByzantineLeader(node, network.genesis(), new Random(random.nextLong()));
         node.corrupt((message, _) -> List.of(liar.tamper(message)));
     }
 
     /** Makes a masternode Byzantine outside consensus, so that it reports the bait as locked. */
     public void corruptApprovals(VirtualNetwork network, VirtualNode node, List<Transaction> bait) {
         ByzantineApprover liar =
-                new ByzantineApprover(
-                        node.signer(), network.chainId(), bait, new Random(random.nextLong()));
+                new ByzantineApprover(node.signer(), network.chainId(), bait, new Random(random.nextLong()));
         node.corrupt((message, _) -> liar.tamper(message));
     }
 
@@ -204,8 +196,7 @@ public final class Simulation {
     }
 
     /** Like {@link VirtualNetwork#await}, and returns the elapsed time. */
-    public Duration within(
-            VirtualNetwork network, Duration limit, BooleanSupplier condition, String sentence) {
+    public Duration within(VirtualNetwork network, Duration limit, BooleanSupplier condition, String sentence) {
         Instant start = network.now();
         network.await(limit, condition, sentence);
         return Duration.between(start, network.now());
@@ -244,8 +235,7 @@ public final class Simulation {
         }
 
         @Override
-        public void stepped(
-                VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
+        public void stepped(VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
             observers.forEach(observer -> observer.stepped(node, event, effects, uptime));
         }
     }

@@ -2,7 +2,10 @@ package io.timecoin.simulator.check;
 
 import java.util.Locale;
 
-/** Lists the rare situations that generated scenarios must reach: a run without violations says nothing about the others. */
+/**
+ * Lists the rare situations that generated scenarios must reach: a run without violations says nothing about the
+ * others.
+ */
 public enum Situation {
     /** A proposal is large enough that each pass over it is a step of its own. */
     DEFERRED_PROPOSAL,

@@ -81,13 +81,9 @@ public final class SituationCounter implements NetworkObserver {
         progress.isInTakeoverSlice = TAKEOVER_DUE.equals(event);
         if (event instanceof NodeEvent.TimerFired || event instanceof NodeEvent.CommitPrepared) {
             progress.awaited.remove(event);
-        } else if (event
-                instanceof
-                NodeEvent.Peers(PeerEvent.MessageReceived(_, CompactProposal proposal))) {
-            progress.hasLargeProposal =
-                    proposal.txids().size() >= node.config().slices().deferredTransactions();
-        } else if (event instanceof NodeEvent.Endorsed(Set<NodeId> endorsed)
-                && !endorsed.isEmpty()) {
+        } else if (event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, CompactProposal proposal))) {
+            progress.hasLargeProposal = proposal.txids().size() >= node.config().slices().deferredTransactions();
+        } else if (event instanceof NodeEvent.Endorsed(Set<NodeId> endorsed) && !endorsed.isEmpty()) {
             count(Situation.ENDORSEMENT);
         }
     }
@@ -98,13 +94,10 @@ public final class SituationCounter implements NetworkObserver {
         switch (effect) {
             case NodeEffect.Arm(NodeTimer timer, _) ->
                     crashBefore(timer, progress)
-                            .ifPresent(situation ->
-                                    progress.awaited.put(
-                                            new NodeEvent.TimerFired(timer), situation));
+                            .ifPresent(situation -> progress.awaited.put(new NodeEvent.TimerFired(timer), situation));
             case NodeAction.PrepareCommit(Block block, _) ->
                     progress.awaited.put(
-                            new NodeEvent.CommitPrepared(block.height()),
-                            Situation.CRASH_DURING_COMMIT_PREPARATION);
+                            new NodeEvent.CommitPrepared(block.height()), Situation.CRASH_DURING_COMMIT_PREPARATION);
             case NodeReport.BlockCommitted _ when progress.hasLargeProposal -> {
                 progress.hasLargeProposal = false;
                 count(Situation.DEFERRED_PROPOSAL);
@@ -115,8 +108,7 @@ public final class SituationCounter implements NetworkObserver {
             case Write.DeleteReported(Hash txid, _)
                     when progress.isInTakeoverSlice && progress.unwritten.contains(txid) ->
                     count(Situation.TAKEOVER_OF_UNWRITTEN_PAYMENT);
-            case NodeAction.Answer(_, var outcome)
-                    when outcome.equals(BusyCause.BACKLOG.refusal()) ->
+            case NodeAction.Answer(_, var outcome) when outcome.equals(BusyCause.BACKLOG.refusal()) ->
                     count(Situation.BACKLOG);
             case NodeAction.Notify(FinalityNotice.Dropped(_, String reason))
                     when reason.startsWith("the mempool is full") ->
@@ -142,8 +134,7 @@ public final class SituationCounter implements NetworkObserver {
                                     ? Situation.CRASH_WITH_DEFERRED_PROPOSAL
                                     : Situation.CRASH_BETWEEN_VALIDATION_SLICES);
             case NodeTimer.CommitDue _ -> Optional.of(Situation.CRASH_BEFORE_COMMIT_TURN);
-            case NodeTimer.Sync(SyncTimer.BlocksArrived()) ->
-                    Optional.of(Situation.CRASH_BETWEEN_SYNC_SLICES);
+            case NodeTimer.Sync(SyncTimer.BlocksArrived()) -> Optional.of(Situation.CRASH_BETWEEN_SYNC_SLICES);
             case NodeTimer.Finality(FinalityTimer kind) when kind == FinalityTimer.CLEAN ->
                     Optional.of(Situation.CRASH_BETWEEN_CLEANING_SLICES);
             case NodeTimer.Finality(FinalityTimer kind)

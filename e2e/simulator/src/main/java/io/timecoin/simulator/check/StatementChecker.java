@@ -31,9 +31,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks each recovery statement and each signature of a record as it is made, and the silence that they promise (recovery.md). */
+/**
+ * Checks each recovery statement and each signature of a record as it is made, and the silence that they promise
+ * (recovery.md).
+ */
 final class StatementChecker implements Checker {
-    /** @param signed the plan of the last record that the key has signed, which makes the statement irrevocable */
+    /**
+     * @param signed the plan of the last record that the key has signed, which makes the statement irrevocable
+     */
     private record Promise(SignedStatement newest, Optional<RecoveryPlan> signed) {}
 
     private final Genesis genesis;
@@ -49,7 +54,9 @@ final class StatementChecker implements Checker {
         this.history = history;
     }
 
-    /** @param verb what the node does, which needs a signature */
+    /**
+     * @param verb what the node does, which needs a signature
+     */
     void requireNoStatement(VirtualNode node, String verb) {
         require(!promises.containsKey(history.of(node)), "%s %s after its statement", node, verb);
     }
@@ -59,9 +66,7 @@ final class StatementChecker implements Checker {
         if (event instanceof NodeEvent.RecoveryRequested(_, RecoveryRequest.Sign sign)) {
             askedToSign.put(node, sign.record());
         } else if (event instanceof NodeEvent.RecoveryRequested(_, RecoveryRequest.Withdraw())) {
-            promises.computeIfPresent(
-                    history.of(node),
-                    (_, promise) -> promise.signed().isPresent() ? promise : null);
+            promises.computeIfPresent(history.of(node), (_, promise) -> promise.signed().isPresent() ? promise : null);
         }
     }
 
@@ -71,9 +76,7 @@ final class StatementChecker implements Checker {
             return;
         }
         switch (effect) {
-            case NodeAction.RecoveryAnswered(
-                            _,
-                            RecoveryAnswer.Declared(SignedStatement statement)) ->
+            case NodeAction.RecoveryAnswered(_, RecoveryAnswer.Declared(SignedStatement statement)) ->
                     declared(node, statement);
             case NodeAction.RecoveryAnswered(_, RecoveryAnswer.Signed _) ->
                     signed(node, Objects.requireNonNull(askedToSign.get(node)));
@@ -81,9 +84,7 @@ final class StatementChecker implements Checker {
                     promises.computeIfPresent(
                             history.of(node),
                             (_, promise) ->
-                                    promise.newest().statement().height() < commit.block().height()
-                                            ? null
-                                            : promise);
+                                    promise.newest().statement().height() < commit.block().height() ? null : promise);
             case NodeEffect _ -> {}
         }
     }
@@ -94,13 +95,12 @@ final class StatementChecker implements Checker {
             checkComplete(node, signed.statement());
         }
         KeyHistory key = history.of(node);
-        promises.put(
-                key,
-                new Promise(
-                        signed, Optional.ofNullable(promises.get(key)).flatMap(Promise::signed)));
+        promises.put(key, new Promise(signed, Optional.ofNullable(promises.get(key)).flatMap(Promise::signed)));
     }
 
-    /** An intact survivor states its highest head, its locked block, and every undecided payment that it has approved. */
+    /**
+     * An intact survivor states its highest head, its locked block, and every undecided payment that it has approved.
+     */
     private void checkComplete(VirtualNode node, Statement statement) {
         KeyHistory key = history.of(node);
         long head = statement.height();
@@ -113,25 +113,18 @@ final class StatementChecker implements Checker {
         key.lock(head + 1, Integer.MAX_VALUE)
                 .ifPresent(lock ->
                         require(
-                                statement
-                                        .prevoted()
-                                        .filter(stated -> stated.round() >= lock.round())
-                                        .isPresent(),
+                                statement.prevoted().filter(stated -> stated.round() >= lock.round()).isPresent(),
                                 "%s omits its %s from its statement",
                                 node,
                                 lock));
         Set<Hash> stated =
-                statement.locks().stream()
-                        .map(lock -> lock.transaction().txid())
-                        .collect(Collectors.toSet());
+                statement.locks().stream().map(lock -> lock.transaction().txid()).collect(Collectors.toSet());
         Stream.concat(
-                        key.approvedThrough(Long.MAX_VALUE)
-                                .flatMap(txid -> history.payments().find(txid).stream()),
+                        key.approvedThrough(Long.MAX_VALUE).flatMap(txid -> history.payments().find(txid).stream()),
                         history.payments().owedTo(statement.handover(), head))
                 .forEach(payment ->
                         require(
-                                stated.contains(payment.txid())
-                                        || history.chain().decides(payment, head),
+                                stated.contains(payment.txid()) || history.chain().decides(payment, head),
                                 "%s omits %s from its statement",
                                 node,
                                 payment.txid()));
@@ -152,7 +145,10 @@ final class StatementChecker implements Checker {
                                 newest.round()));
     }
 
-    /** A survivor signs a record with its newest statement, which keeps every decided block and those of any record signed before. */
+    /**
+     * A survivor signs a record with its newest statement, which keeps every decided block and those of any record
+     * signed before.
+     */
     private void signed(VirtualNode node, RecoveryRecord record) {
         KeyHistory key = history.of(node);
         Promise promise = promises.get(key);
@@ -169,8 +165,7 @@ final class StatementChecker implements Checker {
                         require(
                                 earlier.blocks().stream()
                                         .allMatch(block ->
-                                                block.height() <= plan.headHeight()
-                                                        || plan.blocks().contains(block)),
+                                                block.height() <= plan.headHeight() || plan.blocks().contains(block)),
                                 "%s signs a record that drops blocks of one that it has signed",
                                 node));
         checkKeptBlock(node, record, plan);

@@ -24,8 +24,6 @@ public final class TracePrinter implements NetworkObserver {
     @Override
     public void performed(VirtualNode node, NodeEffect effect) {
         String text = effect.toString();
-        out.printf(
-                "%s %s %s%n",
-                node.clock(), node, text.substring(0, Math.min(LENGTH, text.length())));
+        out.printf("%s %s %s%n", node.clock(), node, text.substring(0, Math.min(LENGTH, text.length())));
     }
 }

@@ -26,7 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Checks each proposal and vote as it is made, by the rules with which consensus.md argues for one block per height. */
+/**
+ * Checks each proposal and vote as it is made, by the rules with which consensus.md argues for one block per height.
+ */
 final class VoteChecker implements Checker {
     private record Choice(long height, int round, Hash block) {}
 
@@ -72,8 +74,7 @@ final class VoteChecker implements Checker {
     public void performed(VirtualNode node, NodeEffect effect) {
         if (effect instanceof Write.SaveRecord(Bytes bytes)) {
             written(node, bytes);
-        } else if (effect instanceof NodeAction.Send(_, Message message)
-                && history.isChecked(node)) {
+        } else if (effect instanceof NodeAction.Send(_, Message message) && history.isChecked(node)) {
             own(node, message).ifPresent(signed -> checkPersisted(node, signed));
         }
     }
@@ -130,11 +131,8 @@ final class VoteChecker implements Checker {
             require(earlier.isEmpty(), "%s signs twice: %s", node, position);
             checkPosition(node, position);
             signed.block()
-                    .ifPresent(block ->
-                            checkChoice(
-                                    node,
-                                    signed,
-                                    new Choice(position.height(), position.round(), block)));
+                    .ifPresent(
+                            block -> checkChoice(node, signed, new Choice(position.height(), position.round(), block)));
         }
         key.signed(position, signed.signature());
         history.voided().votedAgain(signed.signature());
@@ -163,17 +161,12 @@ final class VoteChecker implements Checker {
             case PROPOSE -> checkProposal(node, choice);
             case PREVOTE -> checkPrevote(node, choice);
             case PRECOMMIT -> checkPrecommit(node, choice, signed.utxo());
-            case IDLE, COMMIT ->
-                    throw new IllegalArgumentException("nothing is signed at " + signed.position());
+            case IDLE, COMMIT -> throw new IllegalArgumentException("nothing is signed at " + signed.position());
         }
     }
 
     private void checkProposal(VirtualNode node, Choice choice) {
-        require(
-                leader(choice).equals(node.publicKey()),
-                "%s proposes %s out of turn",
-                node,
-                choice);
+        require(leader(choice).equals(node.publicKey()), "%s proposes %s out of turn", node, choice);
         checkLock(node, choice, "proposes");
     }
 
@@ -196,11 +189,7 @@ final class VoteChecker implements Checker {
                         require(
                                 IntStream.range(lock.round(), choice.round())
                                         .anyMatch(round ->
-                                                hasPrevoteQuorum(
-                                                        new Choice(
-                                                                choice.height(),
-                                                                round,
-                                                                choice.block()))),
+                                                hasPrevoteQuorum(new Choice(choice.height(), round, choice.block()))),
                                 "%s %s %s against its %s",
                                 node,
                                 verb,
@@ -209,11 +198,7 @@ final class VoteChecker implements Checker {
     }
 
     private void checkPrecommit(VirtualNode node, Choice choice, Hash utxo) {
-        require(
-                hasPrevoteQuorum(choice),
-                "%s precommits %s without a quorum of prevotes",
-                node,
-                choice);
+        require(hasPrevoteQuorum(choice), "%s precommits %s without a quorum of prevotes", node, choice);
         require(
                 digests.computeIfAbsent(choice.block(), _ -> utxo).equals(utxo),
                 "%s precommits %s with another UTXO set",
@@ -221,9 +206,7 @@ final class VoteChecker implements Checker {
                 choice);
         require(
                 history.of(node)
-                        .signatureAt(
-                                new Position(
-                                        choice.height(), choice.round() + 1, ConsensusStep.PREVOTE))
+                        .signatureAt(new Position(choice.height(), choice.round() + 1, ConsensusStep.PREVOTE))
                         .isEmpty(),
                 "%s precommits %s after it has prevoted in the next round",
                 node,
@@ -243,8 +226,7 @@ final class VoteChecker implements Checker {
     }
 
     private boolean hasPrevoteQuorum(Choice choice) {
-        return history.quorums()
-                .mayHave(prevoters.getOrDefault(choice, Set.of()), chain.votersAt(choice.height()));
+        return history.quorums().mayHave(prevoters.getOrDefault(choice, Set.of()), chain.votersAt(choice.height()));
     }
 
     private PublicKey leader(Choice choice) {

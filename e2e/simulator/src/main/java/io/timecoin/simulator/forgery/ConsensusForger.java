@@ -96,38 +96,33 @@ final class ConsensusForger {
     /** Returns the messages that the peer receives instead of the honest one. */
     List<Message> tamper(Message honest, ConnectionId to) {
         return switch (honest) {
-            case CompactProposal compact
-                    when isOwnAndCurrent(compact.outline()) && forgeries.oneIn(2) ->
+            case CompactProposal compact when isOwnAndCurrent(compact.outline()) && forgeries.oneIn(2) ->
                     List.of(competingWith(parsed(ConsensusWire.parse(compact.outline())), to));
             case BlockVote vote when vote.voter().equals(node.publicKey().toHex()) ->
                     votes(parsed(ConsensusWire.parse(vote)), to);
             case BlockCommit certificate when forgeries.oneIn(2) -> List.of(spoiled(certificate));
-            case CertifiedBlocks(List<CertifiedBlockData> range)
-                    when !range.isEmpty() && forgeries.oneIn(2) -> {
+            case CertifiedBlocks(List<CertifiedBlockData> range) when !range.isEmpty() && forgeries.oneIn(2) -> {
                 CertifiedBlockData wrong = forgeries.any(range);
                 yield List.of(
                         new CertifiedBlocks(
-                                range.stream()
-                                        .map(data -> data.equals(wrong) ? spoiled(data) : data)
-                                        .toList()));
+                                range.stream().map(data -> data.equals(wrong) ? spoiled(data) : data).toList()));
             }
             case Message _ -> List.of(honest);
         };
     }
 
     private boolean isOwnAndCurrent(BlockProposal proposal) {
-        return proposal.proposer().equals(node.publicKey().toHex())
-                && proposal.block().height() == node.height() + 1;
+        return proposal.proposer().equals(node.publicKey().toHex()) && proposal.block().height() == node.height() + 1;
     }
 
-    /** The competing block comes as a new one, or claims a prevote quorum that it lacks, which would unlock the voters. */
+    /**
+     * The competing block comes as a new one, or claims a prevote quorum that it lacks, which would unlock the voters.
+     */
     private Message competingWith(Proposal honest, ConnectionId to) {
-        if (competing.filter(block -> block.height() == honest.height()).isEmpty()
-                || forgeries.oneIn(8)) {
+        if (competing.filter(block -> block.height() == honest.height()).isEmpty() || forgeries.oneIn(8)) {
             competing = Optional.of(validBlock());
         }
-        Block block =
-                forgeries.oneIn(6) ? nearlyRight(competing.orElseThrow()) : competing.orElseThrow();
+        Block block = forgeries.oneIn(6) ? nearlyRight(competing.orElseThrow()) : competing.orElseThrow();
         int round = honest.round();
         misled.put(to, new Misled(honest.height(), round, block.hash()));
         if (round == 0 || forgeries.oneIn(3)) {
@@ -138,14 +133,7 @@ final class ConsensusForger {
             return proposeEarlierBlock(block, round, claimed);
         }
         Function<Signer, Vote> prevote =
-                signer ->
-                        sign(
-                                block.height(),
-                                claimed,
-                                VoteStep.PREVOTE,
-                                Optional.of(block.hash()),
-                                Hash.ZERO,
-                                signer);
+                signer -> sign(block.height(), claimed, VoteStep.PREVOTE, Optional.of(block.hash()), Hash.ZERO, signer);
         return propose(
                 block,
                 round,
@@ -154,10 +142,12 @@ final class ConsensusForger {
                 node.signer());
     }
 
-    /** Justifies a block with the genuine votes of any one step, and takes the block that they are for if it has that one. */
+    /**
+     * Justifies a block with the genuine votes of any one step, and takes the block that they are for if it has that
+     * one.
+     */
     private Message proposeEarlierBlock(Block fallback, int round, int claimed) {
-        List<Vote> votes =
-                seen.stream().filter(vote -> vote.height() == fallback.height()).toList();
+        List<Vote> votes = seen.stream().filter(vote -> vote.height() == fallback.height()).toList();
         if (votes.isEmpty()) {
             return propose(fallback, round, OptionalInt.of(claimed), List.of(), node.signer());
         }
@@ -168,15 +158,8 @@ final class ConsensusForger {
                 .forEach(vote -> byVoter.put(vote.voter(), vote));
         byVoter.put(
                 node.publicKey(),
-                sign(
-                        model.height(),
-                        model.round(),
-                        model.phase(),
-                        model.block(),
-                        model.utxo(),
-                        node.signer()));
-        Block block =
-                model.block().map(blocks::get).filter(_ -> !forgeries.oneIn(4)).orElse(fallback);
+                sign(model.height(), model.round(), model.phase(), model.block(), model.utxo(), node.signer()));
+        Block block = model.block().map(blocks::get).filter(_ -> !forgeries.oneIn(4)).orElse(fallback);
         return propose(
                 block,
                 round,
@@ -207,8 +190,7 @@ final class ConsensusForger {
     private Block validBlock() {
         List<PendingView> payments =
                 node.core().finality().contents().pending().stream()
-                        .filter(pending ->
-                                node.core().finality().isCertified(pending.transaction().txid()))
+                        .filter(pending -> node.core().finality().isCertified(pending.transaction().txid()))
                         .filter(pending ->
                                 pending.transaction().spends().stream()
                                         .allMatch(coin -> node.disk().unspent(coin).isPresent()))
@@ -223,32 +205,16 @@ final class ConsensusForger {
                 payments.stream().mapToLong(PendingView::fee).sum());
     }
 
-    private Message propose(
-            Block block,
-            int round,
-            OptionalInt validRound,
-            List<Vote> justification,
-            Signer signer) {
-        Signature signature =
-                signer.sign(
-                        SignedBytes.proposal(chainId, block.height(), round, block, validRound));
+    private Message propose(Block block, int round, OptionalInt validRound, List<Vote> justification, Signer signer) {
+        Signature signature = signer.sign(SignedBytes.proposal(chainId, block.height(), round, block, validRound));
         return ConsensusWire.toWire(
-                new Proposal(
-                        block.height(),
-                        round,
-                        block,
-                        validRound,
-                        justification,
-                        signer.publicKey(),
-                        signature));
+                new Proposal(block.height(), round, block, validRound, justification, signer.publicKey(), signature));
     }
 
     private List<Message> votes(Vote honest, ConnectionId to) {
         Optional<Hash> other =
                 Optional.ofNullable(misled.get(to))
-                        .filter(given ->
-                                given.height() == honest.height()
-                                        && given.round() == honest.round())
+                        .filter(given -> given.height() == honest.height() && given.round() == honest.round())
                         .filter(_ -> honest.phase() == VoteStep.PREVOTE)
                         .map(Misled::block);
         Function<Signer, Message> vote =
@@ -267,30 +233,20 @@ final class ConsensusForger {
         }
         if (honest.height() == node.height() + 1 && forgeries.oneIn(8)) {
             Signer proposer = forgeries.oneIn(2) ? node.signer() : forgeries.wrongSigner();
-            sent.add(
-                    propose(
-                            validBlock(),
-                            honest.round() + 1,
-                            OptionalInt.empty(),
-                            List.of(),
-                            proposer));
+            sent.add(propose(validBlock(), honest.round() + 1, OptionalInt.empty(), List.of(), proposer));
         }
         return sent;
     }
 
-    private Vote sign(
-            long height,
-            int round,
-            VoteStep phase,
-            Optional<Hash> block,
-            Hash utxo,
-            Signer signer) {
-        Signature signature =
-                signer.sign(SignedBytes.vote(chainId, height, round, phase, block, utxo));
+    private Vote sign(long height, int round, VoteStep phase, Optional<Hash> block, Hash utxo, Signer signer) {
+        Signature signature = signer.sign(SignedBytes.vote(chainId, height, round, phase, block, utxo));
         return new Vote(height, round, phase, block, utxo, signer.publicKey(), signature);
     }
 
-    /** Spoils the certificate, or one transaction in any position. The block's hash covers only its header, and stays the same. */
+    /**
+     * Spoils the certificate, or one transaction in any position. The block's hash covers only its header, and stays
+     * the same.
+     */
     private CertifiedBlockData spoiled(CertifiedBlockData honest) {
         if (forgeries.oneIn(2)) {
             return new CertifiedBlockData(honest.block(), spoiled(honest.certificate()));
@@ -303,15 +259,10 @@ final class ConsensusForger {
             transactions.add(
                     position,
                     new Transaction(
-                            right.version(),
-                            right.inputs(),
-                            right.outputs(),
-                            right.lockTime(),
-                            right.timestamp() + 1));
+                            right.version(), right.inputs(), right.outputs(), right.lockTime(), right.timestamp() + 1));
         }
         return new CertifiedBlockData(
-                new Block(block.header(), transactions, block.masternodeRewards()),
-                honest.certificate());
+                new Block(block.header(), transactions, block.masternodeRewards()), honest.certificate());
     }
 
     private BlockCommit spoiled(BlockCommit honest) {
@@ -335,8 +286,6 @@ final class ConsensusForger {
                         certificate.utxo(),
                         forgeries.nearQuorum(
                                 certificate.signatures(),
-                                signer ->
-                                        new CommitSignature(
-                                                signer.publicKey(), signer.sign(precommit)))));
+                                signer -> new CommitSignature(signer.publicKey(), signer.sign(precommit)))));
     }
 }

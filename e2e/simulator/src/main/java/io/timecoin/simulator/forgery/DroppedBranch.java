@@ -39,8 +39,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Simulates a peer that keeps what the other voters sign. After a rewind it shows each node, whenever that connects or commits a block, the
- * messages of the dropped branch that fit its height and voter set. It spares a node that cannot know of the rewind (rewind.md, How a rewind works).
+ * Simulates a peer that keeps what the other voters sign. After a rewind it shows each node, whenever that connects or
+ * commits a block, the messages of the dropped branch that fit its height and voter set. It spares a node that cannot
+ * know of the rewind (rewind.md, How a rewind works).
  */
 public final class DroppedBranch implements NetworkObserver {
     /** What it replays. A run has only some kinds, so that a node that falls for one does not hide the others. */
@@ -71,11 +72,7 @@ public final class DroppedBranch implements NetworkObserver {
      * @param payments knows the payments of the run; a faulty voter also approves others, which do not exist
      */
     public DroppedBranch(
-            Simulation simulation,
-            VirtualNetwork network,
-            Random random,
-            VirtualNode peer,
-            Spender payments) {
+            Simulation simulation, VirtualNetwork network, Random random, VirtualNode peer, Spender payments) {
         this.simulation = simulation;
         this.network = network;
         this.random = random;
@@ -110,8 +107,7 @@ public final class DroppedBranch implements NetworkObserver {
                 topic ->
                         switch (topic.kind()) {
                             case VOTES, COMMITS -> topic.heightOrSet() > height;
-                            case APPROVALS, CERTIFICATES ->
-                                    topic.txid().flatMap(chain::heightOf).isEmpty();
+                            case APPROVALS, CERTIFICATES -> topic.txid().flatMap(chain::heightOf).isEmpty();
                             case LOCK_REPORTS -> topic.heightOrSet() >= chain.setAfter(height);
                         };
         current.forEach((topic, messages) -> {
@@ -124,8 +120,7 @@ public final class DroppedBranch implements NetworkObserver {
 
     private void keep(Message message) {
         switch (message) {
-            case CompactProposal proposal ->
-                    keep(Kind.VOTES, proposal.outline().block().height(), message);
+            case CompactProposal proposal -> keep(Kind.VOTES, proposal.outline().block().height(), message);
             case BlockVote vote -> keep(Kind.VOTES, vote.height(), message);
             case BlockCommit commit -> keep(Kind.COMMITS, commit.height(), message);
             case LockReports report -> keep(Kind.LOCK_REPORTS, report.set(), message);
@@ -133,9 +128,7 @@ public final class DroppedBranch implements NetworkObserver {
                     approvals.txids().stream()
                             .filter(payments.txids()::contains)
                             .forEach(txid -> {
-                                Topic topic =
-                                        new Topic(
-                                                Kind.APPROVALS, approvals.set(), Optional.of(txid));
+                                Topic topic = new Topic(Kind.APPROVALS, approvals.set(), Optional.of(txid));
                                 keep(topic, new TransactionBroadcast(payments.transaction(txid)));
                                 keep(topic, message);
                             });
@@ -144,14 +137,10 @@ public final class DroppedBranch implements NetworkObserver {
     }
 
     private void keep(FinalityCertificate certificate) {
-        Topic topic =
-                new Topic(Kind.CERTIFICATES, certificate.set(), Optional.of(certificate.txid()));
+        Topic topic = new Topic(Kind.CERTIFICATES, certificate.set(), Optional.of(certificate.txid()));
         if (!current.containsKey(topic)) {
             Transaction payment = payments.transaction(certificate.txid());
-            keep(
-                    topic,
-                    new FinalityProofs(
-                            List.of(FinalityWire.toWire(payment, Optional.of(certificate)))));
+            keep(topic, new FinalityProofs(List.of(FinalityWire.toWire(payment, Optional.of(certificate)))));
         }
     }
 
@@ -178,13 +167,10 @@ public final class DroppedBranch implements NetworkObserver {
         }
         for (Kind kind : kinds) {
             List<Topic> fitting =
-                    dropped.keySet().stream()
-                            .filter(topic -> topic.kind() == kind && fits(topic, node))
-                            .toList();
+                    dropped.keySet().stream().filter(topic -> topic.kind() == kind && fits(topic, node)).toList();
             if (!fitting.isEmpty()) {
                 Topic topic = fitting.get(random.nextInt(fitting.size()));
-                Objects.requireNonNull(dropped.get(topic))
-                        .forEach(message -> network.send(peer, node, message));
+                Objects.requireNonNull(dropped.get(topic)).forEach(message -> network.send(peer, node, message));
                 simulation.reached(Situation.REPLAY_OF_DROPPED_BRANCH);
             }
         }
@@ -193,11 +179,8 @@ public final class DroppedBranch implements NetworkObserver {
     /** A node looks at its head and the next height, and at the voter sets up to its next. */
     private static boolean fits(Topic topic, VirtualNode node) {
         return switch (topic.kind()) {
-            case VOTES, COMMITS ->
-                    topic.heightOrSet() == node.height()
-                            || topic.heightOrSet() == node.height() + 1;
-            case APPROVALS, CERTIFICATES, LOCK_REPORTS ->
-                    topic.heightOrSet() <= node.disk().membership().number() + 1;
+            case VOTES, COMMITS -> topic.heightOrSet() == node.height() || topic.heightOrSet() == node.height() + 1;
+            case APPROVALS, CERTIFICATES, LOCK_REPORTS -> topic.heightOrSet() <= node.disk().membership().number() + 1;
         };
     }
 }

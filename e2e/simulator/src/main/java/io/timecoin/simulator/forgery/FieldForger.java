@@ -30,8 +30,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Makes a voter give any fields of any of its messages plausible wrong values. It keeps to each lie for a while, because a node recovers
- * from most single ones with the next honest message.
+ * Makes a voter give any fields of any of its messages plausible wrong values. It keeps to each lie for a while,
+ * because a node recovers from most single ones with the next honest message.
  */
 public final class FieldForger {
     /** The most kinds of message that it lies in at a time, besides its status, and the most fields in each. */
@@ -76,7 +76,9 @@ public final class FieldForger {
         lies.clear();
     }
 
-    /** It is honest while it lags: a wrong handshake or request would leave it behind for good, where it can do no harm. */
+    /**
+     * It is honest while it lags: a wrong handshake or request would leave it behind for good, where it can do no harm.
+     */
     private List<Message> tamper(Message honest) {
         kindsSent.add(honest.name());
         Long seed = lies.get(honest.name());
@@ -124,18 +126,11 @@ public final class FieldForger {
         Signer signer = node.signer();
         return switch (forged) {
             case MemberNotice notice when notice.author().equals(signer.publicKey()) ->
-                    MemberNotice.sign(
-                            network.chainId(),
-                            notice.number(),
-                            notice.address(),
-                            notice.rules(),
-                            signer);
+                    MemberNotice.sign(network.chainId(), notice.number(), notice.address(), notice.rules(), signer);
             case TransactionApprovals approvals
-                    when approvals.voter().equals(signer.publicKey())
-                            && !approvals.txids().isEmpty() ->
+                    when approvals.voter().equals(signer.publicKey()) && !approvals.txids().isEmpty() ->
                     FinalityWire.toWire(
-                            ApprovalBatch.sign(
-                                    network.chainId(), approvals.set(), approvals.txids(), signer));
+                            ApprovalBatch.sign(network.chainId(), approvals.set(), approvals.txids(), signer));
             case BlockVote wire
                     when ConsensusWire.parse(wire) instanceof Verification.Ok<Vote>(Vote vote)
                             && vote.voter().equals(signer.publicKey()) ->
@@ -148,18 +143,8 @@ public final class FieldForger {
         Hash votingId =
                 node.disk().awaitsRewindBlock()
                         ? Branch.rewindVotingId(network.chainId())
-                        : node.disk()
-                                .membership()
-                                .branch()
-                                .votingId(network.chainId(), vote.height());
-        Bytes text =
-                SignedBytes.vote(
-                        votingId,
-                        vote.height(),
-                        vote.round(),
-                        vote.phase(),
-                        vote.block(),
-                        vote.utxo());
+                        : node.disk().membership().branch().votingId(network.chainId(), vote.height());
+        Bytes text = SignedBytes.vote(votingId, vote.height(), vote.round(), vote.phase(), vote.block(), vote.utxo());
         return new Vote(
                 vote.height(),
                 vote.round(),

@@ -28,7 +28,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Approves conflicting spends, forges approvals and finality certificates, and sends lock reports with a payment too few or too many. */
+/**
+ * Approves conflicting spends, forges approvals and finality certificates, and sends lock reports with a payment too
+ * few or too many.
+ */
 final class FinalityForger {
     private final VirtualNode node;
     private final Hash chainId;
@@ -39,11 +42,7 @@ final class FinalityForger {
     /** The newest approval of each payment by each voter, in whatever set. */
     private final Map<Hash, SortedMap<PublicKey, ApprovalBatch.Entry>> approvals = new HashMap<>();
 
-    FinalityForger(
-            VirtualNode node,
-            Hash chainId,
-            Forgeries forgeries,
-            Supplier<List<Transaction>> unpublished) {
+    FinalityForger(VirtualNode node, Hash chainId, Forgeries forgeries, Supplier<List<Transaction>> unpublished) {
         this.node = node;
         this.chainId = chainId;
         this.forgeries = forgeries;
@@ -55,8 +54,7 @@ final class FinalityForger {
         if (message instanceof TransactionBroadcast(Transaction payment)) {
             payments.add(payment);
         } else if (message instanceof TransactionApprovals given) {
-            ApprovalBatch batch =
-                    new ApprovalBatch(given.set(), given.txids(), given.voter(), given.signature());
+            ApprovalBatch batch = new ApprovalBatch(given.set(), given.txids(), given.voter(), given.signature());
             for (int i = 0; i < given.txids().size(); i++) {
                 approvals
                         .computeIfAbsent(given.txids().get(i), _ -> new TreeMap<>())
@@ -97,37 +95,26 @@ final class FinalityForger {
         List<Approval> genuine =
                 Stream.concat(
                                 Stream.of(sign.apply(node.signer())),
-                                approvals
-                                        .getOrDefault(payment.txid(), Collections.emptySortedMap())
-                                        .values()
-                                        .stream()
+                                approvals.getOrDefault(payment.txid(), Collections.emptySortedMap()).values().stream()
                                         .map(ApprovalBatch.Entry::approval))
                         .toList();
         List<Approval> shown = forgeries.oneIn(3) ? genuine : forgeries.nearQuorum(genuine, sign);
         return new FinalityProofs(
                 List.of(
                         FinalityWire.toWire(
-                                payment,
-                                Optional.of(new FinalityCertificate(payment.txid(), set, shown)))));
+                                payment, Optional.of(new FinalityCertificate(payment.txid(), set, shown)))));
     }
 
     private List<Message> report(long set, List<Hash> locked) {
-        List<Transaction> added =
-                unpublished.get().stream().filter(_ -> forgeries.oneIn(2)).toList();
+        List<Transaction> added = unpublished.get().stream().filter(_ -> forgeries.oneIn(2)).toList();
         List<Hash> txids =
-                Stream.concat(
-                                locked.stream().filter(_ -> !forgeries.oneIn(4)),
-                                added.stream().map(Transaction::txid))
+                Stream.concat(locked.stream().filter(_ -> !forgeries.oneIn(4)), added.stream().map(Transaction::txid))
                         .toList();
         List<LockReport> parts =
-                new ArrayList<>(
-                        LockReport.sign(chainId, set, txids, forgeries.oneIn(2), node.signer()));
-        parts.addAll(
-                LockReport.sign(
-                        chainId, set, List.of(), forgeries.oneIn(2), forgeries.wrongSigner()));
+                new ArrayList<>(LockReport.sign(chainId, set, txids, forgeries.oneIn(2), node.signer()));
+        parts.addAll(LockReport.sign(chainId, set, List.of(), forgeries.oneIn(2), forgeries.wrongSigner()));
         return Stream.<Message>concat(
-                        parts.stream().map(FinalityWire::toWire),
-                        added.stream().map(TransactionBroadcast::new))
+                        parts.stream().map(FinalityWire::toWire), added.stream().map(TransactionBroadcast::new))
                 .toList();
     }
 }

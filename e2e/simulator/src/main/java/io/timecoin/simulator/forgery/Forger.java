@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Alters some of a voter's messages, and replays old ones that it has sent or received. It holds its own key and an outsider's. */
+/**
+ * Alters some of a voter's messages, and replays old ones that it has sent or received. It holds its own key and an
+ * outsider's.
+ */
 public final class Forger {
     /** A replay follows one in this many messages. */
     private static final int REPLAY_ODDS = 25;
@@ -47,10 +50,7 @@ public final class Forger {
                 to ->
                         network.up().stream()
                                 .filter(history::mayMissRewind)
-                                .anyMatch(peer ->
-                                        network.links()
-                                                .connection(node, peer)
-                                                .equals(Optional.of(to)));
+                                .anyMatch(peer -> network.links().connection(node, peer).equals(Optional.of(to)));
         this.consensus = new ConsensusForger(node, network.genesis(), forgeries);
         this.finality = new FinalityForger(node, network.chainId(), forgeries, unpublished);
     }
@@ -106,8 +106,7 @@ public final class Forger {
 
     private void remember(Message message) {
         if (isReplayed(message)) {
-            List<Message> kind =
-                    memory.computeIfAbsent(message.getClass().getName(), _ -> new ArrayList<>());
+            List<Message> kind = memory.computeIfAbsent(message.getClass().getName(), _ -> new ArrayList<>());
             if (kind.size() < REMEMBERED) {
                 kind.add(message);
             } else if (random.nextInt(REMEMBERED) == 0) {

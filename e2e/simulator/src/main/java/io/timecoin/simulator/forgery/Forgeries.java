@@ -27,25 +27,20 @@ record Forgeries(VirtualNode node, Signer outsider, Random random) {
 
     /** Returns a valid key without a seat, or a voter's name with the wrong key. */
     Signer wrongSigner() {
-        return random.nextBoolean()
-                ? outsider
-                : new Impostor(any(voters().members()).publicKey(), node.signer());
+        return random.nextBoolean() ? outsider : new Impostor(any(voters().members()).publicKey(), node.signer());
     }
 
     /**
-     * Returns a quorum of signatures, of which one is missing, repeated or by the wrong signer; more, if too few are genuine.
+     * Returns a quorum of signatures, of which one is missing, repeated or by the wrong signer; more, if too few are
+     * genuine.
      *
      * @param genuine at least one
      */
     <T> List<T> nearQuorum(List<T> genuine, Function<Signer, T> sign) {
-        List<T> items =
-                new ArrayList<>(
-                        genuine.subList(0, Math.clamp(voters().quorum() - 1, 1, genuine.size())));
+        List<T> items = new ArrayList<>(genuine.subList(0, Math.clamp(voters().quorum() - 1, 1, genuine.size())));
         int kind = random.nextInt(4);
         while (kind > 0 && items.size() < voters().quorum()) {
-            items.add(
-                    random.nextInt(items.size() + 1),
-                    kind == 1 ? any(items) : sign.apply(wrongSigner()));
+            items.add(random.nextInt(items.size() + 1), kind == 1 ? any(items) : sign.apply(wrongSigner()));
         }
         return items;
     }

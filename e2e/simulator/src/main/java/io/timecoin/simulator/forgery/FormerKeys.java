@@ -21,7 +21,10 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
-/** Simulates somebody who has bought the keys of former voters, and certifies payments in the sets of which those were a quorum. */
+/**
+ * Simulates somebody who has bought the keys of former voters, and certifies payments in the sets of which those were a
+ * quorum.
+ */
 public final class FormerKeys {
     private final Simulation simulation;
     private final VirtualNetwork network;
@@ -40,8 +43,8 @@ public final class FormerKeys {
     }
 
     /**
-     * Shows a certificate of a new payment to every node that knows its set to be over. A node that is still in that set, or in the next,
-     * has to believe it.
+     * Shows a certificate of a new payment to every node that knows its set to be over. A node that is still in that
+     * set, or in the next, has to believe it.
      *
      * @param unsent signs a payment that no node has seen
      */
@@ -74,8 +77,7 @@ public final class FormerKeys {
         List<Approval> approvals = new ArrayList<>();
         for (Signer key : keys) {
             simulation.history().voided().add(key.publicKey(), payment.txid(), set);
-            ApprovalBatch batch =
-                    ApprovalBatch.sign(network.chainId(), set, List.of(payment.txid()), key);
+            ApprovalBatch batch = ApprovalBatch.sign(network.chainId(), set, List.of(payment.txid()), key);
             approvals.add(new ApprovalBatch.Entry(batch, 0).approval());
         }
         FinalityCertificate certificate = new FinalityCertificate(payment.txid(), set, approvals);

@@ -16,8 +16,8 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Simulates a faulty voter that keeps a block to itself. It withholds its precommits, so that it alone may get a certificate. It then shows
- * that certificate in its status, and sends no block.
+ * Simulates a faulty voter that keeps a block to itself. It withholds its precommits, so that it alone may get a
+ * certificate. It then shows that certificate in its status, and sends no block.
  */
 public final class Withholder {
     /** How it avoids sending blocks. */
@@ -47,7 +47,9 @@ public final class Withholder {
         return withholder;
     }
 
-    /** Keeps the block of this height, and takes no part in later ones. Only the matching connections get its status. */
+    /**
+     * Keeps the block of this height, and takes no part in later ones. Only the matching connections get its status.
+     */
     public void keep(long height, Excuse given, Predicate<ConnectionId> shown) {
         excuse = given;
         kept = OptionalLong.of(height);
@@ -65,12 +67,9 @@ public final class Withholder {
         }
         boolean hasBlock = node.height() >= kept.getAsLong();
         return switch (honest) {
-            case ChainStatus status when hasBlock ->
-                    isShown.test(to) ? List.of(excused(status)) : List.of();
+            case ChainStatus status when hasBlock -> isShown.test(to) ? List.of(excused(status)) : List.of();
             case BlockVote vote when isKeptPrecommit(vote) -> List.of();
-            case ConsensusMessage _, CompactProposal _, CertifiedBlocks _, BlockResponse _
-                    when hasBlock ->
-                    List.of();
+            case ConsensusMessage _, CompactProposal _, CertifiedBlocks _, BlockResponse _ when hasBlock -> List.of();
             case Message other -> List.of(other);
         };
     }

@@ -21,34 +21,20 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Gives one field of a message, at any depth, another value. It follows the declared types, so it covers a new field without a change.
- * A type that it does not know is an {@link IllegalStateException}.
+ * Gives one field of a message, at any depth, another value. It follows the declared types, so it covers a new field
+ * without a change. A type that it does not know is an {@link IllegalStateException}.
  *
  * @param numbers plausible heights, voter sets and times
  * @param hashes plausible blocks and payments; at least one
  * @param keys those of the nodes; at least one
  * @param texts plausible addresses and keys; at least one
  */
-record WrongValues(
-        Random random,
-        List<Long> numbers,
-        List<Hash> hashes,
-        List<PublicKey> keys,
-        List<String> texts) {
+record WrongValues(Random random, List<Long> numbers, List<Hash> hashes, List<PublicKey> keys, List<String> texts) {
     /** The fields of a {@link Transaction}, which is no record. */
-    record TransactionFields(
-            int version,
-            List<TxInput> inputs,
-            List<TxOutput> outputs,
-            int lockTime,
-            long timestamp) {
+    record TransactionFields(int version, List<TxInput> inputs, List<TxOutput> outputs, int lockTime, long timestamp) {
         static TransactionFields of(Transaction whole) {
             return new TransactionFields(
-                    whole.version(),
-                    whole.inputs(),
-                    whole.outputs(),
-                    whole.lockTime(),
-                    whole.timestamp());
+                    whole.version(), whole.inputs(), whole.outputs(), whole.lockTime(), whole.timestamp());
         }
 
         Transaction whole() {
@@ -67,11 +53,9 @@ record WrongValues(
             case String _, Hash _, PublicKey _, Enum<?> _, OptionalInt _ -> any(type);
             case Optional<?> field when field.isEmpty() -> Optional.of(any(element(type)));
             case Optional<?> field ->
-                    field.filter(_ -> random.nextInt(3) > 0)
-                            .map(present -> other(element(type), present));
+                    field.filter(_ -> random.nextInt(3) > 0).map(present -> other(element(type), present));
             case List<?> items -> otherItems(element(type), items);
-            case Transaction whole ->
-                    ((TransactionFields) otherField(TransactionFields.of(whole))).whole();
+            case Transaction whole -> ((TransactionFields) otherField(TransactionFields.of(whole))).whole();
             case Record fields -> otherField(fields);
             default -> throw new IllegalStateException("no forgery for " + type);
         };
@@ -79,9 +63,7 @@ record WrongValues(
 
     /** Makes up a value. Its lists and optional fields are empty. */
     Object any(Type type) {
-        Class<?> raw =
-                (Class<?>)
-                        (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+        Class<?> raw = (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
         Map<Class<?>, Supplier<Object>> leaves =
                 Map.ofEntries(
                         Map.entry(long.class, () -> pick(numbers)),
@@ -93,21 +75,12 @@ record WrongValues(
                         Map.entry(Hash.class, () -> pick(hashes)),
                         Map.entry(PublicKey.class, () -> pick(keys)),
                         Map.entry(
-                                Signature.class,
-                                () ->
-                                        new Signature(
-                                                pick(hashes).bytes().concat(pick(keys).bytes()))),
-                        Map.entry(
-                                OptionalInt.class,
-                                () -> IntStream.range(random.nextInt(3), 2).findFirst()),
+                                Signature.class, () -> new Signature(pick(hashes).bytes().concat(pick(keys).bytes()))),
+                        Map.entry(OptionalInt.class, () -> IntStream.range(random.nextInt(3), 2).findFirst()),
                         Map.entry(Optional.class, Optional::empty),
                         Map.entry(List.class, List::of),
-                        Map.entry(
-                                Transaction.class,
-                                () -> ((TransactionFields) any(TransactionFields.class)).whole()));
-        return Optional.ofNullable(leaves.get(raw))
-                .map(Supplier::get)
-                .orElseGet(() -> anyComposite(raw));
+                        Map.entry(Transaction.class, () -> ((TransactionFields) any(TransactionFields.class)).whole()));
+        return Optional.ofNullable(leaves.get(raw)).map(Supplier::get).orElseGet(() -> anyComposite(raw));
     }
 
     private Object anyComposite(Class<?> type) {
@@ -179,9 +152,7 @@ record WrongValues(
     /** Returns empty if the record refuses the values, as it would on the receiving node. */
     private static Optional<Object> construct(Class<?> type, Object[] values) {
         Class<?>[] types =
-                Arrays.stream(type.getRecordComponents())
-                        .map(RecordComponent::getType)
-                        .toArray(Class<?>[]::new);
+                Arrays.stream(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
             return Optional.of(type.getDeclaredConstructor(types).newInstance(values));
         } catch (ReflectiveOperationException e) {

@@ -15,8 +15,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Puts faults one block before, at and one block after each height that a rule compares. At random moments they would hardly ever fall there,
- * because a node passes such a height in milliseconds.
+ * Puts faults one block before, at and one block after each height that a rule compares. At random moments they would
+ * hardly ever fall there, because a node passes such a height in milliseconds.
  */
 public final class Boundaries {
     /** How long a fault waits for its height. */
@@ -49,8 +49,7 @@ public final class Boundaries {
         this.copies = new Copies(roles.archive());
         this.expectsChanges =
                 !Collections.disjoint(
-                        features,
-                        Set.of(Feature.MEMBERSHIP_CHANGES, Feature.TURNOVER, Feature.RULE_SET_3));
+                        features, Set.of(Feature.MEMBERSHIP_CHANGES, Feature.TURNOVER, Feature.RULE_SET_3));
         simulation.observe(copies);
     }
 
@@ -66,15 +65,17 @@ public final class Boundaries {
         }
     }
 
-    /** Repairs the node, sometimes with others, from a copy at a boundary. They stay there for some seconds, and take that for the head. */
+    /**
+     * Repairs the node, sometimes with others, from a copy at a boundary. They stay there for some seconds, and take
+     * that for the head.
+     */
     private void returnToBoundary(VirtualNode node) {
         List<Long> others = new ArrayList<>(copies.changes());
         others.add(1L);
         others.add(approvesFrom(node));
         others.add(node.height() - NodeStatus.Chain.RECENT);
         others.removeIf(height -> height < 1);
-        long boundary =
-                random.nextBoolean() ? node.height() : others.get(random.nextInt(others.size()));
+        long boundary = random.nextBoolean() ? node.height() : others.get(random.nextInt(others.size()));
         Set<VirtualNode> nodes = faults.aloneOrWithOthers(node);
         if (owners.repair(nodes, copies.at(boundary + anyOffset()))) {
             faults.withholdBlocks(nodes);

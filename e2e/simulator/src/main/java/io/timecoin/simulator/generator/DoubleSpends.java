@@ -53,7 +53,10 @@ public final class DoubleSpends {
         }
     }
 
-    /** Leaves one spend an approval short of a quorum, which the faulty voter sends to this node alone. Returns whether it is final there. */
+    /**
+     * Leaves one spend an approval short of a quorum, which the faulty voter sends to this node alone. Returns whether
+     * it is final there.
+     */
     public boolean certifyOnlyAt(VirtualNode witness) {
         MemberSet voters = network.members();
         List<VirtualNode> honest =
@@ -72,12 +75,10 @@ public final class DoubleSpends {
             honest.add(isWitnessMisled ? honest.size() : 0, witness);
         }
         honest.stream().limit(voters.quorum() - 1).forEach(misled::remove);
-        List<VirtualNode> others =
-                network.nodes().stream().filter(node -> !misled.contains(node)).toList();
+        List<VirtualNode> others = network.nodes().stream().filter(node -> !misled.contains(node)).toList();
         Hash paid = fresh.submitTo(others, misled).txid();
         network.sendApproval(liar, witness, List.of(paid));
-        boolean isFinal =
-                network.runUntil(() -> witness.disk().certified().contains(paid), CERTIFIED_WITHIN);
+        boolean isFinal = network.runUntil(() -> witness.disk().certified().contains(paid), CERTIFIED_WITHIN);
         if (isFinal) {
             simulation.reached(Situation.LONE_CERTIFICATE);
         }

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Interrupts a generated run for a fault after which the manual promises something in particular. That takes a network without other faults, so
- * each episode ends those first. It meets whatever history, voter set and liar the run has by then.
+ * Interrupts a generated run for a fault after which the manual promises something in particular. That takes a network
+ * without other faults, so each episode ends those first. It meets whatever history, voter set and liar the run has by
+ * then.
  */
 public final class Episodes {
     /** Allows for a sync, the longest rounds, and a clock that was ahead. */
@@ -58,7 +59,10 @@ public final class Episodes {
         this.progress = progress;
     }
 
-    /** So many honest voters are down that the faulty one completes the quorum for itself alone. They must continue once they are back. */
+    /**
+     * So many honest voters are down that the faulty one completes the quorum for itself alone. They must continue once
+     * they are back.
+     */
     public void withholdBlock(Withholder withholder) {
         settle();
         MemberSet voters = network.members();
@@ -76,9 +80,7 @@ public final class Episodes {
                 connection ->
                         away.stream()
                                 .anyMatch(node ->
-                                        network.links()
-                                                .connection(liar, node)
-                                                .equals(Optional.of(connection))));
+                                        network.links().connection(liar, node).equals(Optional.of(connection))));
         // Its other lies, or a change of the voters, can spoil that.
         boolean isKept =
                 network.runUntil(() -> network.height() >= kept, blocks(3).plusSeconds(5))
@@ -93,7 +95,10 @@ public final class Episodes {
         withholder.stop();
     }
 
-    /** A full node with few voters keeps running through a rewind. It must notice, and then lead no new node to the dropped branch. */
+    /**
+     * A full node with few voters keeps running through a rewind. It must notice, and then lead no new node to the
+     * dropped branch.
+     */
     public void rewindWithoutOneNode(List<VirtualNode> fullNodes) {
         settle();
         if (network.members().size() < Membership.LEAST) {
@@ -110,11 +115,8 @@ public final class Episodes {
         simulation.exclude(forgotten);
         owners.rewind(reached, fullNodes);
         startRewound(reached.stream().filter(node -> !fullNodes.contains(node)).toList());
-        await(
-                () -> forgotten.status().readiness().conflicts(),
-                "a forgotten node notices the rewind");
-        simulation.reached(
-                hasFewVoters ? Situation.FORGOTTEN_NODE_WITH_FEW_VOTERS : Situation.FORGOTTEN_NODE);
+        await(() -> forgotten.status().readiness().conflicts(), "a forgotten node notices the rewind");
+        simulation.reached(hasFewVoters ? Situation.FORGOTTEN_NODE_WITH_FEW_VOTERS : Situation.FORGOTTEN_NODE);
 
         VirtualNode fresh = setup.add("after the rewind");
         start(fresh, List.of(forgotten));
@@ -128,19 +130,11 @@ public final class Episodes {
     private void startRewound(List<VirtualNode> rewound) {
         MemberSet voters = roles.archive().disk().membership().set();
         List<VirtualNode> honest =
-                shuffled(
-                        rewound.stream()
-                                .filter(node ->
-                                        !node.isByzantine() && voters.contains(node.publicKey())));
+                shuffled(rewound.stream().filter(node -> !node.isByzantine() && voters.contains(node.publicKey())));
         List<VirtualNode> late = honest.subList(0, honest.size() > voters.quorum() ? 1 : 0);
-        rewound.stream()
-                .filter(node -> !late.contains(node) && !node.isUp())
-                .forEach(node -> start(node, rewound));
+        rewound.stream().filter(node -> !late.contains(node) && !node.isUp()).forEach(node -> start(node, rewound));
         await(
-                () ->
-                        honest.stream()
-                                .allMatch(node ->
-                                        late.contains(node) || !node.disk().awaitsRewindBlock()),
+                () -> honest.stream().allMatch(node -> late.contains(node) || !node.disk().awaitsRewindBlock()),
                 "the voters decide the rewind block");
         for (VirtualNode node : late) {
             if (!node.isUp()) {
@@ -150,7 +144,10 @@ public final class Episodes {
         }
     }
 
-    /** The owners rehearse a rewind with the real keys, and then restore its backup on a real node. That must not be ready. */
+    /**
+     * The owners rehearse a rewind with the real keys, and then restore its backup on a real node. That must not be
+     * ready.
+     */
     public void restoreRehearsal() {
         settle();
         if (network.members().size() < Membership.LEAST) {
@@ -162,9 +159,7 @@ public final class Episodes {
         simulation.exclude(restored);
         restored.disk().restore(backup);
         network.start(restored);
-        await(
-                () -> restored.status().readiness().conflicts(),
-                "a node with a rehearsal's blocks notices");
+        await(() -> restored.status().readiness().conflicts(), "a node with a rehearsal's blocks notices");
         network.remove(restored);
         simulation.reached(Situation.REHEARSAL);
     }
@@ -180,26 +175,20 @@ public final class Episodes {
         rehearsal.startAll();
         VirtualDisk disk = rehearsal.node(0).disk();
         rehearsal.await(
-                SETTLED_WITHIN.plus(blocks(1)),
-                () -> !disk.awaitsRewindBlock(),
-                "the rehearsal has its rewind block");
+                SETTLED_WITHIN.plus(blocks(1)), () -> !disk.awaitsRewindBlock(), "the rehearsal has its rewind block");
         return disk;
     }
 
     /**
-     * Resyncs voters in turn while nobody reports on an ended set, which is how voters behave that are full of locks. Real locks would make each
-     * start and each check read 131,073 payments.
+     * Resyncs voters in turn while nobody reports on an ended set, which is how voters behave that are full of locks.
+     * Real locks would make each start and each check read 131,073 payments.
      */
     public void repairWithoutReports() {
         progress.requireNoObstacles();
         long set = roles.archive().disk().membership().number();
-        network.conditions()
-                .drop((_, _, message) ->
-                        message instanceof LockReports report && report.set() < set);
+        network.conditions().drop((_, _, message) -> message instanceof LockReports report && report.set() < set);
         for (VirtualNode voter :
-                shuffled(progress.honestVoters().filter(node -> node != roles.archive())).stream()
-                        .limit(2)
-                        .toList()) {
+                shuffled(progress.honestVoters().filter(node -> node != roles.archive())).stream().limit(2).toList()) {
             voter.crash();
             simulation.resetBlocks(voter);
             network.start(voter);
@@ -223,8 +212,7 @@ public final class Episodes {
     }
 
     private void await(BooleanSupplier condition, String sentence) {
-        network.poll(
-                SETTLED_WITHIN.plus(network.untilNextSlot()).plus(blocks(2)), condition, sentence);
+        network.poll(SETTLED_WITHIN.plus(network.untilNextSlot()).plus(blocks(2)), condition, sentence);
     }
 
     private Duration blocks(int count) {

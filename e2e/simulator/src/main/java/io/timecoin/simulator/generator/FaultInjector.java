@@ -31,13 +31,9 @@ public final class FaultInjector {
                     event -> event instanceof NodeEvent.TimerFired(NodeTimer.ValidationDue()),
                     event -> event instanceof NodeEvent.TimerFired(NodeTimer.CommitDue _),
                     event -> event instanceof NodeEvent.CommitPrepared,
-                    event ->
-                            event
-                                    instanceof
-                                    NodeEvent.TimerFired(NodeTimer.Sync(SyncTimer.BlocksArrived())),
+                    event -> event instanceof NodeEvent.TimerFired(NodeTimer.Sync(SyncTimer.BlocksArrived())),
                     new NodeEvent.TimerFired(new NodeTimer.Finality(FinalityTimer.CLEAN))::equals,
-                    new NodeEvent.TimerFired(new NodeTimer.Finality(FinalityTimer.TAKEOVER))
-                            ::equals);
+                    new NodeEvent.TimerFired(new NodeTimer.Finality(FinalityTimer.TAKEOVER))::equals);
 
     /** An interruption strikes at one in this many continuations. */
     private static final int INTERRUPTION_ODDS = 3;
@@ -70,8 +66,7 @@ public final class FaultInjector {
     public void interrupt(VirtualNode node) {
         network.startAll();
         Predicate<NodeEvent> continuation = CONTINUATIONS.get(random.nextInt(CONTINUATIONS.size()));
-        node.crashBefore(
-                event -> continuation.test(event) && random.nextInt(INTERRUPTION_ODDS) == 0);
+        node.crashBefore(event -> continuation.test(event) && random.nextInt(INTERRUPTION_ODDS) == 0);
     }
 
     public void takeDown(VirtualNode node) {
@@ -144,8 +139,7 @@ public final class FaultInjector {
     private void lose(LinkConditions.Loss loss, Duration duration) {
         losses.add(loss);
         network.conditions()
-                .drop((from, to, message) ->
-                        losses.stream().anyMatch(one -> one.affects(from, to, message)));
+                .drop((from, to, message) -> losses.stream().anyMatch(one -> one.affects(from, to, message)));
         network.after(
                 duration,
                 () -> {
@@ -175,8 +169,7 @@ public final class FaultInjector {
     }
 
     public void changeLatency() {
-        network.conditions()
-                .latency(Duration.ZERO, Duration.ofMillis(random.nextInt(1, MAX_LATENCY_MILLIS)));
+        network.conditions().latency(Duration.ZERO, Duration.ofMillis(random.nextInt(1, MAX_LATENCY_MILLIS)));
     }
 
     /** Prunes any node but the first, which serves nodes that fall behind the others' retention. */

@@ -6,7 +6,10 @@ import java.util.EnumSet;
 import java.util.Random;
 import java.util.Set;
 
-/** What a generated run may contain. Each run has only some features, because with all at once a quorum is rare and little else happens. */
+/**
+ * What a generated run may contain. Each run has only some features, because with all at once a quorum is rare and
+ * little else happens.
+ */
 public enum Feature {
     CRASHES(25),
     /** Crashes just before a node continues sliced or staged work. */
@@ -93,9 +96,7 @@ public enum Feature {
     /** Picks the features of a run that begins with this many voters. */
     public static Set<Feature> pick(Random random, int voters) {
         Set<Feature> features = EnumSet.noneOf(Feature.class);
-        Arrays.stream(values())
-                .filter(feature -> random.nextInt(100) < feature.percent)
-                .forEach(features::add);
+        Arrays.stream(values()).filter(feature -> random.nextInt(100) < feature.percent).forEach(features::add);
         if (voters == Membership.LEAST) {
             // They tolerate no faulty voter.
             features.removeAll(FAULTY_VOTER);

@@ -39,9 +39,7 @@ public final class GeneratedSetup {
         this.capacity = features.contains(Feature.OVERLOAD) ? shrunkCapacity() : Capacity.DEFAULT;
         this.rules =
                 features.contains(Feature.RULE_SET_3)
-                        ? Optional.of(
-                                RuleSettings.agreeingAfter(
-                                        Duration.ofSeconds(any(AGREE_AFTER_SECONDS))))
+                        ? Optional.of(RuleSettings.agreeingAfter(Duration.ofSeconds(any(AGREE_AFTER_SECONDS))))
                         : Optional.empty();
     }
 

@@ -22,12 +22,7 @@ public final class Mishaps {
     private final Owners owners;
     private final TimeLapse time;
 
-    public Mishaps(
-            VirtualNetwork network,
-            Random random,
-            FaultInjector faults,
-            Owners owners,
-            TimeLapse time) {
+    public Mishaps(VirtualNetwork network, Random random, FaultInjector faults, Owners owners, TimeLapse time) {
         this.network = network;
         this.random = random;
         this.faults = faults;

@@ -30,12 +30,7 @@ public final class Owners {
     private Optional<VirtualDisk> diskSnapshot = Optional.empty();
     private boolean hasLostDisk;
 
-    public Owners(
-            Simulation simulation,
-            VirtualNetwork network,
-            Random random,
-            FaultInjector faults,
-            Roles roles) {
+    public Owners(Simulation simulation, VirtualNetwork network, Random random, FaultInjector faults, Roles roles) {
         this.simulation = simulation;
         this.network = network;
         this.random = random;
@@ -55,11 +50,8 @@ public final class Owners {
         faults.end();
         network.startAll();
         MemberSet voters = network.members();
-        List<VirtualNode> nodes =
-                network.nodes().stream().filter(node -> voters.contains(node.publicKey())).toList();
-        nodes.reversed().stream()
-                .limit(voters.size() - voters.quorum())
-                .forEach(VirtualNode::crash);
+        List<VirtualNode> nodes = network.nodes().stream().filter(node -> voters.contains(node.publicKey())).toList();
+        nodes.reversed().stream().limit(voters.size() - voters.quorum()).forEach(VirtualNode::crash);
         stop(nodes.getFirst());
     }
 
@@ -71,7 +63,10 @@ public final class Owners {
         }
     }
 
-    /** Repairs these nodes at once. People do that when things are broken, so one may reach no up-to-date voter afterwards. */
+    /**
+     * Repairs these nodes at once. People do that when things are broken, so one may reach no up-to-date voter
+     * afterwards.
+     */
     public void repair(Set<VirtualNode> nodes) {
         List<VirtualNode> repaired = repairable(nodes);
         repaired.forEach(stores::repair);
@@ -116,8 +111,7 @@ public final class Owners {
         VirtualNode node = roles.forgetful();
         long liars = roles.liar().isByzantine() ? 1 : 0;
         if (!network.nodes().contains(node)
-                || Math.min(network.genesis().memberSet().faulty(), network.members().faulty())
-                        <= liars) {
+                || Math.min(network.genesis().memberSet().faulty(), network.members().faulty()) <= liars) {
             return;
         }
         hasLostDisk = true;
@@ -144,7 +138,10 @@ public final class Owners {
         stores.rewind(reached, fullNodes);
     }
 
-    /** Some voters are lost as they are, in the middle of whatever faults there are. The rest recover, and the lost return as followers. */
+    /**
+     * Some voters are lost as they are, in the middle of whatever faults there are. The rest recover, and the lost
+     * return as followers.
+     */
     public void recover() {
         if (random.nextBoolean()) {
             faults.splitVotesUntilLocksDiffer();
@@ -160,11 +157,8 @@ public final class Owners {
         }
         Collections.shuffle(honest, random);
         List<VirtualNode> survivors =
-                honest.subList(
-                        0, Math.min(honest.size(), voters.honestWitness() + random.nextInt(2)));
-        network.nodes().stream()
-                .filter(node -> !survivors.contains(node))
-                .forEach(VirtualNode::crash);
+                honest.subList(0, Math.min(honest.size(), voters.honestWitness() + random.nextInt(2)));
+        network.nodes().stream().filter(node -> !survivors.contains(node)).forEach(VirtualNode::crash);
         faults.end();
         for (VirtualNode node : survivors) {
             // A shutdown that is still waiting would end it in the middle of a step.
@@ -172,8 +166,7 @@ public final class Owners {
                 network.restart(node);
             }
         }
-        Optional<RecoveryPlan> plan =
-                new ImpatientSurvivors(simulation, network, random, survivors).recover();
+        Optional<RecoveryPlan> plan = new ImpatientSurvivors(simulation, network, random, survivors).recover();
         plan.ifPresent(completed -> {
             network.nodes().forEach(node -> SurvivorGroup.accept(node, completed));
             diskSnapshot = Optional.empty();

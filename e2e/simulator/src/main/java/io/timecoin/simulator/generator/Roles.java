@@ -11,11 +11,9 @@ import io.timecoin.simulator.network.VirtualNode;
  * @param forgetful the one node that may lose its disk
  * @param earlierRelease the one node that may run an earlier release
  */
-public record Roles(
-        VirtualNode archive, VirtualNode liar, VirtualNode forgetful, VirtualNode earlierRelease) {
+public record Roles(VirtualNode archive, VirtualNode liar, VirtualNode forgetful, VirtualNode earlierRelease) {
     /** Assigns the roles in a network that has only its three or more founders. */
     public static Roles of(VirtualNetwork network) {
-        return new Roles(
-                network.node(0), network.node(1), network.node(2), network.nodes().getLast());
+        return new Roles(network.node(0), network.node(1), network.node(2), network.nodes().getLast());
     }
 }

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Takes a generated run through long block intervals and quiet stretches. Mostly all hosts sleep through them, which costs nothing:
- * the expiries of payments, reports and seats follow the wall clock. Ten minutes, which outlast every timer, are also lived through.
+ * Takes a generated run through long block intervals and quiet stretches. Mostly all hosts sleep through them, which
+ * costs nothing: the expiries of payments, reports and seats follow the wall clock. Ten minutes, which outlast every
+ * timer, are also lived through.
  */
 public final class TimeLapse {
     /** Time that is lived before each slot of a long interval. A node reads its clock every 10 s. */
@@ -53,11 +54,8 @@ public final class TimeLapse {
             network.after(
                     lived,
                     () -> {
-                        Instant wake =
-                                network.genesis().slotTime(network.due() + 1).minus(BEFORE_SLOT);
-                        if (!isAwake
-                                && network.height() >= network.due()
-                                && wake.isAfter(network.now())) {
+                        Instant wake = network.genesis().slotTime(network.due() + 1).minus(BEFORE_SLOT);
+                        if (!isAwake && network.height() >= network.due() && wake.isAfter(network.now())) {
                             network.time().sleep(Duration.between(network.now(), wake));
                         }
                         skipBetweenSlots();
@@ -69,8 +67,7 @@ public final class TimeLapse {
     public void passQuietStretch() {
         List<Stretch> possible =
                 STRETCHES.stream()
-                        .filter(stretch ->
-                                stretch.length().dividedBy(network.blockInterval()) <= MAX_BLOCKS)
+                        .filter(stretch -> stretch.length().dividedBy(network.blockInterval()) <= MAX_BLOCKS)
                         .toList();
         Stretch stretch = possible.get(random.nextInt(possible.size()));
         if (stretch.equals(STRETCHES.getFirst()) && random.nextInt(network.nodes().size()) == 0) {

@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Demands progress of each honest voter once the faults have ended, and restarts none for it. Blocks and payments need only a quorum, so they
- * hide a voter that has stopped for good.
+ * Demands progress of each honest voter once the faults have ended, and restarts none for it. Blocks and payments need
+ * only a quorum, so they hide a voter that has stopped for good.
  */
 public final class VoterProgress {
     /** The payments that {@link #requireApprovals} may need. */
@@ -41,7 +41,10 @@ public final class VoterProgress {
     /** A voter has a vote in one of this many blocks, even if the others decide some without it. */
     private static final int VOTING_BLOCKS = 4;
 
-    /** An approval takes milliseconds. After four seconds, a voter also resends one for each payment that the others have made final. */
+    /**
+     * An approval takes milliseconds. After four seconds, a voter also resends one for each payment that the others
+     * have made final.
+     */
     private static final Duration APPROVED_WITHIN = Duration.ofSeconds(2);
 
     private final Simulation simulation;
@@ -59,10 +62,7 @@ public final class VoterProgress {
         Supplier<Optional<String>> overload =
                 () ->
                         honestVoters()
-                                .flatMap(voter ->
-                                        obstacleOf(voter)
-                                                .or(() -> backlogOf(voter, capacity))
-                                                .stream())
+                                .flatMap(voter -> obstacleOf(voter).or(() -> backlogOf(voter, capacity)).stream())
                                 .findFirst();
         Instant deadline = network.now().plus(within(RELIEF_BLOCKS));
         do {
@@ -84,29 +84,26 @@ public final class VoterProgress {
                 .sum();
     }
 
-    /** Requires that each honest voter approves a fresh payment. It may miss one, because the voters change or the others are faster. */
+    /**
+     * Requires that each honest voter approves a fresh payment. It may miss one, because the voters change or the
+     * others are faster.
+     */
     public void requireApprovals() {
         Set<VirtualNode> approved = new HashSet<>();
-        Supplier<List<VirtualNode>> waiting =
-                () -> honestVoters().filter(voter -> !approved.contains(voter)).toList();
+        Supplier<List<VirtualNode>> waiting = () -> honestVoters().filter(voter -> !approved.contains(voter)).toList();
         for (int attempt = 0; attempt < ATTEMPTS && !waiting.get().isEmpty(); attempt++) {
             network.pollUntilNone(
                     within(ABSTAINED_BLOCKS),
-                    () ->
-                            waiting.get().stream()
-                                    .flatMap(voter -> obstacleOf(voter).stream())
-                                    .findFirst());
+                    () -> waiting.get().stream().flatMap(voter -> obstacleOf(voter).stream()).findFirst());
             List<VirtualNode> asked = waiting.get();
             Hash txid = payments.submitTo(asked).txid();
-            Predicate<VirtualNode> hasApproved =
-                    voter -> simulation.history().of(voter).hasApproved(txid);
+            Predicate<VirtualNode> hasApproved = voter -> simulation.history().of(voter).hasApproved(txid);
             network.runUntil(() -> asked.stream().allMatch(hasApproved), APPROVED_WITHIN);
             asked.stream().filter(hasApproved).forEach(approved::add);
         }
         simulation.require(
                 waiting.get().isEmpty(),
-                "%s may approve, and approved none of %d fresh payments"
-                        .formatted(waiting.get(), ATTEMPTS));
+                "%s may approve, and approved none of %d fresh payments".formatted(waiting.get(), ATTEMPTS));
     }
 
     /** Requires that nothing keeps an honest voter from approving. */
@@ -131,18 +128,14 @@ public final class VoterProgress {
                 within(VOTING_BLOCKS),
                 () ->
                         honestVoters()
-                                .filter(voter ->
-                                        simulation.history().of(voter).highestVoted() <= height)
+                                .filter(voter -> simulation.history().of(voter).highestVoted() <= height)
                                 .findFirst()
-                                .map(voter ->
-                                        "%s has not voted above height %d"
-                                                .formatted(voter, height)));
+                                .map(voter -> "%s has not voted above height %d".formatted(voter, height)));
     }
 
     Stream<VirtualNode> honestVoters() {
         MemberSet voters = network.members();
-        return network.nodes().stream()
-                .filter(node -> !node.isByzantine() && voters.contains(node.publicKey()));
+        return network.nodes().stream().filter(node -> !node.isByzantine() && voters.contains(node.publicKey()));
     }
 
     private Duration within(int blocks) {

@@ -1,4 +1,6 @@
-/** Generates scenarios from a seed: all that faults, payers and owners can do, in combinations that nobody has scripted. */
+/**
+ * Generates scenarios from a seed: all that faults, payers and owners can do, in combinations that nobody has scripted.
+ */
 @NullMarked
 package io.timecoin.simulator.generator;
 

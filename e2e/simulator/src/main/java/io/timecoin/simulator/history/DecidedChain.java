@@ -37,18 +37,12 @@ public final class DecidedChain {
 
     DecidedChain(Genesis genesis) {
         this.genesis = genesis;
-        record(
-                genesis.block(),
-                ChainState.genesis(genesis).utxo().digest(),
-                Membership.genesis(genesis.memberSet()));
+        record(genesis.block(), ChainState.genesis(genesis).utxo().digest(), Membership.genesis(genesis.memberSet()));
     }
 
     /** Appends the block above the head. */
     public void add(Block block, Hash utxo) {
-        record(
-                block,
-                utxo,
-                blocks.getLast().membership().after(block, genesis.type(), genesis.admission()));
+        record(block, utxo, blocks.getLast().membership().after(block, genesis.type(), genesis.admission()));
     }
 
     private void record(Block block, Hash utxo, Membership after) {
@@ -57,8 +51,7 @@ public final class DecidedChain {
         RecoveryMark.of(block).ifPresent(_ -> recoveredSets.add(after.number()));
         for (Transaction payment : block.transactions()) {
             heights.put(payment.txid(), block.height());
-            payment.spends()
-                    .forEach(coin -> spends.put(coin, new Spend(payment.txid(), block.height())));
+            payment.spends().forEach(coin -> spends.put(coin, new Spend(payment.txid(), block.height())));
         }
     }
 
@@ -119,9 +112,7 @@ public final class DecidedChain {
 
     /** Returns the payment that spends the coin in a block up to this height. */
     public Optional<Hash> spender(OutPoint coin, long upTo) {
-        return Optional.ofNullable(spends.get(coin))
-                .filter(spend -> spend.height() <= upTo)
-                .map(Spend::txid);
+        return Optional.ofNullable(spends.get(coin)).filter(spend -> spend.height() <= upTo).map(Spend::txid);
     }
 
     /** Whether a block up to this height holds the payment or one that conflicts with it. */

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** All that one key has committed and signed, across restarts and repairs. Only a lost disk or a rewind excuses what it has signed before. */
+/**
+ * All that one key has committed and signed, across restarts and repairs. Only a lost disk or a rewind excuses what it
+ * has signed before.
+ */
 public final class KeyHistory {
     /** An approval of a payment in a voter set. */
     public record Approved(Hash txid, long set) {}
@@ -53,9 +56,7 @@ public final class KeyHistory {
 
     /** Returns the payments that it has approved up to this set. */
     public Stream<Hash> approvedThrough(long set) {
-        return firstApprovedIn.entrySet().stream()
-                .filter(first -> first.getValue() <= set)
-                .map(Map.Entry::getKey);
+        return firstApprovedIn.entrySet().stream().filter(first -> first.getValue() <= set).map(Map.Entry::getKey);
     }
 
     public boolean hasApproved(Hash txid) {
@@ -87,9 +88,7 @@ public final class KeyHistory {
     }
 
     Stream<Signature> signaturesAbove(long at) {
-        return consensus.entrySet().stream()
-                .filter(signed -> signed.getKey().height() > at)
-                .map(Map.Entry::getValue);
+        return consensus.entrySet().stream().filter(signed -> signed.getKey().height() > at).map(Map.Entry::getValue);
     }
 
     public void signed(Position position, Signature signature) {

@@ -61,7 +61,10 @@ public final class NetworkHistory {
         return !unchecked.contains(node);
     }
 
-    /** Excuses a key that has lost its disk from its earlier approvals and reports. What it signs from now on must be consistent again. */
+    /**
+     * Excuses a key that has lost its disk from its earlier approvals and reports. What it signs from now on must be
+     * consistent again.
+     */
     public void forgetPayments(VirtualNode node) {
         of(node).forgetPayments();
         finals.lostDisk(node);
@@ -72,7 +75,10 @@ public final class NetworkHistory {
         of(node).forgetVotes();
     }
 
-    /** Whether the node was not rewound itself, and has no block of the new branch. It then cannot know of the rewind (rewind.md, How a rewind works). */
+    /**
+     * Whether the node was not rewound itself, and has no block of the new branch. It then cannot know of the rewind
+     * (rewind.md, How a rewind works).
+     */
     public boolean mayMissRewind(VirtualNode node) {
         return of(node).height() <= rewoundTo && !node.disk().awaitsRewindBlock();
     }

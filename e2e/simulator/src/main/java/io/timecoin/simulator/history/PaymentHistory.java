@@ -57,19 +57,17 @@ public final class PaymentHistory {
     }
 
     /**
-     * Records an approval. A payment is binding once the faulty voters could complete its certificate, since they may show it at any time.
+     * Records an approval. A payment is binding once the faulty voters could complete its certificate, since they may
+     * show it at any time.
      *
      * @throws Violation if a conflicting spend is binding too
      */
     public void approved(PublicKey voter, Transaction payment, long set) {
         voided.approvedAgain(voter, payment.txid(), set);
-        Set<PublicKey> voters =
-                approvers.computeIfAbsent(new InSet(payment.txid(), set), _ -> new HashSet<>());
+        Set<PublicKey> voters = approvers.computeIfAbsent(new InSet(payment.txid(), set), _ -> new HashSet<>());
         if (voters.add(voter)
                 && !binding.containsKey(payment.txid())
-                && chain.votersOf(set)
-                        .filter(members -> quorums.mayHave(voters, members))
-                        .isPresent()) {
+                && chain.votersOf(set).filter(members -> quorums.mayHave(voters, members)).isPresent()) {
             bind(new Binding(payment, set));
         }
     }
@@ -108,19 +106,16 @@ public final class PaymentHistory {
 
     /** Returns the payments that a voter with this head must have taken over before it approves in this set. */
     public Stream<Transaction> owedTo(long set, long head) {
-        return binding.values().stream()
-                .filter(bound -> isOwedTo(bound, set, head))
-                .map(Binding::payment);
+        return binding.values().stream().filter(bound -> isOwedTo(bound, set, head)).map(Binding::payment);
     }
 
     /**
-     * A voter that lags can miss a payment once a later set has put it or an ancestor into a block, because reports no longer list
-     * that one. The quorum that approved it again has locked the payment (finality.md, When a lock is absent).
+     * A voter that lags can miss a payment once a later set has put it or an ancestor into a block, because reports no
+     * longer list that one. The quorum that approved it again has locked the payment (finality.md, When a lock is
+     * absent).
      */
     public boolean isOwedTo(Binding bound, long set, long head) {
-        return bound.set() < set
-                && !chain.decides(bound.payment(), head)
-                && !isContinuedByLaterSet(bound);
+        return bound.set() < set && !chain.decides(bound.payment(), head) && !isContinuedByLaterSet(bound);
     }
 
     private boolean isContinuedByLaterSet(Binding bound) {
@@ -133,9 +128,7 @@ public final class PaymentHistory {
                 return true;
             }
             if (height.isEmpty() && seen.add(txid)) {
-                find(txid)
-                        .ifPresent(
-                                payment -> payment.spends().forEach(coin -> open.add(coin.txid())));
+                find(txid).ifPresent(payment -> payment.spends().forEach(coin -> open.add(coin.txid())));
             }
         }
         return false;
@@ -143,8 +136,7 @@ public final class PaymentHistory {
 
     /** Nothing stays final but the payments of the remaining blocks, and those whose certificates the backup holds. */
     void rewind(Set<Hash> inBackup) {
-        Predicate<Hash> isDropped =
-                txid -> !inBackup.contains(txid) && chain.heightOf(txid).isEmpty();
+        Predicate<Hash> isDropped = txid -> !inBackup.contains(txid) && chain.heightOf(txid).isEmpty();
         approvers.forEach((approved, voters) -> {
             if (isDropped.test(approved.txid())) {
                 voters.forEach(voter -> voided.add(voter, approved.txid(), approved.set()));

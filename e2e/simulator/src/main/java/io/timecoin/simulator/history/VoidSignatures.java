@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The signatures that verify and must not count: those of a branch that a rewind has dropped, and those that somebody makes with the key of a
- * former voter. Signing is deterministic, so one counts again once its voter has made it on the new branch.
+ * The signatures that verify and must not count: those of a branch that a rewind has dropped, and those that somebody
+ * makes with the key of a former voter. Signing is deterministic, so one counts again once its voter has made it on the
+ * new branch.
  */
 public final class VoidSignatures {
     private record Approved(PublicKey voter, Hash txid, long set) {}
@@ -42,15 +43,16 @@ public final class VoidSignatures {
         return votes.contains(vote);
     }
 
-    /** Whether a certificate has a void approval. That of its holder is exempt, because a voter can count its own before it sends it. */
+    /**
+     * Whether a certificate has a void approval. That of its holder is exempt, because a voter can count its own before
+     * it sends it.
+     */
     public boolean taint(FinalityCertificate certificate, PublicKey holder) {
         return !approvals.isEmpty()
                 && certificate.approvals().stream()
                         .map(Approval::voter)
                         .filter(voter -> !voter.equals(holder))
                         .anyMatch(voter ->
-                                approvals.contains(
-                                        new Approved(
-                                                voter, certificate.txid(), certificate.set())));
+                                approvals.contains(new Approved(voter, certificate.txid(), certificate.set())));
     }
 }

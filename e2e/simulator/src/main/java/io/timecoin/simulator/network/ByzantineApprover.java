@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  *
  * @param bait invalid payments that it approves and reports as locked
  */
-public record ByzantineApprover(
-        Signer signer, Hash chainId, List<Transaction> bait, Random random) {
+public record ByzantineApprover(Signer signer, Hash chainId, List<Transaction> bait, Random random) {
     /** One in this many approvals becomes an early lock report, which is then in place when the set ends. */
     private static final int EARLY_REPORTS = 20;
 
@@ -36,8 +35,7 @@ public record ByzantineApprover(
     public List<Message> tamper(Message message) {
         return switch (message) {
             case LockReports honest -> report(honest.set());
-            case TransactionApprovals honest when random.nextInt(EARLY_REPORTS) == 0 ->
-                    report(honest.set());
+            case TransactionApprovals honest when random.nextInt(EARLY_REPORTS) == 0 -> report(honest.set());
             case Message honest when random.nextBoolean() -> List.of(honest);
             case TransactionApprovals honest -> List.of(approvals(honest.set()));
             case HeartbeatBroadcast honest -> List.of(heartbeat(honest));
@@ -57,8 +55,7 @@ public record ByzantineApprover(
     /** Returns a lock report that hides all real locks, followed by the payments that it names. */
     public List<Message> report(long set) {
         return Stream.<Message>concat(
-                        LockReport.sign(chainId, set, txids(), random.nextBoolean(), signer)
-                                .stream()
+                        LockReport.sign(chainId, set, txids(), random.nextBoolean(), signer).stream()
                                 .map(FinalityWire::toWire),
                         bait.stream().map(TransactionBroadcast::new))
                 .toList();
@@ -70,11 +67,7 @@ public record ByzantineApprover(
 
     private Message heartbeat(HeartbeatBroadcast honest) {
         Heartbeat heartbeat =
-                new Heartbeat(
-                        honest.masternodeAddress(),
-                        random.nextLong(),
-                        honest.timestamp(),
-                        signer.publicKey());
+                new Heartbeat(honest.masternodeAddress(), random.nextLong(), honest.timestamp(), signer.publicKey());
         return new HeartbeatBroadcast(
                 heartbeat.address(),
                 heartbeat.sequence(),
@@ -86,11 +79,7 @@ public record ByzantineApprover(
 
     private Message attestation(HeartbeatAttestation honest) {
         Attestation attestation =
-                new Attestation(
-                        chainId,
-                        honest.witnessAddress(),
-                        honest.witnessTimestamp(),
-                        signer.publicKey());
+                new Attestation(chainId, honest.witnessAddress(), honest.witnessTimestamp(), signer.publicKey());
         return new HeartbeatAttestation(
                 chainId,
                 attestation.witness(),

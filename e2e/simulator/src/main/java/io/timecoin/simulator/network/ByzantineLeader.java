@@ -26,8 +26,8 @@ import java.util.Random;
 import java.util.function.ToIntFunction;
 
 /**
- * Makes exactly one payment or reward of a leader's block wrong, in any position. The fees and the Merkle root match, so that only the check
- * of that item can refuse it. All peers get the same block: a node that accepts it commits it.
+ * Makes exactly one payment or reward of a leader's block wrong, in any position. The fees and the Merkle root match,
+ * so that only the check of that item can refuse it. All peers get the same block: a node that accepts it commits it.
  */
 public final class ByzantineLeader {
     private enum Forgery {
@@ -69,25 +69,19 @@ public final class ByzantineLeader {
         return forgeries.stream()
                 .flatMap(forgery -> forge(forgery, terms, payments).stream())
                 .findFirst()
-                .map(block ->
-                        ByzantineVoter.propose(
-                                honest.outline(), block, node.signer(), genesis.hash()))
+                .map(block -> ByzantineVoter.propose(honest.outline(), block, node.signer(), genesis.hash()))
                 .orElse(honest);
     }
 
     /** Returns empty if the payments do not allow this forgery. */
     private Optional<Block> forge(Forgery forgery, BlockTerms terms, List<PendingView> right) {
         return switch (forgery) {
-            case REPEATED_PAYMENT ->
-                    any(right).map(again -> build(terms, inserted(right, again, right.size())));
+            case REPEATED_PAYMENT -> any(right).map(again -> build(terms, inserted(right, again, right.size())));
             case CHILD_BEFORE_PARENT -> childBeforeParent(right).map(wrong -> build(terms, wrong));
             case UNCERTIFIED_PAYMENT ->
-                    any(uncertified(right))
-                            .map(one -> build(terms, inserted(right, one, right.size())));
+                    any(uncertified(right)).map(one -> build(terms, inserted(right, one, right.size())));
             case SHIFTED_REWARD ->
-                    right.isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(withShiftedReward(build(terms, right)));
+                    right.isEmpty() ? Optional.empty() : Optional.of(withShiftedReward(build(terms, right)));
         };
     }
 
@@ -112,11 +106,9 @@ public final class ByzantineLeader {
     private List<PendingView> uncertified(List<PendingView> right) {
         Finality finality = node.core().finality();
         return finality.contents().pending().stream()
+                .filter(payment -> !finality.isCertified(payment.txid()) && !right.contains(payment))
                 .filter(payment ->
-                        !finality.isCertified(payment.txid()) && !right.contains(payment))
-                .filter(payment ->
-                        payment.transaction().spends().stream()
-                                .allMatch(coin -> node.disk().unspent(coin).isPresent()))
+                        payment.transaction().spends().stream().allMatch(coin -> node.disk().unspent(coin).isPresent()))
                 .toList();
     }
 
@@ -132,11 +124,7 @@ public final class ByzantineLeader {
         transactions.set(
                 0,
                 new Transaction(
-                        coinbase.version(),
-                        coinbase.inputs(),
-                        outputs,
-                        coinbase.lockTime(),
-                        coinbase.timestamp()));
+                        coinbase.version(), coinbase.inputs(), outputs, coinbase.lockTime(), coinbase.timestamp()));
         BlockHeader header = right.header();
         return new Block(
                 new BlockHeader(
@@ -150,8 +138,7 @@ public final class ByzantineLeader {
                 rewards);
     }
 
-    private static void add(
-            List<MasternodeReward> rewards, List<TxOutput> outputs, int index, long units) {
+    private static void add(List<MasternodeReward> rewards, List<TxOutput> outputs, int index, long units) {
         MasternodeReward reward = rewards.get(index);
         rewards.set(index, new MasternodeReward(reward.address(), reward.amount() + units));
         TxOutput output = outputs.get(index);
@@ -177,8 +164,6 @@ public final class ByzantineLeader {
     }
 
     private Optional<PendingView> any(List<PendingView> choices) {
-        return choices.isEmpty()
-                ? Optional.empty()
-                : Optional.of(choices.get(random.nextInt(choices.size())));
+        return choices.isEmpty() ? Optional.empty() : Optional.of(choices.get(random.nextInt(choices.size())));
     }
 }

@@ -84,9 +84,7 @@ public final class ByzantineVoter {
     /** Signs a proposal of another block for the same round. */
     static Message propose(BlockProposal original, Block block, Signer signer, Hash chainId) {
         Proposal honest = parsed(ConsensusWire.parse(original));
-        Bytes signed =
-                SignedBytes.proposal(
-                        chainId, honest.height(), honest.round(), block, honest.validRound());
+        Bytes signed = SignedBytes.proposal(chainId, honest.height(), honest.round(), block, honest.validRound());
         return ConsensusWire.toWire(
                 new Proposal(
                         honest.height(),
@@ -121,23 +119,9 @@ public final class ByzantineVoter {
         boolean commits = honest.phase() == VoteStep.PRECOMMIT && block.isPresent();
         Hash utxo = commits ? chainId : Hash.ZERO;
         Signature signature =
-                signer.sign(
-                        SignedBytes.vote(
-                                chainId,
-                                honest.height(),
-                                honest.round(),
-                                honest.phase(),
-                                block,
-                                utxo));
+                signer.sign(SignedBytes.vote(chainId, honest.height(), honest.round(), honest.phase(), block, utxo));
         return ConsensusWire.toWire(
-                new Vote(
-                        honest.height(),
-                        honest.round(),
-                        honest.phase(),
-                        block,
-                        utxo,
-                        signer.publicKey(),
-                        signature));
+                new Vote(honest.height(), honest.round(), honest.phase(), block, utxo, signer.publicKey(), signature));
     }
 
     private BlockCommit certificate(BlockCommit honest) {
@@ -157,10 +141,8 @@ public final class ByzantineVoter {
         List<CommitSignature> signatures = new ArrayList<>(honest.signatures());
         signatures.set(0, signatures.getLast());
         return random.nextBoolean()
-                ? new BlockCommit(
-                        honest.blockHash(), honest.height(), signatures, honest.extension())
-                : new BlockCommit(
-                        chainId, honest.height(), honest.signatures(), honest.extension());
+                ? new BlockCommit(honest.blockHash(), honest.height(), signatures, honest.extension())
+                : new BlockCommit(chainId, honest.height(), honest.signatures(), honest.extension());
     }
 
     private ChainStatus status(ChainStatus honest) {
@@ -171,9 +153,7 @@ public final class ByzantineVoter {
                             honest.headHash(),
                             honest.certificate(),
                             Optional.of(Long.MAX_VALUE));
-            case 1 ->
-                    new ChainStatus(
-                            Long.MAX_VALUE, honest.headHash(), Optional.empty(), Optional.empty());
+            case 1 -> new ChainStatus(Long.MAX_VALUE, honest.headHash(), Optional.empty(), Optional.empty());
             case 2 ->
                     new ChainStatus(
                             honest.height() + 1,
@@ -196,12 +176,8 @@ public final class ByzantineVoter {
         CertifiedBlockData some = blocks.get(random.nextInt(blocks.size()));
         switch (random.nextInt(5)) {
             case 0 -> blocks.clear();
-            case 1 ->
-                    blocks.replaceAll(data ->
-                            new CertifiedBlockData(data.block(), corrupted(data.certificate())));
-            case 2 ->
-                    blocks.replaceAll(data ->
-                            new CertifiedBlockData(otherBody(data.block()), data.certificate()));
+            case 1 -> blocks.replaceAll(data -> new CertifiedBlockData(data.block(), corrupted(data.certificate())));
+            case 2 -> blocks.replaceAll(data -> new CertifiedBlockData(otherBody(data.block()), data.certificate()));
             case 3 -> blocks.replaceAll(_ -> some);
             default -> {}
         }

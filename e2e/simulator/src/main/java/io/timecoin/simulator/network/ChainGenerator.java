@@ -31,8 +31,7 @@ public final class ChainGenerator {
             Block block = next(network.genesis(), state);
             BlockVerdict.Valid valid = valid(network, state, block);
             ChainState after = valid.after();
-            CertifiedBlock certified =
-                    new CertifiedBlock(block, certify(network, nodes, block, after));
+            CertifiedBlock certified = new CertifiedBlock(block, certify(network, nodes, block, after));
             nodes.forEach(node -> node.disk().append(certified, valid));
             state = after;
         }
@@ -57,8 +56,7 @@ public final class ChainGenerator {
         List<UtxoChange> changes = valid(network, state, usual).changes();
         ChainState after = state.after(block, changes);
         CertifiedBlock certified = new CertifiedBlock(block, certify(network, nodes, block, after));
-        nodes.forEach(
-                node -> node.disk().append(certified, new BlockVerdict.Valid(after, changes)));
+        nodes.forEach(node -> node.disk().append(certified, new BlockVerdict.Valid(after, changes)));
     }
 
     private static Block next(Genesis genesis, ChainState state) {
@@ -68,16 +66,9 @@ public final class ChainGenerator {
     private static BlockVerdict.Valid valid(VirtualNetwork network, ChainState state, Block block) {
         Genesis genesis = network.genesis();
         BlockRules rules =
-                new BlockRules(
-                        genesis,
-                        new TransactionRules(genesis.type(), genesis.hash(), network.keys()));
+                new BlockRules(genesis, new TransactionRules(genesis.type(), genesis.hash(), network.keys()));
         BlockVerdict verdict =
-                rules.check(
-                        state,
-                        Membership.genesis(genesis.memberSet()),
-                        block,
-                        _ -> Optional.empty(),
-                        _ -> false);
+                rules.check(state, Membership.genesis(genesis.memberSet()), block, _ -> Optional.empty(), _ -> false);
         return switch (verdict) {
             case BlockVerdict.Valid valid -> valid;
             case BlockVerdict.Invalid(_, String sentence) -> throw new Violation(sentence);
@@ -89,12 +80,7 @@ public final class ChainGenerator {
         Hash utxo = after.utxo().digest();
         Bytes signed =
                 SignedBytes.vote(
-                        network.chainId(),
-                        block.height(),
-                        0,
-                        VoteStep.PRECOMMIT,
-                        Optional.of(block.hash()),
-                        utxo);
+                        network.chainId(), block.height(), 0, VoteStep.PRECOMMIT, Optional.of(block.hash()), utxo);
         List<CommitSignature> signatures =
                 nodes.stream()
                         .map(VirtualNode::signer)

@@ -35,9 +35,8 @@ public enum CrashPoint {
         return actions.stream()
                 .filter(NodeAction.Send.class::isInstance)
                 .map(NodeAction.Send.class::cast)
-                .<NodeAction>map(send ->
-                        new NodeAction.Send(
-                                send.to().subList(0, send.to().size() / 2), send.message()))
+                .<NodeAction>map(
+                        send -> new NodeAction.Send(send.to().subList(0, send.to().size() / 2), send.message()))
                 .toList();
     }
 }

@@ -67,14 +67,10 @@ final class HeapEstimate {
             }
             case Collection<?> elements -> {
                 elements.forEach(this::reach);
-                yield (long) (object instanceof Set ? ENTRY_BYTES : ELEMENT_BYTES)
-                        * elements.size();
+                yield (long) (object instanceof Set ? ENTRY_BYTES : ELEMENT_BYTES) * elements.size();
             }
             case MemoryFinalityStore _, StubSignatures _ -> 0;
-            default ->
-                    object.getClass().getName().startsWith("io.timecoin.node.")
-                            ? visitFields(object)
-                            : 0;
+            default -> object.getClass().getName().startsWith("io.timecoin.node.") ? visitFields(object) : 0;
         };
     }
 

@@ -93,12 +93,9 @@ public final class LinkConditions {
     }
 
     public boolean arePartitioned(Endpoint one, Endpoint other) {
-        boolean areDisconnected =
-                !one.equals(other) && disconnected.contains(one) && disconnected.contains(other);
+        boolean areDisconnected = !one.equals(other) && disconnected.contains(one) && disconnected.contains(other);
         return areDisconnected
                 || (!islands.isEmpty()
-                        && islands.stream()
-                                .anyMatch(
-                                        island -> island.contains(one) != island.contains(other)));
+                        && islands.stream().anyMatch(island -> island.contains(one) != island.contains(other)));
     }
 }

@@ -3,8 +3,8 @@ package io.timecoin.simulator.network;
 import java.time.Duration;
 
 /**
- * Checks liveness in every run, alongside the checkers of safety: every node of a healthy network advances within a bounded
- * time after the last fault (consensus.md, Guarantees).
+ * Checks liveness in every run, alongside the checkers of safety: every node of a healthy network advances within a
+ * bounded time after the last fault (consensus.md, Guarantees).
  */
 final class LivenessChecker {
     /** Step timeouts may have grown to eight seconds when a fault ends; the next round or two must then decide. */
@@ -43,8 +43,7 @@ final class LivenessChecker {
         }
         if (stalledPolls > BOUND.dividedBy(POLL_INTERVAL)) {
             throw new Violation(
-                    "the network is healthy, but %s stays at height %d"
-                            .formatted(network.lowest(), height));
+                    "the network is healthy, but %s stays at height %d".formatted(network.lowest(), height));
         }
         network.after(POLL_INTERVAL, this::poll);
     }

@@ -39,11 +39,8 @@ final class LostPath {
 
     /** Starts the timers, whose phases the seed decides. */
     void start(Random random) {
-        time.after(
-                Duration.ofNanos(random.nextLong(PathMonitor.PROBE_AFTER.toNanos())), this::probe);
-        time.after(
-                Duration.ofNanos(random.nextLong(PathMonitor.CHECK_INTERVAL.toNanos())),
-                this::check);
+        time.after(Duration.ofNanos(random.nextLong(PathMonitor.PROBE_AFTER.toNanos())), this::probe);
+        time.after(Duration.ofNanos(random.nextLong(PathMonitor.CHECK_INTERVAL.toNanos())), this::check);
     }
 
     /** Called for each lost segment; the first one starts the retransmissions. */

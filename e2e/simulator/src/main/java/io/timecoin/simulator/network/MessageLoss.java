@@ -15,7 +15,9 @@ import io.timecoin.node.wire.VotePhase;
 import java.util.Optional;
 import java.util.Set;
 
-/** Loses one kind of message on the way to some nodes, so that nodes differ in what they know while all stay connected. */
+/**
+ * Loses one kind of message on the way to some nodes, so that nodes differ in what they know while all stay connected.
+ */
 public record MessageLoss(Kind kind, Set<VirtualNode> to) implements LinkConditions.Loss {
     public enum Kind {
         PROPOSALS,
@@ -44,10 +46,7 @@ public record MessageLoss(Kind kind, Set<VirtualNode> to) implements LinkConditi
             case BlockProposal _, CompactProposal _ -> Optional.of(Kind.PROPOSALS);
             case BlockVote vote ->
                     vote.extension()
-                            .map(extension ->
-                                    extension.phase() == VotePhase.PREVOTE
-                                            ? Kind.PREVOTES
-                                            : Kind.DECISIONS);
+                            .map(extension -> extension.phase() == VotePhase.PREVOTE ? Kind.PREVOTES : Kind.DECISIONS);
             case BlockCommit _, ChainStatus _ -> Optional.of(Kind.DECISIONS);
             case CertifiedBlocks _ -> Optional.of(Kind.BLOCKS);
             case TransactionBroadcast _ -> Optional.of(Kind.PAYMENTS);

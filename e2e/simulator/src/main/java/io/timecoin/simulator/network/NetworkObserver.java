@@ -23,8 +23,8 @@ public interface NetworkObserver {
     void performed(VirtualNode node, NodeEffect effect);
 
     /**
-     * Called for each write that has reached the disk and each action that has followed, in the order in which the core made them.
-     * {@link #performed} has seen them before, with all writes first.
+     * Called for each write that has reached the disk and each action that has followed, in the order in which the core
+     * made them. {@link #performed} has seen them before, with all writes first.
      */
     default void made(VirtualNode node, NodeEffect effect) {}
 
@@ -33,6 +33,5 @@ public interface NetworkObserver {
      *
      * @param uptime of the process when it took the event, on the clock of its timers
      */
-    default void stepped(
-            VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {}
+    default void stepped(VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {}
 }

@@ -34,19 +34,14 @@ public enum SoftwareFault {
         return switch (this) {
             case NO_GOODBYE -> Optional.of(message).filter(said -> !(said instanceof Goodbye));
             case NO_RELAY -> Optional.of(message).filter(said -> !(said instanceof PassOn));
-            case NO_APPROVALS ->
-                    Optional.of(message).filter(said -> !(said instanceof TransactionApprovals));
-            case NO_LOCK_REPORTS ->
-                    Optional.of(message)
-                            .filter(said -> !(said instanceof FinalityMessage.LockReports));
+            case NO_APPROVALS -> Optional.of(message).filter(said -> !(said instanceof TransactionApprovals));
+            case NO_LOCK_REPORTS -> Optional.of(message).filter(said -> !(said instanceof FinalityMessage.LockReports));
             case NO_VOTES -> Optional.of(message).filter(said -> !(said instanceof BlockVote));
-            case FIRST_RELEASE ->
-                    Optional.of(message).filter(said -> !isNewerThanFirstRelease(said));
+            case FIRST_RELEASE -> Optional.of(message).filter(said -> !isNewerThanFirstRelease(said));
             case DOUBLE_GRANT ->
                     Optional.of(
                             message instanceof StopAnswer answer
-                                    ? new StopAnswer(
-                                            answer.number(), true, answer.stays(), answer.gone())
+                                    ? new StopAnswer(answer.number(), true, answer.stays(), answer.gone())
                                     : message);
         };
     }

@@ -16,20 +16,19 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Makes voters lock different blocks at one height. In each of its first rounds, one node sees the prevotes for a block, and the others
- * too few of them, so they precommit nil. The next leader then mostly proposes another block.
+ * Makes voters lock different blocks at one height. In each of its first rounds, one node sees the prevotes for a
+ * block, and the others too few of them, so they precommit nil. The next leader then mostly proposes another block.
  */
 public final class SplitVotes implements LinkConditions.Loss {
     private record Round(long height, int number) {}
 
     /**
-     * @param withoutProposal its nil prevote starts the timeout of the others; in later rounds, that of a locked node does
+     * @param withoutProposal its nil prevote starts the timeout of the others; in later rounds, that of a locked node
+     *     does
      * @param delivered the voters whose prevotes for a block each node has received
      */
     private record Split(
-            VirtualNode witness,
-            Optional<VirtualNode> withoutProposal,
-            Map<VirtualNode, Set<String>> delivered) {}
+            VirtualNode witness, Optional<VirtualNode> withoutProposal, Map<VirtualNode, Set<String>> delivered) {}
 
     private final VirtualNetwork network;
     private final Random random;
@@ -47,9 +46,7 @@ public final class SplitVotes implements LinkConditions.Loss {
         return switch (message) {
             case CompactProposal compact -> affects(from, to, compact.outline());
             case BlockProposal proposal ->
-                    split(
-                                    new Round(proposal.block().height(), (int) proposal.round()),
-                                    proposal.proposer())
+                    split(new Round(proposal.block().height(), (int) proposal.round()), proposal.proposer())
                             .flatMap(Split::withoutProposal)
                             .equals(Optional.of(to));
             case BlockVote vote when vote.approve() ->
@@ -83,12 +80,8 @@ public final class SplitVotes implements LinkConditions.Loss {
 
     private Optional<Split> split(Round round, String leader) {
         MemberSet members = network.members();
-        List<VirtualNode> voters =
-                network.nodes().stream()
-                        .filter(node -> members.contains(node.publicKey()))
-                        .toList();
-        List<VirtualNode> followers =
-                voters.stream().filter(node -> !node.publicKey().toHex().equals(leader)).toList();
+        List<VirtualNode> voters = network.nodes().stream().filter(node -> members.contains(node.publicKey())).toList();
+        List<VirtualNode> followers = voters.stream().filter(node -> !node.publicKey().toHex().equals(leader)).toList();
         if (round.number() > lastRound || followers.isEmpty()) {
             return Optional.empty();
         }
@@ -99,9 +92,7 @@ public final class SplitVotes implements LinkConditions.Loss {
                                 new Split(
                                         any(voters),
                                         Optional.of(any(followers))
-                                                .filter(_ ->
-                                                        round.number() == 0
-                                                                || random.nextInt(3) == 0),
+                                                .filter(_ -> round.number() == 0 || random.nextInt(3) == 0),
                                         new HashMap<>())));
     }
 

@@ -7,8 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Gives a tick of the event loop its duration. The tick itself runs at one virtual instant, under a clock that moves ahead with its CPU and
- * disk time. That time then passes on the network's clock, and each output takes effect where it belongs.
+ * Gives a tick of the event loop its duration. The tick itself runs at one virtual instant, under a clock that moves
+ * ahead with its CPU and disk time. That time then passes on the network's clock, and each output takes effect where it
+ * belongs.
  */
 final class TickTimeline implements LoopClock {
     /** What follows some CPU work and then some waiting. */
@@ -23,7 +24,9 @@ final class TickTimeline implements LoopClock {
     /** How far the running tick is ahead of the network's clock. */
     private long aheadNanos;
 
-    /** Keeps {@link #nanoTime} monotonic when the CPU speeds up, so that a tick ends earlier than its own clock said. */
+    /**
+     * Keeps {@link #nanoTime} monotonic when the CPU speeds up, so that a tick ends earlier than its own clock said.
+     */
     private long offsetNanos;
 
     TickTimeline(VirtualNode node, VirtualTime time) {

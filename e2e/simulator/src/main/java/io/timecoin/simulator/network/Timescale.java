@@ -14,8 +14,7 @@ public record Timescale(Duration interval, Duration hour, Duration week) {
 
     /** Two-second blocks and the default timeouts, which a scenario does not reach. */
     public static final Timescale DEFAULT =
-            new Timescale(
-                    VirtualNetwork.BLOCK_INTERVAL, DEFAULTS.awayAfter(), DEFAULTS.absentAfter());
+            new Timescale(VirtualNetwork.BLOCK_INTERVAL, DEFAULTS.awayAfter(), DEFAULTS.absentAfter());
 
     /** Uses these times, unless the property simulation.realTime selects mainnet's, whose week takes minutes. */
     public static Timescale shortened(Duration interval, Duration hour, Duration week) {

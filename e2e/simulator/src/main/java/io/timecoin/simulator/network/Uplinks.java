@@ -36,9 +36,7 @@ final class Uplinks {
         Instant free = busyUntil.getOrDefault(from, now);
         Instant sent =
                 (free.isAfter(now) ? free : now)
-                        .plus(
-                                Duration.ofSeconds(lastBits)
-                                        .dividedBy(conditions.uplink().getAsLong()));
+                        .plus(Duration.ofSeconds(lastBits).dividedBy(conditions.uplink().getAsLong()));
         busyUntil.put(from, sent);
         return sent;
     }

@@ -76,14 +76,12 @@ public final class VirtualCpu {
 
     /** Returns the part of this work that fits in one slice at the current speed. */
     Duration sliceOf(Duration work) {
-        return Duration.ofNanos(
-                Math.min(work.toNanos(), Math.round((double) SLICE.toNanos() * speed)));
+        return Duration.ofNanos(Math.min(work.toNanos(), Math.round((double) SLICE.toNanos() * speed)));
     }
 
     /** Returns how long a background thread encodes UTXO changes. It is never zero, so that events can intervene. */
     Duration timeToEncode(int changes) {
-        return Duration.ofNanos(
-                Math.round((double) ENCODED_CHANGE.toNanos() * changes / Math.min(1, speed)));
+        return Duration.ofNanos(Math.round((double) ENCODED_CHANGE.toNanos() * changes / Math.min(1, speed)));
     }
 
     /** Counts in nanoseconds, because multiplying a {@link Duration} takes a {@code BigDecimal}. */
@@ -93,10 +91,8 @@ public final class VirtualCpu {
             case NodeAction.Dial _ -> MESSAGE.toNanos();
             case NodeReport.Peers(PeerReport.HandshakeBegun _) -> HANDSHAKE.toNanos();
             case Write.Lock _, Write.SaveReported _ -> STORED_PAYMENT.toNanos();
-            case Write.Commit commit ->
-                    STORED_PAYMENT.toNanos() * commit.block().block().transactions().size();
-            case Write _, NodeAction _, NodeEffect.Arm _, NodeEffect.Restart _, NodeEffect.Stop _ ->
-                    0;
+            case Write.Commit commit -> STORED_PAYMENT.toNanos() * commit.block().block().transactions().size();
+            case Write _, NodeAction _, NodeEffect.Arm _, NodeEffect.Restart _, NodeEffect.Stop _ -> 0;
         };
     }
 }

@@ -41,7 +41,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
-/** Simulates a node's store, the only state that survives a crash. Batches are written atomically. {@code StoreContract} holds it to the real store. */
+/**
+ * Simulates a node's store, the only state that survives a crash. Batches are written atomically. {@code StoreContract}
+ * holds it to the real store.
+ */
 public final class VirtualDisk {
     /** What every store of a chain begins with. Computing it for each repair and backup would take a tenth of a run. */
     private record Origin(
@@ -108,8 +111,7 @@ public final class VirtualDisk {
         long known = Math.max(height(), record().map(ConsensusRecord::height).orElse(0L));
         long through =
                 mayHaveLostLocks
-                        ? Abstention.afterLoss(
-                                stored, Math.max(known, origin.heightDue().getAsLong()))
+                        ? Abstention.afterLoss(stored, Math.max(known, origin.heightDue().getAsLong()))
                         : Abstention.afterRepair(stored, height());
         if (through > 0) {
             payments.abstain(through);
@@ -126,10 +128,7 @@ public final class VirtualDisk {
 
     private boolean mayHaveLostLocks() {
         return Abstention.mayHaveLostLocks(
-                payments.abstainsThrough(),
-                payments.adoptedBeforeRepair(),
-                height(),
-                membership.number());
+                payments.abstainsThrough(), payments.adoptedBeforeRepair(), height(), membership.number());
     }
 
     private void startAtGenesis() {
@@ -172,12 +171,11 @@ public final class VirtualDisk {
     }
 
     /**
-     * Replaces the data with another disk's, like {@code time-node restore}: it keeps its signing state, and adds the other's locks. A lock
-     * handover counts as complete if both had completed it.
+     * Replaces the data with another disk's, like {@code time-node restore}: it keeps its signing state, and adds the
+     * other's locks. A lock handover counts as complete if both had completed it.
      */
     public void restore(VirtualDisk other) {
-        long adopted =
-                mayHaveLostLocks() ? 0 : Math.min(payments.adopted(), other.payments.adopted());
+        long adopted = mayHaveLostLocks() ? 0 : Math.min(payments.adopted(), other.payments.adopted());
         clearBlocks();
         blocks.putAll(other.blocks);
         certificatesOfPruned.putAll(other.certificatesOfPruned);
@@ -281,13 +279,10 @@ public final class VirtualDisk {
             }
             case Write.SaveBackfilled(CertifiedBlock block) -> backfill(block);
             case Write.SaveLostChange(CertifiedBlock block) -> storeOld(block);
-            case Write.Lock(Transaction transaction, long lockedAt) ->
-                    payments.saveLocks(transaction, lockedAt);
-            case Write.Contest(OutPoint outpoint, long lockedAt) ->
-                    payments.contest(outpoint, lockedAt);
+            case Write.Lock(Transaction transaction, long lockedAt) -> payments.saveLocks(transaction, lockedAt);
+            case Write.Contest(OutPoint outpoint, long lockedAt) -> payments.contest(outpoint, lockedAt);
             case Write.SaveReported(var payment) -> payments.saveReported(payment);
-            case Write.DeleteReported(Hash txid, Hash awaited) ->
-                    payments.deleteReported(txid, awaited);
+            case Write.DeleteReported(Hash txid, Hash awaited) -> payments.deleteReported(txid, awaited);
             case Write.RepairEnded() -> payments.endRepair();
             case Write.RepairChecked(boolean isSameBranch) -> payments.repairChecked(isSameBranch);
             case Write.SavePayment(Transaction transaction) -> payments.savePayment(transaction);
@@ -301,8 +296,7 @@ public final class VirtualDisk {
                 payments.certificates().put(certificate.txid(), certificate);
                 certified.add(certificate.txid());
             }
-            case Write.SaveRecovery(RecoveryState state) ->
-                    recovery = RecoveryState.fromBytes(state.toBytes());
+            case Write.SaveRecovery(RecoveryState state) -> recovery = RecoveryState.fromBytes(state.toBytes());
             case Write.Rebuild(long height) -> rebuiltFor = height;
             case Write.SaveMissedSlots(long count) -> missedSlots = count;
             case Write.SaveAbsences(var kept) -> absences = inWholeSeconds(kept);
@@ -310,8 +304,7 @@ public final class VirtualDisk {
             case Write.SaveEvidence _ -> {}
             case Write.ReplaceCertificate(CommitCertificate certificate) ->
                     blocks.computeIfPresent(
-                            certificate.height(),
-                            (height, block) -> new CertifiedBlock(block.block(), certificate));
+                            certificate.height(), (height, block) -> new CertifiedBlock(block.block(), certificate));
         }
     }
 
@@ -411,7 +404,10 @@ public final class VirtualDisk {
         return certified.contains(txid) || transactions.contains(txid);
     }
 
-    /** Like {@link #certified}, but without the pending payments that only a branch before a rewind has certified. A restore drops those certificates. */
+    /**
+     * Like {@link #certified}, but without the pending payments that only a branch before a rewind has certified. A
+     * restore drops those certificates.
+     */
     public Set<Hash> finalInBackup() {
         Set<Hash> kept = new LinkedHashSet<>(certified);
         kept.removeIf(txid ->
@@ -480,8 +476,7 @@ public final class VirtualDisk {
     private static ConsensusRecord read(Bytes bytes) {
         return switch (ConsensusRecord.fromBytes(bytes)) {
             case ConsensusRecord.ReadResult.Restored(ConsensusRecord restored) -> restored;
-            case ConsensusRecord.ReadResult.Corrupt(String sentence) ->
-                    throw new Violation(sentence);
+            case ConsensusRecord.ReadResult.Corrupt(String sentence) -> throw new Violation(sentence);
         };
     }
 }

@@ -32,8 +32,8 @@ import java.util.function.BooleanSupplier;
  *   <li>whether a connection is dropped while its peer reads nothing, and whether a resent message is queued twice.
  * </ul>
  *
- * <p>A partition only delays: a message sent into it arrives as soon as it heals, if the connection lasts. An outage also
- * loses TCP's own packets ({@link LostPath}). Encryption and the size limits of messages are not simulated.
+ * <p>A partition only delays: a message sent into it arrives as soon as it heals, if the connection lasts. An outage
+ * also loses TCP's own packets ({@link LostPath}). Encryption and the size limits of messages are not simulated.
  */
 public final class VirtualLinks {
     /** The real transport's timeouts: of a dial, and of a peer that reads nothing. */
@@ -56,11 +56,7 @@ public final class VirtualLinks {
     private static final int EPHEMERAL_PORTS = 16_384;
 
     private record Dial(
-            Endpoint from,
-            int process,
-            ConnectionId id,
-            PeerAddress address,
-            Optional<? extends Endpoint> to) {
+            Endpoint from, int process, ConnectionId id, PeerAddress address, Optional<? extends Endpoint> to) {
         void fail(PeerEvent event) {
             from.deliver(new NodeEvent.Peers(event));
         }
@@ -98,10 +94,7 @@ public final class VirtualLinks {
             after(
                     conditions.nextLatency(),
                     dial,
-                    () ->
-                            dial.to()
-                                    .ifPresentOrElse(
-                                            to -> answer(dial, to), () -> dial.fail(unanswered)));
+                    () -> dial.to().ifPresentOrElse(to -> answer(dial, to), () -> dial.fail(unanswered)));
         } else if (isOutage) {
             Duration wait = elapsed.plus(SYN_TIMEOUT);
             if (elapsed.plus(wait).compareTo(DIAL_TIMEOUT) < 0) {
@@ -117,9 +110,7 @@ public final class VirtualLinks {
 
     private void answer(Dial dial, Endpoint to) {
         if (to.isUp()) {
-            open(
-                    new VirtualSocket(dial.from(), dial.id(), to, new ConnectionId(connections++)),
-                    dial.address());
+            open(new VirtualSocket(dial.from(), dial.id(), to, new ConnectionId(connections++)), dial.address());
         } else {
             dial.fail(new PeerEvent.DialFailed(dial.address(), "connection refused"));
         }
@@ -163,9 +154,7 @@ public final class VirtualLinks {
     /** Sends a message; does nothing unless this is an open connection of the sender. */
     public void send(Endpoint from, ConnectionId connection, Message message) {
         VirtualSocket socket = sockets.get(connection);
-        if (socket == null
-                || !socket.host.equals(from)
-                || conditions.drops(from, socket.other.host, message)) {
+        if (socket == null || !socket.host.equals(from) || conditions.drops(from, socket.other.host, message)) {
             return;
         }
         Segment data = new Segment.Data(message, socket.encoding);
@@ -195,10 +184,7 @@ public final class VirtualLinks {
     /** Returns the first node's ID for its connection to the second. */
     public Optional<ConnectionId> connection(Endpoint here, Endpoint there) {
         return sockets.values().stream()
-                .filter(socket ->
-                        socket.isOpened
-                                && socket.host.equals(here)
-                                && socket.other.host.equals(there))
+                .filter(socket -> socket.isOpened && socket.host.equals(here) && socket.other.host.equals(there))
                 .map(socket -> socket.id)
                 .findFirst();
     }
@@ -209,8 +195,7 @@ public final class VirtualLinks {
         if (socket == null) {
             return;
         }
-        socket.deafFrom =
-                random.nextBoolean() ? time.now() : time.now().plus(conditions.nextLatency());
+        socket.deafFrom = random.nextBoolean() ? time.now() : time.now().plus(conditions.nextLatency());
         if (socket.stalled > 0 || socket.underWay.size() > READ_AHEAD) {
             socket.loseLastMessages(random);
         }
@@ -256,8 +241,7 @@ public final class VirtualLinks {
     private void watchIfCut(VirtualSocket socket) {
         BooleanSupplier isCut = () -> conditions.arePartitioned(socket.host, socket.other.host);
         if (socket.lostPath.isEmpty() && isCut.getAsBoolean()) {
-            LostPath path =
-                    new LostPath(time, isCut, () -> pathReturned(socket), () -> pathDied(socket));
+            LostPath path = new LostPath(time, isCut, () -> pathReturned(socket), () -> pathDied(socket));
             socket.lostPath = Optional.of(path);
             path.start(random);
         }

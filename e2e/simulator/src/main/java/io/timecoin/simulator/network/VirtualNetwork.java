@@ -56,11 +56,7 @@ public final class VirtualNetwork {
      * @param coins the genesis allocations
      */
     public VirtualNetwork(
-            int size,
-            long seed,
-            NetworkObserver observer,
-            AdmissionRule admission,
-            List<Genesis.Allocation> coins) {
+            int size, long seed, NetworkObserver observer, AdmissionRule admission, List<Genesis.Allocation> coins) {
         this(size, BLOCK_INTERVAL, seed, observer, admission, coins);
     }
 
@@ -75,8 +71,7 @@ public final class VirtualNetwork {
         this.random = new Random(seed);
         this.observer = observer;
         this.keys = new StubSignatures();
-        List<Signer> signers =
-                IntStream.range(0, size).mapToObj(i -> keys.signer("masternode " + i)).toList();
+        List<Signer> signers = IntStream.range(0, size).mapToObj(i -> keys.signer("masternode " + i)).toList();
         this.genesis = genesis(signers, blockInterval, admission, coins);
         this.chainId = genesis.hash();
         this.genesisCoins = genesis.changes().stream().map(UtxoChange::utxo).toList();
@@ -107,16 +102,11 @@ public final class VirtualNetwork {
     }
 
     private static Genesis genesis(
-            List<Signer> signers,
-            Duration blockInterval,
-            AdmissionRule admission,
-            List<Genesis.Allocation> coins) {
+            List<Signer> signers, Duration blockInterval, AdmissionRule admission, List<Genesis.Allocation> coins) {
         List<Member> members = new ArrayList<>();
         for (Signer signer : signers) {
             String name = "node-" + members.size();
-            members.add(
-                    new Member(
-                            signer.publicKey(), MasternodeTier.FREE, "address of " + name, name));
+            members.add(new Member(signer.publicKey(), MasternodeTier.FREE, "address of " + name, name));
         }
         return new Genesis(
                 "simulated",
@@ -224,10 +214,7 @@ public final class VirtualNetwork {
     public VirtualNode leader(int round) {
         var head = highest().disk().head();
         Member leader = members().leader(head.hash(), head.height() + 1, round);
-        return nodes.stream()
-                .filter(node -> node.publicKey().equals(leader.publicKey()))
-                .findFirst()
-                .orElseThrow();
+        return nodes.stream().filter(node -> node.publicKey().equals(leader.publicKey())).findFirst().orElseThrow();
     }
 
     public void start(VirtualNode node) {
@@ -337,18 +324,14 @@ public final class VirtualNetwork {
 
     /** Like {@link #send}, from any other node that is connected to the receiver. */
     public void sendFromAnyPeer(VirtualNode to, Message message) {
-        List<VirtualNode> peers =
-                nodes.stream().filter(peer -> links.connection(peer, to).isPresent()).toList();
+        List<VirtualNode> peers = nodes.stream().filter(peer -> links.connection(peer, to).isPresent()).toList();
         if (!peers.isEmpty()) {
             send(peers.get(random.nextInt(peers.size())), to, message);
         }
     }
 
     void dial(VirtualNode from, PeerAddress address) {
-        links.dial(
-                from,
-                address,
-                nodes.stream().filter(node -> node.address().equals(address)).findFirst());
+        links.dial(from, address, nodes.stream().filter(node -> node.address().equals(address)).findFirst());
     }
 
     /** The greatest height that a node has committed. */
@@ -369,22 +352,17 @@ public final class VirtualNetwork {
     private boolean everyMemberHasOneProcess() {
         List<PublicKey> keys = nodes.stream().map(VirtualNode::publicKey).toList();
         return Set.copyOf(keys).size() == keys.size()
-                && members().members().stream()
-                        .allMatch(member -> keys.contains(member.publicKey()));
+                && members().members().stream().allMatch(member -> keys.contains(member.publicKey()));
     }
 
     /** Returns the node with the lowest height. */
     public VirtualNode lowest() {
-        return nodes.stream()
-                .reduce((one, other) -> other.height() < one.height() ? other : one)
-                .orElseThrow();
+        return nodes.stream().reduce((one, other) -> other.height() < one.height() ? other : one).orElseThrow();
     }
 
     /** Returns the node with the highest height. */
     public VirtualNode highest() {
-        return nodes.stream()
-                .reduce((one, other) -> other.height() > one.height() ? other : one)
-                .orElseThrow();
+        return nodes.stream().reduce((one, other) -> other.height() > one.height() ? other : one).orElseThrow();
     }
 
     /** Whether every running node has committed the height. */
@@ -405,10 +383,7 @@ public final class VirtualNetwork {
 
     /** Returns the most slots that any node has missed. All nodes must be running. */
     public long missedSlots() {
-        return nodes.stream()
-                .mapToLong(node -> node.status().chain().missedSlots())
-                .max()
-                .orElseThrow();
+        return nodes.stream().mapToLong(node -> node.status().chain().missedSlots()).max().orElseThrow();
     }
 
     /** Returns the CPU time that all nodes together have used. */
@@ -416,7 +391,10 @@ public final class VirtualNetwork {
         return nodes.stream().map(node -> node.cpu().used()).reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Returns the time until the slot above the highest head, or one interval if that is longer. A recovery's blocks do not wait for their slots. */
+    /**
+     * Returns the time until the slot above the highest head, or one interval if that is longer. A recovery's blocks do
+     * not wait for their slots.
+     */
     public Duration untilNextSlot() {
         Duration wait = Duration.between(now(), genesis.slotTime(height() + 1));
         return wait.compareTo(blockInterval()) > 0 ? wait : blockInterval();

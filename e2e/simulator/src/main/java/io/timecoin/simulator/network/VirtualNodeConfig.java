@@ -97,8 +97,7 @@ public final class VirtualNodeConfig {
                         peers.backoff(),
                         peers.pings(),
                         peers.slots(),
-                        new PeerSettings.Candidates(
-                                usual.maxKnown(), usual.wantedPeers() / 2, usual.interval()),
+                        new PeerSettings.Candidates(usual.maxKnown(), usual.wantedPeers() / 2, usual.interval()),
                         peers.bans(),
                         peers.encryption());
     }
@@ -126,9 +125,7 @@ public final class VirtualNodeConfig {
 
     /** Varies what only speed may depend on: where a tick ends, which events share one, and how long work is sliced. */
     public void varyScheduling(Random random) {
-        tickLimits =
-                new TickLimits(
-                        upTo(TickLimits.DEFAULT.entries(), random), TickLimits.DEFAULT.time());
+        tickLimits = new TickLimits(upTo(TickLimits.DEFAULT.entries(), random), TickLimits.DEFAULT.time());
         maxWakeDelay = MAX_WAKE_DELAY.multipliedBy(random.nextInt(3)).dividedBy(2);
         slices =
                 new Slices(
@@ -156,9 +153,7 @@ public final class VirtualNodeConfig {
 
     /** Returns how long the sleeping event loop takes to wake up this time. */
     Duration nextWakeDelay(Random random) {
-        return maxWakeDelay.isZero()
-                ? maxWakeDelay
-                : Duration.ofNanos(random.nextLong(maxWakeDelay.toNanos()));
+        return maxWakeDelay.isZero() ? maxWakeDelay : Duration.ofNanos(random.nextLong(maxWakeDelay.toNanos()));
     }
 
     public void runVersion(String text) {
@@ -167,8 +162,7 @@ public final class VirtualNodeConfig {
 
     /** Imitates a release that stops without asking the other masternodes. */
     public void runEarlierRelease() {
-        capabilities =
-                capabilities.stream().filter(one -> !one.equals(Capability.STOPPING)).toList();
+        capabilities = capabilities.stream().filter(one -> !one.equals(Capability.STOPPING)).toList();
     }
 
     /** Announces long chains and compact proposals, or neither, like release 1.0.0. */
@@ -198,9 +192,7 @@ public final class VirtualNodeConfig {
     /** The verifier of a process that starts now. */
     SignatureVerifier verifier(SignatureVerifier keys, VirtualCpu cpu) {
         SignatureVerifier charged = new Counting(keys, cpu::onSignatureCheck);
-        return signatureCounter
-                .<SignatureVerifier>map(counter -> new Counting(charged, counter))
-                .orElse(charged);
+        return signatureCounter.<SignatureVerifier>map(counter -> new Counting(charged, counter)).orElse(charged);
     }
 
     /** The settings of a process that starts now. */
@@ -215,15 +207,6 @@ public final class VirtualNodeConfig {
                         now.toEpochMilli(),
                         capabilities,
                         Optional.of(address));
-        return new NodeSettings(
-                network.genesis(),
-                local,
-                "",
-                peers,
-                Timeouts.DEFAULT,
-                sync,
-                rules,
-                slices,
-                capacity);
+        return new NodeSettings(network.genesis(), local, "", peers, Timeouts.DEFAULT, sync, rules, slices, capacity);
     }
 }

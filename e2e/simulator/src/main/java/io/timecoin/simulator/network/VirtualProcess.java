@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One process of a simulated node: the product's {@link NodeCore}, driven by the product's {@link EventLoop}. This class stands in for the
- * thread that runs the loop, and connects it to the node's disk and links.
+ * One process of a simulated node: the product's {@link NodeCore}, driven by the product's {@link EventLoop}. This
+ * class stands in for the thread that runs the loop, and connects it to the node's disk and links.
  */
 final class VirtualProcess implements StateMachine {
     /** Ends a tick in the middle, as a kill does. */
@@ -54,9 +54,7 @@ final class VirtualProcess implements StateMachine {
         this.startNanos = timeline.nanoTime();
         // Virtual links have no flow control.
         this.inbox = new Inbox(timeline, () -> {}, () -> {});
-        this.loop =
-                new EventLoop(
-                        this, this::store, this::act, inbox, timeline, node.config().tickLimits());
+        this.loop = new EventLoop(this, this::store, this::act, inbox, timeline, node.config().tickLimits());
     }
 
     NodeCore core() {
@@ -93,8 +91,7 @@ final class VirtualProcess implements StateMachine {
         for (NodeEffect effect : effects) {
             switch (effect) {
                 case Write _, NodeAction _ -> unflushed.add(effect);
-                case NodeEffect.Arm _, NodeEffect.Restart _ ->
-                        network.observer().performed(node, effect);
+                case NodeEffect.Arm _, NodeEffect.Restart _ -> network.observer().performed(node, effect);
                 case NodeEffect.Stop(ShutdownReason reason) -> {
                     stopping = Optional.of(reason);
                     network.observer().performed(node, effect);
@@ -128,8 +125,7 @@ final class VirtualProcess implements StateMachine {
     }
 
     private void act(List<NodeAction> intended) {
-        List<NodeAction> actions =
-                diesWhileSending ? CrashPoint.halfOfTheSends(intended) : intended;
+        List<NodeAction> actions = diesWhileSending ? CrashPoint.halfOfTheSends(intended) : intended;
         if (!actions.isEmpty()) {
             actions.forEach(action -> network.observer().performed(node, action));
             timeline.addOutput(() -> actions.forEach(node::perform));
@@ -167,8 +163,7 @@ final class VirtualProcess implements StateMachine {
 
     private void tickEnded() {
         if (loop.exitReason().isPresent()) {
-            node.afterUnlessCrashed(
-                    Duration.ZERO, () -> stopping.ifPresentOrElse(node::stopped, node::restart));
+            node.afterUnlessCrashed(Duration.ZERO, () -> stopping.ifPresentOrElse(node::stopped, node::restart));
         } else if (inbox.size() > 0) {
             node.afterUnlessCrashed(Duration.ZERO, () -> run(loop::tick));
         } else {

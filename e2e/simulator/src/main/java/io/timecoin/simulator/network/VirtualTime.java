@@ -15,8 +15,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class VirtualTime {
     /** A scheduled action. Nanoseconds since the start compare faster than instants. */
-    private record ScheduledAction(long nanos, long number, Runnable action)
-            implements Comparable<ScheduledAction> {
+    private record ScheduledAction(long nanos, long number, Runnable action) implements Comparable<ScheduledAction> {
         @Override
         public int compareTo(ScheduledAction other) {
             int byTime = Long.compare(nanos, other.nanos);
@@ -108,8 +107,7 @@ public final class VirtualTime {
         while (candidates.size() < choices && !plan.isEmpty()) {
             candidates.add(plan.remove());
         }
-        ScheduledAction chosen =
-                candidates.remove(candidates.size() == 1 ? 0 : random.nextInt(candidates.size()));
+        ScheduledAction chosen = candidates.remove(candidates.size() == 1 ? 0 : random.nextInt(candidates.size()));
         plan.addAll(candidates);
         return chosen;
     }

@@ -77,14 +77,10 @@ public final class SimulatedUpgrade {
         }
         network.conditions().latency(LATENCY, LATENCY);
         network.run(BLOCK_INTERVAL.minus(START_TIME));
-        operator.configure(rollout ->
-                rollout.withObject("/gates")
-                        .put("interval", START_POLL_INTERVAL.toSeconds() + "s"));
+        operator.configure(
+                rollout -> rollout.withObject("/gates").put("interval", START_POLL_INTERVAL.toSeconds() + "s"));
         operator.apply(CURRENT);
-        network.poll(
-                TIMEOUT,
-                () -> step().equals(Optional.of(RolloutStep.COMPLETE)),
-                "the first rollout completes");
+        network.poll(TIMEOUT, () -> step().equals(Optional.of(RolloutStep.COMPLETE)), "the first rollout completes");
         operator.configure(rollout -> rollout.remove("gates")).apply(CURRENT);
         network.run(START_POLL_INTERVAL);
     }
@@ -96,16 +92,13 @@ public final class SimulatedUpgrade {
         while (step().orElse(RolloutStep.UPGRADING) == RolloutStep.UPGRADING
                 && profile.total().compareTo(TIMEOUT) < 0) {
             WavePhase phase =
-                    operator.rollout()
-                            .map(rollout -> tracker.phase(rollout, this::phaseOf))
-                            .orElse(WavePhase.OBSERVER);
+                    operator.rollout().map(rollout -> tracker.phase(rollout, this::phaseOf)).orElse(WavePhase.OBSERVER);
             Duration before = network.cpuTime();
             network.run(POLL_INTERVAL);
             profile.add(phase, POLL_INTERVAL, network.cpuTime().minus(before));
         }
         simulation.require(
-                step().equals(Optional.of(RolloutStep.FINAL_GATE)),
-                "the waves do not pass: " + operator.rollout());
+                step().equals(Optional.of(RolloutStep.FINAL_GATE)), "the waves do not pass: " + operator.rollout());
         return profile;
     }
 
@@ -116,9 +109,7 @@ public final class SimulatedUpgrade {
     private WavePhase phaseOf(String name) {
         VirtualNode node = Optional.ofNullable(nodes.get(name)).orElseThrow();
         WavePhase phase = restarts.phases.getOrDefault(node, WavePhase.OBSERVER);
-        return phase == WavePhase.STARTING && node.isUp()
-                ? WavePhase.ofRestarted(node.status(), nodes.size())
-                : phase;
+        return phase == WavePhase.STARTING && node.isUp() ? WavePhase.ofRestarted(node.status(), nodes.size()) : phase;
     }
 
     /** Records which nodes were told to stop, and which have stopped. */

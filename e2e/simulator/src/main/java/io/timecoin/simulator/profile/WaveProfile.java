@@ -29,7 +29,9 @@ public final class WaveProfile {
         return idle.isNegative() ? Duration.ZERO : idle;
     }
 
-    /** Returns the time of the waves themselves. The wait for the first block only depends on when the rollout began. */
+    /**
+     * Returns the time of the waves themselves. The wait for the first block only depends on when the rollout began.
+     */
     public Duration withoutFirstBlock() {
         return total().minus(time(WavePhase.FIRST_BLOCK));
     }

@@ -27,15 +27,13 @@ public final class WaveTracker {
             return WavePhase.OBSERVER;
         }
         WavePhase slowest = slowest(rollout.upgrading(), poll);
-        if (slowest == WavePhase.OBSERVER
-                && String.valueOf(rollout.waitingFor()).startsWith(WAITS_FOR_BLOCK)) {
+        if (slowest == WavePhase.OBSERVER && String.valueOf(rollout.waitingFor()).startsWith(WAITS_FOR_BLOCK)) {
             return WavePhase.BLOCK;
         }
         if (slowest == WavePhase.GATES && FirstBlock.isAwaited(rollout)) {
             return WavePhase.FIRST_BLOCK;
         }
-        boolean lacksOnlyPolls =
-                rollout.baseline() == null || rollout.gates().stream().allMatch(GateStatus::passed);
+        boolean lacksOnlyPolls = rollout.baseline() == null || rollout.gates().stream().allMatch(GateStatus::passed);
         return slowest == WavePhase.GATES && lacksOnlyPolls ? WavePhase.OBSERVER : slowest;
     }
 

@@ -24,8 +24,7 @@ final class BootstrapScenarios {
         VirtualNode late = network.node(3);
         late.config().configure(trusting(network.node(0), 200, 200));
         network.start(late);
-        network.awaitSchedule(
-                Duration.ofSeconds(10), "a node that trusts the network's block is on schedule");
+        network.awaitSchedule(Duration.ofSeconds(10), "a node that trusts the network's block is on schedule");
 
         VirtualNetwork foreign = withHistory(simulation, HEIGHTS);
         VirtualNode wary = foreign.node(3);
@@ -52,8 +51,7 @@ final class BootstrapScenarios {
         late.disk().restore(network.node(1).disk());
         network.start(late);
         network.awaitSchedule(Duration.ofSeconds(10), "a node with a copy is on schedule");
-        network.await(
-                Duration.ofMinutes(2), () -> late.disk().lowest() == 1, late + " has all blocks");
+        network.await(Duration.ofMinutes(2), () -> late.disk().lowest() == 1, late + " has all blocks");
         network.await(
                 Duration.ofSeconds(10),
                 () -> network.reached(network.due()) && late.status().sync().backfillLeft() == 0,
@@ -68,8 +66,7 @@ final class BootstrapScenarios {
         late.disk().restore(network.node(0).disk());
         network.start(late);
         network.run(Duration.ofSeconds(60));
-        simulation.require(
-                network.reached(network.due() - 1), "missing old blocks delay the chain");
+        simulation.require(network.reached(network.due() - 1), "missing old blocks delay the chain");
         simulation.require(late.status().synced(), late + " is not ready");
         simulation.require(late.disk().lowest() == PRUNED_BELOW, "a node still had the old blocks");
     }

@@ -17,8 +17,7 @@ final class ByzantineScenarios {
         simulation.corrupt(network, network.node(simulation.random().nextInt(4)));
         network.startAll();
         network.run(Duration.ofSeconds(60));
-        network.awaitSchedule(
-                Duration.ofSeconds(5), "the chain is on schedule despite an equivocating leader");
+        network.awaitSchedule(Duration.ofSeconds(5), "the chain is on schedule despite an equivocating leader");
     }
 
     static void byzantineSyncPeer(Simulation simulation) {
@@ -42,12 +41,10 @@ final class ByzantineScenarios {
         network.run(Duration.ofSeconds(60));
         for (VirtualNode node : network.nodes()) {
             if (node != first && node != second) {
-                simulation.require(
-                        node.height() >= network.due() - 1, "a second process holds up " + node);
+                simulation.require(node.height() >= network.due() - 1, "a second process holds up " + node);
             }
         }
         second.crash();
-        network.awaitSchedule(
-                Duration.ofSeconds(10), "all are on schedule without the second process");
+        network.awaitSchedule(Duration.ofSeconds(10), "all are on schedule without the second process");
     }
 }

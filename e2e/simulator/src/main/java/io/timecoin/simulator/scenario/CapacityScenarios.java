@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 /** Defines scenarios with payments at the protocol's limits and at realistic block intervals. */
 final class CapacityScenarios {
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
-    private static final List<Duration> INTERVALS =
-            List.of(Duration.ofSeconds(2), Duration.ofMinutes(1), TEN_MINUTES);
+    private static final List<Duration> INTERVALS = List.of(Duration.ofSeconds(2), Duration.ofMinutes(1), TEN_MINUTES);
 
     /** Time for started nodes to connect and catch up. */
     private static final Duration STARTUP_TIME = Duration.ofSeconds(5);
@@ -52,12 +51,9 @@ final class CapacityScenarios {
                             treasury.pay(1, 2));
             for (Transaction payment : payments) {
                 // At a 2 s interval, clients may get BUSY until a block frees space.
-                for (int tries = 1;
-                        !becomesFinal(network, network.node(tries % 4), payment);
-                        tries++) {
+                for (int tries = 1; !becomesFinal(network, network.node(tries % 4), payment); tries++) {
                     simulation.require(
-                            tries < InclusionChecker.BLOCKS
-                                    && interval.compareTo(FINALITY_TIMEOUT) < 0,
+                            tries < InclusionChecker.BLOCKS && interval.compareTo(FINALITY_TIMEOUT) < 0,
                             describe(payment) + " is refused");
                 }
                 if (payment.inputs().size() == Treasury.MAX_INPUTS) {
@@ -83,13 +79,10 @@ final class CapacityScenarios {
         network.conditions().bandwidth(50_000_000 / scale);
         Treasury treasury = new Treasury(network);
         Transaction coins = treasury.pay(1, payments);
-        simulation.require(
-                becomesFinal(network, network.node(0), coins), describe(coins) + " is refused");
+        simulation.require(becomesFinal(network, network.node(0), coins), describe(coins) + " is refused");
         requireInBlocks(network, List.of(coins));
         long height = network.height() + 1;
-        network.run(
-                Duration.between(network.now(), network.genesis().slotTime(height))
-                        .minusMinutes(1));
+        network.run(Duration.between(network.now(), network.genesis().slotTime(height)).minusMinutes(1));
 
         int burst = payments / 10;
         for (int sent = 0; sent < payments; sent += burst) {
@@ -111,8 +104,7 @@ final class CapacityScenarios {
         long bytes = Bincode.size(block.block());
         simulation.require(block.certificate().round() == 0, "the full block needs further rounds");
         simulation.require(
-                bytes > BlockRules.MAX_BLOCK_BYTES * 0.999 / scale,
-                "the block has only " + bytes + " bytes");
+                bytes > BlockRules.MAX_BLOCK_BYTES * 0.999 / scale, "the block has only " + bytes + " bytes");
     }
 
     /** On a new network, a chain of a thousand payments between two blocks fits into one block. */
@@ -131,21 +123,16 @@ final class CapacityScenarios {
      * nothing from the mempool. Long chains are allowed once the rollout is final.
      */
     static void longChainsAfterAnUpgrade(Simulation simulation) {
-        VirtualNetwork network =
-                simulation.network(4, Duration.ofMinutes(1), Treasury.allocations());
+        VirtualNetwork network = simulation.network(4, Duration.ofMinutes(1), Treasury.allocations());
         network.nodes().forEach(node -> node.config().supportLongChains(false));
         network.startAll();
         network.run(STARTUP_TIME);
         Treasury treasury = new Treasury(network);
 
         network.nodes().subList(0, 3).forEach(node -> restart(network, node, true));
+        requireShortChains(simulation, network, treasury, () -> restart(network, network.node(3), true));
         requireShortChains(
-                simulation, network, treasury, () -> restart(network, network.node(3), true));
-        requireShortChains(
-                simulation,
-                network,
-                treasury,
-                () -> network.nodes().forEach(node -> restart(network, node, false)));
+                simulation, network, treasury, () -> network.nodes().forEach(node -> restart(network, node, false)));
 
         for (VirtualNode node : network.nodes()) {
             node.config().configure(RuleSettings.agreeingAfter(Duration.ZERO));
@@ -154,9 +141,7 @@ final class CapacityScenarios {
         network.nodes().forEach(node -> node.deliver(new NodeEvent.RolloutKnown(true)));
         network.await(
                 TEN_MINUTES,
-                () ->
-                        network.nodes().stream()
-                                .allMatch(node -> node.disk().rules().allowsLongChains()),
+                () -> network.nodes().stream().allMatch(node -> node.disk().rules().allowsLongChains()),
                 "the rule set for long chains activates");
         requireInBlocks(network, submitChain(simulation, network, treasury, 4 * SHORT_CHAIN));
     }
@@ -169,15 +154,11 @@ final class CapacityScenarios {
         List<Transaction> chain = submitChain(simulation, network, treasury, SHORT_CHAIN);
         Transaction beyond = treasury.pay(1, 1);
         for (VirtualNode node : network.nodes()) {
-            simulation.require(
-                    !becomesFinal(network, node, beyond),
-                    "a long chain begins before the rollout is final");
+            simulation.require(!becomesFinal(network, node, beyond), "a long chain begins before the rollout is final");
         }
         meanwhile.run();
         requireInBlocks(network, chain);
-        simulation.require(
-                becomesFinal(network, network.node(0), beyond),
-                "a block makes no room in the chain");
+        simulation.require(becomesFinal(network, network.node(0), beyond), "a block makes no room in the chain");
         requireInBlocks(network, List.of(beyond));
     }
 
@@ -202,21 +183,16 @@ final class CapacityScenarios {
         List<Transaction> chain = Stream.generate(() -> treasury.pay(1, 1)).limit(length).toList();
         for (int i = 0; i < length; i++) {
             simulation.require(
-                    becomesFinal(
-                            network, network.node(simulation.random().nextInt(4)), chain.get(i)),
+                    becomesFinal(network, network.node(simulation.random().nextInt(4)), chain.get(i)),
                     "payment " + (i + 1) + " in a row is refused");
         }
         return chain;
     }
 
-    private static boolean becomesFinal(
-            VirtualNetwork network, VirtualNode node, Transaction payment) {
+    private static boolean becomesFinal(VirtualNetwork network, VirtualNode node, Transaction payment) {
         node.submit(payment);
         return network.runUntil(
-                () ->
-                        network.up().stream()
-                                .allMatch(
-                                        other -> other.disk().certified().contains(payment.txid())),
+                () -> network.up().stream().allMatch(other -> other.disk().certified().contains(payment.txid())),
                 FINALITY_TIMEOUT);
     }
 

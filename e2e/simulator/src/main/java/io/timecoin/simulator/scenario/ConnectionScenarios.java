@@ -19,25 +19,22 @@ final class ConnectionScenarios {
 
     private ConnectionScenarios() {}
 
-    /** A slot opens and a payment is submitted while no quorum is connected. Both complete soon after the path returns. */
+    /**
+     * A slot opens and a payment is submitted while no quorum is connected. Both complete soon after the path returns.
+     */
     static void allPacketsLost(Simulation simulation) {
         Random random = simulation.random();
         for (int seconds : List.of(10, random.nextInt(11, 40), random.nextInt(40, 200), 600)) {
             int size = random.nextInt(4, 11);
             VirtualNetwork network = connected(simulation, size);
             Duration outage = Duration.ofSeconds(seconds);
-            Duration beforeSlot =
-                    Duration.ofMillis(random.nextLong(1, Math.min(seconds, 500) * 1_000L));
-            network.run(
-                    Duration.between(network.now(), network.genesis().slotTime(2))
-                            .minus(beforeSlot));
+            Duration beforeSlot = Duration.ofMillis(random.nextLong(1, Math.min(seconds, 500) * 1_000L));
+            network.run(Duration.between(network.now(), network.genesis().slotTime(2)).minus(beforeSlot));
 
             network.cutOff(network.nodes().subList(0, random.nextInt(size / 3 + 1, size + 1)));
             Transaction payment = new Treasury(network).pay(1, 2);
             VirtualNode shop = network.node(random.nextInt(size));
-            network.after(
-                    Duration.ofMillis(random.nextLong(outage.toMillis())),
-                    () -> shop.submit(payment));
+            network.after(Duration.ofMillis(random.nextLong(outage.toMillis())), () -> shop.submit(payment));
             network.run(outage);
             simulation.require(network.height() == 1, "a block is decided without a quorum");
             network.heal();
@@ -45,8 +42,7 @@ final class ConnectionScenarios {
             network.await(
                     RECOVERY,
                     () -> network.reached(2) && shop.disk().isFinal(payment.txid()),
-                    "a block and a payment among %d voters after an outage of %s"
-                            .formatted(size, outage));
+                    "a block and a payment among %d voters after an outage of %s".formatted(size, outage));
         }
     }
 
@@ -61,8 +57,7 @@ final class ConnectionScenarios {
         frozen.cpu().runAt(1e-6);
         network.run(Duration.ofMinutes(1));
         simulation.require(
-                others.stream().allMatch(node -> node.status().connectionsLost() == 0),
-                "a slow voter is dropped");
+                others.stream().allMatch(node -> node.status().connectionsLost() == 0), "a slow voter is dropped");
 
         network.run(Duration.ofMinutes(5));
         long tried = handshakes(others) - before;
@@ -105,8 +100,7 @@ final class ConnectionScenarios {
     }
 
     private static boolean isMesh(VirtualNetwork network) {
-        return network.nodes().stream()
-                .allMatch(node -> node.status().peers().size() == network.nodes().size() - 1);
+        return network.nodes().stream().allMatch(node -> node.status().peers().size() == network.nodes().size() - 1);
     }
 
     private static long handshakes(List<VirtualNode> nodes) {

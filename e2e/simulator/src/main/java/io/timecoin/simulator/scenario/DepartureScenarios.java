@@ -21,7 +21,10 @@ final class DepartureScenarios {
 
     private DepartureScenarios() {}
 
-    /** An operator scales four voters to three while one is down. The handover needs the leaver, whose reports are lost at first. */
+    /**
+     * An operator scales four voters to three while one is down. The handover needs the leaver, whose reports are lost
+     * at first.
+     */
     static void oneDownOneLeaving(Simulation simulation) {
         OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT);
         VirtualNetwork network = chain.network();
@@ -64,10 +67,7 @@ final class DepartureScenarios {
         Duration hour = Duration.ofSeconds(80);
         OpenChain chain =
                 OpenChain.running(
-                        simulation,
-                        7,
-                        new Timescale(
-                                VirtualNetwork.BLOCK_INTERVAL, hour, Timescale.DEFAULT.week()));
+                        simulation, 7, new Timescale(VirtualNetwork.BLOCK_INTERVAL, hour, Timescale.DEFAULT.week()));
         VirtualNetwork network = chain.network();
         List<VirtualNode> leavers = network.nodes().subList(5, 7);
         network.nodes().subList(0, 2).forEach(network::remove);
@@ -78,10 +78,7 @@ final class DepartureScenarios {
 
         chain.requireLiveness("after two owners have asked to leave");
         simulation.require(chain.seats() == 6, "not exactly one of them has left");
-        network.await(
-                hour.multipliedBy(2),
-                () -> leavers.stream().noneMatch(chain::isVoter),
-                "both have left");
+        network.await(hour.multipliedBy(2), () -> leavers.stream().noneMatch(chain::isVoter), "both have left");
         chain.requireLiveness("after both have left");
     }
 

@@ -45,13 +45,16 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Generates a scenario from its seed: size, block interval, CPU speed, scheduling and a set of simultaneous {@link Feature}s. It
- * finds bugs in the interaction of features. Afterwards all faults are repaired, and the network and each honest voter must recover.
+ * Generates a scenario from its seed: size, block interval, CPU speed, scheduling and a set of simultaneous {@link
+ * Feature}s. It finds bugs in the interaction of features. Afterwards all faults are repaired, and the network and each
+ * honest voter must recover.
  */
 final class GeneratedScenario {
     private static final List<Integer> SIZES = List.of(3, 3, 4, 4, 4, 4, 4, 5, 5, 7, 7, 10);
 
-    /** One run in this many has {@link #MANY_VOTERS}, for which a full node has too few connections to notice a rewind. */
+    /**
+     * One run in this many has {@link #MANY_VOTERS}, for which a full node has too few connections to notice a rewind.
+     */
     private static final int MANY_VOTERS_ODDS = 30;
 
     private static final int MANY_VOTERS = 13;
@@ -65,15 +68,13 @@ final class GeneratedScenario {
 
     /** Features that take long, and happen once in a run. */
     private static final Set<Feature> ONCE =
-            Set.of(
-                    Feature.RECOVERY,
-                    Feature.QUIET_STRETCHES,
-                    Feature.FORGOTTEN_NODE,
-                    Feature.REHEARSAL);
+            Set.of(Feature.RECOVERY, Feature.QUIET_STRETCHES, Feature.FORGOTTEN_NODE, Feature.REHEARSAL);
 
-    /** Sizes of a hostile payer's payments. The largest make a run ten times as long, so only the smallest networks get them. */
-    private static final List<Integer> HOSTILE_BYTES =
-            List.of(30_000, 30_000, 30_000, TransactionRules.MAX_BYTES);
+    /**
+     * Sizes of a hostile payer's payments. The largest make a run ten times as long, so only the smallest networks get
+     * them.
+     */
+    private static final List<Integer> HOSTILE_BYTES = List.of(30_000, 30_000, 30_000, TransactionRules.MAX_BYTES);
 
     /** Attempts in one action. Most fail while there are other faults. */
     private static final int LONE_CERTIFICATES = 4;
@@ -95,12 +96,8 @@ final class GeneratedScenario {
     private record Draw(Random random, int size, Set<Feature> features) {
         static Draw of(Simulation simulation) {
             // Some draws of Random hardly differ between neighbouring seeds.
-            Random random =
-                    new Random(new SplittableRandom(simulation.random().nextLong()).nextLong());
-            int size =
-                    random.nextInt(MANY_VOTERS_ODDS) == 0
-                            ? MANY_VOTERS
-                            : SIZES.get(random.nextInt(SIZES.size()));
+            Random random = new Random(new SplittableRandom(simulation.random().nextLong()).nextLong());
+            int size = random.nextInt(MANY_VOTERS_ODDS) == 0 ? MANY_VOTERS : SIZES.get(random.nextInt(SIZES.size()));
             return new Draw(random, size, Feature.pick(random, size));
         }
     }
@@ -146,8 +143,7 @@ final class GeneratedScenario {
         this.founders = network.nodes();
         this.roles = Roles.of(network);
         this.setup = new GeneratedSetup(network, random, features);
-        this.spender =
-                new Spender(network, random, has(Feature.DOUBLE_SPENDS) && random.nextBoolean());
+        this.spender = new Spender(network, random, has(Feature.DOUBLE_SPENDS) && random.nextBoolean());
         this.treasury = new Treasury(network);
         this.payer = new ConflictingPayer(simulation, network, random, spender);
         this.hostile =
@@ -167,35 +163,25 @@ final class GeneratedScenario {
         this.time = new TimeLapse(simulation, network, random);
         this.mishaps = new Mishaps(network, random, faults, owners, time);
         this.progress = new VoterProgress(simulation, network, fresh);
-        this.episodes =
-                new Episodes(simulation, network, random, setup, faults, owners, roles, progress);
-        this.boundaries =
-                new Boundaries(
-                        simulation, network, random, faults, owners, mishaps, roles, features);
+        this.episodes = new Episodes(simulation, network, random, setup, faults, owners, roles, progress);
+        this.boundaries = new Boundaries(simulation, network, random, faults, owners, mishaps, roles, features);
         this.turnover =
-                new Turnover(
-                        network,
-                        registrar,
-                        leavingOrder(),
-                        roles.archive(),
-                        setup::add,
-                        this::founderGone);
+                new Turnover(network, registrar, leavingOrder(), roles.archive(), setup::add, this::founderGone);
     }
 
-    /** A lone certificate lasts until the next blocks, so it gets long intervals. A turnover takes many blocks, and gets the shortest. */
+    /**
+     * A lone certificate lasts until the next blocks, so it gets long intervals. A turnover takes many blocks, and gets
+     * the shortest.
+     */
     private Duration anyInterval() {
-        boolean isLong =
-                has(Feature.QUIET_STRETCHES)
-                        || (has(Feature.LONE_CERTIFICATES) && !has(Feature.TURNOVER));
+        boolean isLong = has(Feature.QUIET_STRETCHES) || (has(Feature.LONE_CERTIFICATES) && !has(Feature.TURNOVER));
         List<Integer> seconds = isLong ? LONG_INTERVAL_SECONDS : INTERVAL_SECONDS;
         return Duration.ofSeconds(has(Feature.TURNOVER) ? seconds.getFirst() : any(seconds));
     }
 
     private List<Genesis.Allocation> coins() {
         List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
-        coins.addAll(
-                Spender.allocations(
-                        has(Feature.OVERLOAD) ? EXTRA_COINS.getLast() : any(EXTRA_COINS)));
+        coins.addAll(Spender.allocations(has(Feature.OVERLOAD) ? EXTRA_COINS.getLast() : any(EXTRA_COINS)));
         coins.addAll(Treasury.allocations());
         coins.addAll(ConflictingPayer.allocations());
         coins.addAll(FreshPayments.allocations());
@@ -236,9 +222,7 @@ final class GeneratedScenario {
     private void run() {
         HonestOwner owner = new HonestOwner(network, spender);
         List<VirtualNode> guests =
-                has(Feature.MEMBERSHIP_CHANGES)
-                        ? List.of(setup.add("guest 1"), setup.add("guest 2"))
-                        : List.of();
+                has(Feature.MEMBERSHIP_CHANGES) ? List.of(setup.add("guest 1"), setup.add("guest 2")) : List.of();
         start(owner);
         if (has(Feature.TURNOVER)) {
             replaceFounders(random.nextInt(MAX_REPLACED_FIRST + 1));
@@ -284,9 +268,7 @@ final class GeneratedScenario {
         if (has(Feature.REPLAYS)) {
             // Three voters tolerate no faulty one.
             VirtualNode peer =
-                    founders.size() > Membership.LEAST && random.nextBoolean()
-                            ? roles.liar()
-                            : fullNodes.getFirst();
+                    founders.size() > Membership.LEAST && random.nextBoolean() ? roles.liar() : fullNodes.getFirst();
             DroppedBranch replays = new DroppedBranch(simulation, network, random, peer, spender);
             simulation.observe(replays);
             stopLying.add(replays::stop);
@@ -300,11 +282,7 @@ final class GeneratedScenario {
         if (has(Feature.FORGER)) {
             Forger forger =
                     Forger.corrupt(
-                            simulation.history(),
-                            network,
-                            liar,
-                            new Random(random.nextLong()),
-                            payer::unpublished);
+                            simulation.history(), network, liar, new Random(random.nextLong()), payer::unpublished);
             stopLying.add(forger::stop);
         }
         if (has(Feature.LIAR)) {
@@ -313,8 +291,7 @@ final class GeneratedScenario {
             simulation.corruptApprovals(network, liar, owner.baitFor(liar));
         }
         if (has(Feature.WRONG_FIELDS)) {
-            fieldForger =
-                    Optional.of(FieldForger.corrupt(network, liar, new Random(random.nextLong())));
+            fieldForger = Optional.of(FieldForger.corrupt(network, liar, new Random(random.nextLong())));
             stopLying.add(fieldForger.get()::stop);
         }
         if (has(Feature.WITHHELD_BLOCK)) {
@@ -355,8 +332,7 @@ final class GeneratedScenario {
             case PRUNING -> faults.prune(node);
             case LARGE_PAYMENTS -> spender.submit(treasury.pay(1, random.nextInt(2, 3_000)));
             case BURSTS -> spender.burst(random.nextInt(MAX_BURST));
-            case OVERLOAD ->
-                    spender.burst(random.nextInt(2 * setup.capacity().mempoolTransactions()));
+            case OVERLOAD -> spender.burst(random.nextInt(2 * setup.capacity().mempoolTransactions()));
             case DOUBLE_SPENDS -> doubleSpends.split(faults.some());
             case LONE_CERTIFICATES -> certifyAtSingleNodes();
             case BOUNDARIES -> boundaries.strike(node);
@@ -388,8 +364,7 @@ final class GeneratedScenario {
     private void requireNoFalseAlarm() {
         for (VirtualNode node : network.up()) {
             Readiness readiness = node.status().readiness();
-            simulation.require(
-                    !readiness.conflicts(), node + " believes a liar: it " + readiness.reason());
+            simulation.require(!readiness.conflicts(), node + " believes a liar: it " + readiness.reason());
         }
     }
 
@@ -466,7 +441,6 @@ final class GeneratedScenario {
 
     @Override
     public String toString() {
-        return "%d founders, blocks every %s, %s"
-                .formatted(founders.size(), network.blockInterval(), features);
+        return "%d founders, blocks every %s, %s".formatted(founders.size(), network.blockInterval(), features);
     }
 }

@@ -29,22 +29,17 @@ enum HaltScenario {
         RolloutCoreScenarios.anyOf(List.of(values()), simulation.random())
                 .isReported(
                         simulation,
-                        RolloutCoreScenarios.anyOf(
-                                RolloutCoreScenarios.INTERVALS, simulation.random()),
+                        RolloutCoreScenarios.anyOf(RolloutCoreScenarios.INTERVALS, simulation.random()),
                         VirtualOperator::new);
     }
 
     /** Stops a healthy network of four, and compares its conditions with what the nodes have stored. */
-    void isReported(
-            Simulation simulation,
-            Duration interval,
-            Function<VirtualNetwork, VirtualOperator> operators) {
+    void isReported(Simulation simulation, Duration interval, Function<VirtualNetwork, VirtualOperator> operators) {
         VirtualNetwork network = simulation.network(4, interval, Spender.allocations());
         VirtualOperator operator = operators.apply(network);
         RolloutCoreScenarios.complete(simulation, network, operator, RolloutCoreScenarios.CURRENT);
         simulation.require(
-                operator.isTrue(ConditionType.BLOCKS_ADVANCING)
-                        && operator.isTrue(ConditionType.PAYMENTS_FINAL),
+                operator.isTrue(ConditionType.BLOCKS_ADVANCING) && operator.isTrue(ConditionType.PAYMENTS_FINAL),
                 "a healthy network is reported as stopped: " + operator.status().conditions());
 
         inject(network);
@@ -53,17 +48,13 @@ enum HaltScenario {
         spender.submit(payment);
 
         network.run(REPORT_DEADLINE);
-        boolean isFinal =
-                network.nodes().stream().anyMatch(node -> node.disk().isFinal(payment.txid()));
+        boolean isFinal = network.nodes().stream().anyMatch(node -> node.disk().isFinal(payment.txid()));
         simulation.require(
                 isFinal || !operator.isTrue(ConditionType.PAYMENTS_FINAL),
                 this + ": a payment does not become final, and PaymentsFinal is true");
         network.run(interval);
         boolean blocksCome =
-                network.genesis()
-                        .slotTime(network.height() + 1)
-                        .plus(REPORT_DEADLINE)
-                        .isAfter(network.now());
+                network.genesis().slotTime(network.height() + 1).plus(REPORT_DEADLINE).isAfter(network.now());
         simulation.require(
                 blocksCome == operator.isTrue(ConditionType.BLOCKS_ADVANCING),
                 "%s: height %d of %d, but %s"
@@ -85,8 +76,7 @@ enum HaltScenario {
                 network.nodes().forEach(node -> node.injectFault(SoftwareFault.NO_VOTES));
                 half.forEach(VirtualNode::exemptFromLiveness);
             }
-            case APPROVALS_ARE_LOST ->
-                    network.nodes().forEach(node -> node.injectFault(SoftwareFault.NO_APPROVALS));
+            case APPROVALS_ARE_LOST -> network.nodes().forEach(node -> node.injectFault(SoftwareFault.NO_APPROVALS));
         }
     }
 }

@@ -20,15 +20,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Defines scenarios in which one voter could complete a lock handover without a payment that the old set made final. */
+/**
+ * Defines scenarios in which one voter could complete a lock handover without a payment that the old set made final.
+ */
 final class HandoverScenarios {
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
 
     private HandoverScenarios() {}
 
     /**
-     * A faulty voter reports a payment early, so that it waits for its parent on one voter's disk. That voter approves the parent,
-     * and sees no certificate before the set changes. The others have made both final by then.
+     * A faulty voter reports a payment early, so that it waits for its parent on one voter's disk. That voter approves
+     * the parent, and sees no certificate before the set changes. The others have made both final by then.
      */
     static void reportedBeforeItsParent(Simulation simulation) {
         VirtualNetwork network = fiveVoters(simulation);
@@ -46,40 +48,28 @@ final class HandoverScenarios {
         network.restart(waiting);
         network.await(
                 Duration.ofSeconds(1),
-                () ->
-                        waiting.disk()
-                                .load()
-                                .finality()
-                                .nextReported(parent.txid(), Hash.ZERO)
-                                .isPresent(),
+                () -> waiting.disk().load().finality().nextReported(parent.txid(), Hash.ZERO).isPresent(),
                 "the reported payment waits for its parent");
 
         runUntilJustBeforeOneLeaves(simulation, network);
         network.conditions()
                 .drop((_, to, message) ->
-                        to == waiting
-                                && message instanceof TransactionApprovals approvals
-                                && approvals.set() == 0);
+                        to == waiting && message instanceof TransactionApprovals approvals && approvals.set() == 0);
         for (VirtualNode node : network.nodes()) {
             node.submit(parent);
             node.submit(child);
         }
-        network.await(
-                STEP_TIMEOUT,
-                () -> waiting.disk().load().finality().adopted() == 1,
-                "the takeover is complete");
+        network.await(STEP_TIMEOUT, () -> waiting.disk().load().finality().adopted() == 1, "the takeover is complete");
         simulation.require(
-                liar.disk().certified().contains(child.txid())
-                        && !liar.disk().transactions().contains(parent.txid()),
+                liar.disk().certified().contains(child.txid()) && !liar.disk().transactions().contains(parent.txid()),
                 "the payments are not final and outside blocks, as planned");
         network.conditions().stopDropping();
-        network.await(
-                STEP_TIMEOUT, () -> PaymentScenarios.isSettled(network), "both are in a block");
+        network.await(STEP_TIMEOUT, () -> PaymentScenarios.isSettled(network), "both are in a block");
     }
 
     /**
-     * A voter has locked a spend that conflicts with a final payment, and misses the lock reports. It is then restored from the backup of a voter
-     * that has completed the handover.
+     * A voter has locked a spend that conflicts with a final payment, and misses the lock reports. It is then restored
+     * from the backup of a voter that has completed the handover.
      */
     static void restoredDuringHandover(Simulation simulation) {
         VirtualNetwork network = fiveVoters(simulation);
@@ -88,8 +78,7 @@ final class HandoverScenarios {
         Transaction payment = new Treasury(network).pay(1, 1);
         Transaction conflicting = new Treasury(network).pay(1, 2);
         runUntilJustBeforeOneLeaves(simulation, network);
-        network.conditions()
-                .drop((_, to, message) -> to == misled && message instanceof LockReports);
+        network.conditions().drop((_, to, message) -> to == misled && message instanceof LockReports);
         for (VirtualNode node : network.nodes()) {
             node.submit(node == misled ? conflicting : payment);
         }
@@ -97,27 +86,19 @@ final class HandoverScenarios {
                 STEP_TIMEOUT,
                 () -> source.disk().load().finality().adopted() == 1,
                 "the source has completed the takeover");
-        simulation.require(
-                isLockedFor(misled, conflicting),
-                "the conflicting spend is not locked, as planned");
+        simulation.require(isLockedFor(misled, conflicting), "the conflicting spend is not locked, as planned");
 
         misled.crash();
         simulation.restore(misled, source.disk());
         network.conditions().stopDropping();
         network.start(misled);
 
-        network.await(
-                STEP_TIMEOUT, () -> misled.status().payments().approves(), "it approves again");
-        simulation.require(
-                !isLockedFor(misled, conflicting),
-                "it may approve the conflicting spend in the new set");
+        network.await(STEP_TIMEOUT, () -> misled.status().payments().approves(), "it approves again");
+        simulation.require(!isLockedFor(misled, conflicting), "it may approve the conflicting spend in the new set");
         simulation.require(
                 !misled.disk().transactions().contains(payment.txid()),
                 "the payment is in a block earlier than planned");
-        network.await(
-                STEP_TIMEOUT,
-                () -> PaymentScenarios.isSettled(network),
-                "the payment is in a block");
+        network.await(STEP_TIMEOUT, () -> PaymentScenarios.isSettled(network), "the payment is in a block");
     }
 
     private static boolean isLockedFor(VirtualNode node, Transaction payment) {
@@ -133,8 +114,7 @@ final class HandoverScenarios {
     private static VirtualNetwork fiveVoters(Simulation simulation) {
         List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
         coins.addAll(Treasury.allocations());
-        VirtualNetwork network =
-                simulation.network(5, Duration.ofSeconds(10), AdmissionRule.FREE, coins);
+        VirtualNetwork network = simulation.network(5, Duration.ofSeconds(10), AdmissionRule.FREE, coins);
         network.startAll();
         network.run(Duration.ofSeconds(4));
         return network;

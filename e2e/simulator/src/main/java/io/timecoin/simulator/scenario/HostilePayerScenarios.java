@@ -37,8 +37,7 @@ final class HostilePayerScenarios {
 
     /** An ordinary payment is final within seconds after each move of a {@link HostilePayer}. */
     static void everyMove(Simulation simulation) {
-        VirtualNetwork network =
-                simulation.network(4, Duration.ofSeconds(20), HostilePayer.allocations());
+        VirtualNetwork network = simulation.network(4, Duration.ofSeconds(20), HostilePayer.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
         network.startAll();
         network.run(Duration.ofSeconds(4));
@@ -53,22 +52,18 @@ final class HostilePayerScenarios {
         PaymentScenarios.settle(simulation, network, spender);
     }
 
-    /** Every store holds large unresolved locks from an earlier release. A voter leaves, and then a newcomer needs them all. */
+    /**
+     * Every store holds large unresolved locks from an earlier release. A voter leaves, and then a newcomer needs them
+     * all.
+     */
     static void unresolvedLocksOnDisk(Simulation simulation) {
         List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
         coins.addAll(HostilePayer.allocations());
-        VirtualNetwork network =
-                simulation.network(4, Duration.ofSeconds(30), AdmissionRule.FREE, coins);
+        VirtualNetwork network = simulation.network(4, Duration.ofSeconds(30), AdmissionRule.FREE, coins);
         Spender spender = new Spender(network, simulation.random(), false);
         Victim victim = new Victim(network, spender);
         HostilePayer payer =
-                new HostilePayer(
-                        simulation,
-                        network,
-                        simulation.random(),
-                        spender,
-                        victim,
-                        TransactionRules.MAX_BYTES);
+                new HostilePayer(simulation, network, simulation.random(), spender, victim, TransactionRules.MAX_BYTES);
         long lockedAt = network.now().minus(Duration.ofHours(1)).getEpochSecond();
         for (int coin = 0; coin < UNRESOLVED_MEGABYTES; coin++) {
             List<Transaction> conflicts = payer.signConflicts();
@@ -81,8 +76,7 @@ final class HostilePayerScenarios {
         requireEmptyMempools(simulation, network);
         victim.pay("after the start");
 
-        SimulatedRegistrar registrar =
-                new SimulatedRegistrar(network, simulation.random(), spender);
+        SimulatedRegistrar registrar = new SimulatedRegistrar(network, simulation.random(), spender);
         registrar.leave(network.node(3));
         awaitHandover(network, network.nodes().subList(0, 3), 1);
         victim.pay("after a voter has left");
@@ -107,16 +101,16 @@ final class HostilePayerScenarios {
     private static void requireEmptyMempools(Simulation simulation, VirtualNetwork network) {
         for (VirtualNode node : network.up()) {
             simulation.require(
-                    node.core().finality().size().transactions() == 0,
-                    node + " has unresolved locks in its mempool");
+                    node.core().finality().size().transactions() == 0, node + " has unresolved locks in its mempool");
         }
     }
 
-    /** Voters with a twentieth of a core each keep their slots while the clients of every node send all that it admits. */
+    /**
+     * Voters with a twentieth of a core each keep their slots while the clients of every node send all that it admits.
+     */
     static void slowVotersUnderLoad(Simulation simulation) {
         VirtualNetwork network = simulation.network(4, Spender.allocations(9_000));
-        Deque<Transaction> unsent =
-                new ArrayDeque<>(new Spender(network, simulation.random(), false).signAll());
+        Deque<Transaction> unsent = new ArrayDeque<>(new Spender(network, simulation.random(), false).signAll());
 
         OverloadScenarios.runAllAt(network, 1);
         network.startAll();
@@ -128,25 +122,17 @@ final class HostilePayerScenarios {
 
         long blocks = network.height() - first;
         simulation.require(blocks >= 55, "only " + blocks + " of 60 blocks are decided");
-        simulation.require(
-                network.highest().disk().certified().size() > 60 * 4,
-                "hardly any payment becomes final");
+        simulation.require(network.highest().disk().certified().size() > 60 * 4, "hardly any payment becomes final");
     }
 
     /** A payment holds a slot until it is final or times out, and is then sent again. */
     private static void keepLoaded(
-            VirtualNetwork network,
-            VirtualNode node,
-            Deque<Transaction> unsent,
-            Deque<Sent> inFlight) {
+            VirtualNetwork network, VirtualNode node, Deque<Transaction> unsent, Deque<Sent> inFlight) {
         inFlight.removeIf(sent -> node.disk().certified().contains(sent.payment().txid()));
-        while (!inFlight.isEmpty()
-                && inFlight.element().at().plus(SLOT_TIMEOUT).isBefore(network.now())) {
+        while (!inFlight.isEmpty() && inFlight.element().at().plus(SLOT_TIMEOUT).isBefore(network.now())) {
             unsent.addFirst(inFlight.remove().payment());
         }
-        for (int i = 0;
-                i < PAYMENTS_PER_PAUSE && inFlight.size() < IN_FLIGHT && !unsent.isEmpty();
-                i++) {
+        for (int i = 0; i < PAYMENTS_PER_PAUSE && inFlight.size() < IN_FLIGHT && !unsent.isEmpty(); i++) {
             inFlight.add(new Sent(unsent.remove(), network.now()));
             node.submit(inFlight.getLast().payment());
         }

@@ -36,8 +36,7 @@ public final class InfrastructureScenarios {
             network.startAll();
         }
         for (VirtualNode node : network.nodes()) {
-            simulation.require(
-                    node == full || node.height() >= network.due() - 1, full + " holds up " + node);
+            simulation.require(node == full || node.height() >= network.due() - 1, full + " holds up " + node);
         }
         full.cancelCrash();
         network.startAll();
@@ -95,8 +94,7 @@ public final class InfrastructureScenarios {
 
     /** Two running masternodes change address and lose their connections; each must learn the other's address. */
     static void addressesChange(Simulation simulation) {
-        VirtualNetwork network =
-                OutageScenarios.running(simulation, simulation.random().nextInt(4, 8));
+        VirtualNetwork network = OutageScenarios.running(simulation, simulation.random().nextInt(4, 8));
         for (VirtualNode node : network.nodes().subList(0, 2)) {
             node.moveTo(new PeerAddress(node + ".example", node.address().port()));
             network.links().disconnect(node);
@@ -113,11 +111,9 @@ public final class InfrastructureScenarios {
             network.node(simulation.random().nextInt(4)).skewClock(skew);
             network.startAll();
             network.run(Duration.ofSeconds(60));
+            simulation.require(network.reached(network.due() - 1), "a clock wrong by " + skew + " delays");
             simulation.require(
-                    network.reached(network.due() - 1), "a clock wrong by " + skew + " delays");
-            simulation.require(
-                    network.height() <= network.due() + 1,
-                    "a clock wrong by " + skew + " makes blocks early");
+                    network.height() <= network.due() + 1, "a clock wrong by " + skew + " makes blocks early");
             VirtualNode right =
                     network.nodes().stream()
                             .filter(node -> node.clock().equals(network.now()))
@@ -125,8 +121,7 @@ public final class InfrastructureScenarios {
                             .orElseThrow();
             right.crash();
             network.run(Duration.ofSeconds(30));
-            simulation.require(
-                    network.height() >= network.due() - 2, "a wrong clock and a crash stop all");
+            simulation.require(network.height() >= network.due() - 2, "a wrong clock and a crash stop all");
             network.start(right);
             network.awaitSchedule(Duration.ofSeconds(4), right + " is back");
         }
@@ -140,7 +135,6 @@ public final class InfrastructureScenarios {
         network.startAll();
         network.run(Duration.ofSeconds(simulation.random().nextInt(5, 60)));
         slow.forEach(node -> node.skewClock(Duration.ZERO));
-        network.awaitSchedule(
-                Duration.ofSeconds(20), "all are on schedule after the clocks were corrected");
+        network.awaitSchedule(Duration.ofSeconds(20), "all are on schedule after the clocks were corrected");
     }
 }

@@ -30,11 +30,9 @@ public final class MembershipScenarios {
 
     /** Grows from four voters to six and back, with crashes in between. Each newcomer starts as a full node. */
     static void growAndShrink(Simulation simulation) {
-        VirtualNetwork network =
-                simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+        VirtualNetwork network = simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
         Spender spender = new Spender(network, simulation.random(), true);
-        SimulatedRegistrar registrar =
-                new SimulatedRegistrar(network, simulation.random(), spender);
+        SimulatedRegistrar registrar = new SimulatedRegistrar(network, simulation.random(), spender);
         network.startAll();
         network.run(Duration.ofSeconds(4));
         spender.start();
@@ -42,8 +40,7 @@ public final class MembershipScenarios {
         crashAndRestart(simulation, network, network.node(simulation.random().nextInt(4)));
         VirtualNode sixth = join(simulation, network, registrar, "masternode 5");
         for (VirtualNode node : List.of(fifth, sixth)) {
-            network.await(
-                    PROPOSAL_TIMEOUT, () -> simulation.hasProposed(node), node + " has proposed");
+            network.await(PROPOSAL_TIMEOUT, () -> simulation.hasProposed(node), node + " has proposed");
         }
         crashAndRestart(simulation, network, network.node(simulation.random().nextInt(6)));
         leave(network, registrar, simulation.random().nextBoolean() ? fifth : sixth);
@@ -55,18 +52,14 @@ public final class MembershipScenarios {
 
     /** Adds a node that first follows the chain and then becomes a voter. */
     public static VirtualNode join(
-            Simulation simulation,
-            VirtualNetwork network,
-            SimulatedRegistrar registrar,
-            String name) {
+            Simulation simulation, VirtualNetwork network, SimulatedRegistrar registrar, String name) {
         VirtualNode node = network.add(name);
         network.start(node);
         network.await(
                 SYNC_TIMEOUT,
                 () -> node.height() >= network.due() && node.status().synced(),
                 node + " follows the chain");
-        simulation.require(
-                node.disk().record().isEmpty(), node + " signs although it is not a masternode");
+        simulation.require(node.disk().record().isEmpty(), node + " signs although it is not a masternode");
         registrar.join(node);
         network.await(CHANGE_TIMEOUT, () -> registrar.isMember(node), node + " is a masternode");
         network.await(CHANGE_TIMEOUT, () -> node.disk().record().isPresent(), node + " votes");
@@ -74,16 +67,14 @@ public final class MembershipScenarios {
     }
 
     /** Deregisters a masternode and stops its process. */
-    public static void leave(
-            VirtualNetwork network, SimulatedRegistrar registrar, VirtualNode node) {
+    public static void leave(VirtualNetwork network, SimulatedRegistrar registrar, VirtualNode node) {
         registrar.leave(node);
         network.await(CHANGE_TIMEOUT, () -> !registrar.isMember(node), node + " is deregistered");
         network.remove(node);
     }
 
     /** Crashes one of at least four masternodes and restarts it soon after. */
-    private static void crashAndRestart(
-            Simulation simulation, VirtualNetwork network, VirtualNode node) {
+    private static void crashAndRestart(Simulation simulation, VirtualNetwork network, VirtualNode node) {
         node.crash();
         network.run(Duration.ofMillis(simulation.random().nextInt(1, 3_000)));
         network.start(node);
@@ -125,7 +116,6 @@ public final class MembershipScenarios {
         spender.stop();
         network.await(RECOVERY_TIMEOUT, churn::isDone, "the last change is done");
         PaymentScenarios.settle(simulation, network, spender);
-        simulation.require(
-                network.highest().disk().membership().number() > 0, "the membership never changed");
+        simulation.require(network.highest().disk().membership().number() > 0, "the membership never changed");
     }
 }

@@ -38,12 +38,9 @@ public final class OutageScenarios {
             network.run(Duration.ofSeconds(30));
             for (VirtualNode node : network.nodes()) {
                 simulation.require(node.height() >= network.due() - 1, node + " is late");
-                simulation.require(
-                        node.status().chain().missedSlots() == 0, node + " missed a slot");
-                simulation.require(
-                        node.status().peers().size() == size - 1, node + " lacks a peer");
-                simulation.require(
-                        node.status().connectionsLost() == 0, node + " lost a connection");
+                simulation.require(node.status().chain().missedSlots() == 0, node + " missed a slot");
+                simulation.require(node.status().peers().size() == size - 1, node + " lacks a peer");
+                simulation.require(node.status().connectionsLost() == 0, node + " lost a connection");
             }
         }
     }
@@ -55,14 +52,9 @@ public final class OutageScenarios {
             late.crash();
             long goal = late.height() + missed;
             network.await(
-                    Duration.ofSeconds(10 + 4L * missed),
-                    () -> network.height() >= goal,
-                    "three of four continue");
+                    Duration.ofSeconds(10 + 4L * missed), () -> network.height() >= goal, "three of four continue");
             network.start(late);
-            network.await(
-                    Duration.ofSeconds(3),
-                    () -> !late.status().peers().isEmpty(),
-                    late + " has a peer");
+            network.await(Duration.ofSeconds(3), () -> !late.status().peers().isEmpty(), late + " has a peer");
             network.await(
                     Duration.ofSeconds(missed <= 5 ? 1 : 2),
                     () -> late.height() >= goal,
@@ -141,9 +133,7 @@ public final class OutageScenarios {
             network.run(Duration.ofMillis(simulation.random().nextInt(1, 2_000)));
             network.startAll();
             network.awaitHeight(
-                    Duration.ofSeconds(6),
-                    network.height() + 1,
-                    "a block after the restart of three of four");
+                    Duration.ofSeconds(6), network.height() + 1, "a block after the restart of three of four");
         }
     }
 
@@ -152,8 +142,7 @@ public final class OutageScenarios {
         network.crashAll();
         network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(OUTAGE_HEIGHTS));
         network.startAll();
-        network.awaitSchedule(
-                TIMEOUT.plusSeconds(OUTAGE_HEIGHTS / CATCH_UP_RATE), "all are on schedule");
+        network.awaitSchedule(TIMEOUT.plusSeconds(OUTAGE_HEIGHTS / CATCH_UP_RATE), "all are on schedule");
     }
 
     static void rollingUpgrade(Simulation simulation) {
@@ -175,17 +164,13 @@ public final class OutageScenarios {
                 VirtualNode victim = network.node(simulation.random().nextInt(3));
                 victim.crashAt(point, moment);
                 network.startAll();
-                network.await(
-                        Duration.ofSeconds(60),
-                        () -> !victim.isUp(),
-                        "write " + point + " of " + victim);
+                network.await(Duration.ofSeconds(60), () -> !victim.isUp(), "write " + point + " of " + victim);
                 network.run(Duration.ofMillis(simulation.random().nextInt(1, 1_000)));
                 network.start(victim);
                 network.awaitHeight(
                         TIMEOUT,
                         network.height() + 2,
-                        "blocks after the crash of %s at write %d, %s"
-                                .formatted(victim, point, moment));
+                        "blocks after the crash of %s at write %d, %s".formatted(victim, point, moment));
             }
         }
     }

@@ -59,11 +59,9 @@ final class OverloadScenarios {
         network.awaitHeight(Duration.ofMinutes(1), 3, "three blocks");
         network.run(Duration.ofSeconds(30));
 
-        List<Long> begun =
-                network.nodes().stream().map(node -> node.status().handshakes().begun()).toList();
+        List<Long> begun = network.nodes().stream().map(node -> node.status().handshakes().begun()).toList();
         simulation.require(
-                network.nodes().stream()
-                        .allMatch(node -> node.status().peers().size() == voters - 1),
+                network.nodes().stream().allMatch(node -> node.status().peers().size() == voters - 1),
                 "the mesh is not full");
         simulation.require(
                 begun.stream().mapToLong(Long::longValue).sum() < 1.2 * voters * (voters - 1),
@@ -104,8 +102,7 @@ final class OverloadScenarios {
 
     /** A faulty voter reports forged and refused spends of an honest owner's coins while the set changes. */
     static void falseLockReports(Simulation simulation) {
-        VirtualNetwork network =
-                simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+        VirtualNetwork network = simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
         HonestOwner owner = new HonestOwner(network, spender);
         VirtualNode liar = network.node(simulation.random().nextInt(4));
@@ -115,10 +112,7 @@ final class OverloadScenarios {
         spender.start();
 
         MembershipScenarios.join(
-                simulation,
-                network,
-                new SimulatedRegistrar(network, simulation.random(), spender),
-                "masternode 4");
+                simulation, network, new SimulatedRegistrar(network, simulation.random(), spender), "masternode 4");
 
         owner.pay();
     }
@@ -136,10 +130,7 @@ final class OverloadScenarios {
         ConnectionId connection = network.links().connection(liar, victim).orElseThrow();
         for (int i = 0; i < 200; i++) {
             new ByzantineApprover(
-                            liar.signer(),
-                            network.chainId(),
-                            List.of(treasury.pay(1, 17_000)),
-                            simulation.random())
+                            liar.signer(), network.chainId(), List.of(treasury.pay(1, 17_000)), simulation.random())
                     .report(0)
                     .forEach(message -> network.links().send(liar, connection, message));
             network.run(Duration.ofMillis(50));

@@ -33,8 +33,7 @@ final class PaymentRecoveryScenarios {
     static void splitCoin(Simulation simulation) {
         for (boolean certified : List.of(false, true)) {
             VirtualNetwork network =
-                    QuorumLossScenarios.running(
-                            simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
+                    QuorumLossScenarios.running(simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
             List<VirtualNode> two = network.nodes().subList(0, 2);
             Transaction spend = new Treasury(network).pay(1, 1);
             Transaction conflicting = new Treasury(network).pay(1, 2);
@@ -48,16 +47,14 @@ final class PaymentRecoveryScenarios {
             network.run(APPROVAL_TIME);
             VirtualNode witness = network.node(2);
             simulation.require(
-                    witness.disk().certified().contains(spend.txid()) == certified,
-                    "the split is not as planned");
+                    witness.disk().certified().contains(spend.txid()) == certified, "the split is not as planned");
             network.nodes().subList(2, 4).forEach(VirtualNode::crash);
             network.conditions().stopDropping();
 
             SurvivorGroup survivors = new SurvivorGroup(simulation, network, two);
             RecoveryPlan plan = survivors.recover();
             network.run(OBSERVATION_TIME);
-            simulation.require(
-                    plan.contested().size() == 2, "the plan does not name the conflicting spends");
+            simulation.require(plan.contested().size() == 2, "the plan does not name the conflicting spends");
             simulation.require(
                     two.stream().allMatch(node -> node.disk().certified().isEmpty()),
                     "a tie is broken without a certificate");
@@ -72,24 +69,20 @@ final class PaymentRecoveryScenarios {
     /** One survivor holds the certificate of a final payment's parent. The other has locked a conflicting spend. */
     static void certificateOfOneSurvivor(Simulation simulation) {
         VirtualNetwork network =
-                QuorumLossScenarios.running(
-                        simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
+                QuorumLossScenarios.running(simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
         Treasury treasury = new Treasury(network);
         Transaction parent = treasury.pay(1, 1);
         Transaction child = treasury.pay(1, 1);
         VirtualNode misled = network.node(1);
         network.conditions()
                 .drop((_, to, message) ->
-                        message instanceof TransactionMessage
-                                || (to == misled && message instanceof FinalityMessage));
+                        message instanceof TransactionMessage || (to == misled && message instanceof FinalityMessage));
         submit(network, new Treasury(network).pay(1, 2), 1);
         submit(network, parent, 0, 2, 3);
         network.run(APPROVAL_TIME);
         submit(network, child, 0, 2, 3);
         network.run(APPROVAL_TIME);
-        simulation.require(
-                network.node(2).disk().certified().contains(child.txid()),
-                "the child is not final");
+        simulation.require(network.node(2).disk().certified().contains(child.txid()), "the child is not final");
         network.nodes().subList(2, 4).forEach(network::remove);
 
         SurvivorGroup survivors = new SurvivorGroup(simulation, network, network.nodes());
@@ -103,8 +96,7 @@ final class PaymentRecoveryScenarios {
         Random random = simulation.random();
         AdmissionRule admission = random.nextBoolean() ? AdmissionRule.CLOSED : AdmissionRule.FREE;
         VirtualNetwork network =
-                QuorumLossScenarios.running(
-                        simulation, 4 + random.nextInt(4), admission, Spender.allocations());
+                QuorumLossScenarios.running(simulation, 4 + random.nextInt(4), admission, Spender.allocations());
         network.conditions().latency(Duration.ofMillis(1), Duration.ofMillis(400));
         Spender spender = new Spender(network, random, false);
         spender.start();

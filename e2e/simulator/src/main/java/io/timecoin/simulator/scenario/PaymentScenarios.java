@@ -38,16 +38,12 @@ final class PaymentScenarios {
         network.run(LOAD_TIME);
         spender.stop();
         Set<Hash> all = spender.txids();
-        network.await(
-                SETTLE_TIMEOUT,
-                () -> network.allHaveInBlocks(all),
-                "every payment is in a block at every node");
+        network.await(SETTLE_TIMEOUT, () -> network.allHaveInBlocks(all), "every payment is in a block at every node");
     }
 
     /** Under random faults and double spends, no coin gets two certificates, and certified payments reach a block. */
     static void doubleSpends(Simulation simulation) {
-        VirtualNetwork network =
-                simulation.network(simulation.random().nextInt(3, 6), Spender.allocations());
+        VirtualNetwork network = simulation.network(simulation.random().nextInt(3, 6), Spender.allocations());
         Spender spender = new Spender(network, simulation.random(), true);
         network.startAll();
         network.run(Duration.ofSeconds(4));
@@ -57,10 +53,12 @@ final class PaymentScenarios {
         settle(simulation, network, spender);
     }
 
-    /** Two of six voters miss the payments before a change of the set, and lock conflicting ones. The new set needs one of the two. */
+    /**
+     * Two of six voters miss the payments before a change of the set, and lock conflicting ones. The new set needs one
+     * of the two.
+     */
     static void conflictsLockedBeforeHandover(Simulation simulation) {
-        VirtualNetwork network =
-                simulation.network(6, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+        VirtualNetwork network = simulation.network(6, AdmissionRule.FREE, SimulatedRegistrar.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
         network.startAll();
         network.run(Duration.ofSeconds(4));
@@ -77,7 +75,10 @@ final class PaymentScenarios {
         settle(simulation, network, spender);
     }
 
-    /** A voter that has approved one spend completes the quorum of a conflicting one for a shop's full node, and for nobody else. */
+    /**
+     * A voter that has approved one spend completes the quorum of a conflicting one for a shop's full node, and for
+     * nobody else.
+     */
     static void finalAtOneNode(Simulation simulation) {
         VirtualNetwork network = simulation.network(4, Spender.allocations());
         VirtualNode shop = network.add("shop");
@@ -87,37 +88,30 @@ final class PaymentScenarios {
         network.run(Duration.ofSeconds(4));
         Hash paid = spender.split(Set.of(network.node(2), liar)).getFirst();
         network.sendApproval(liar, shop, List.of(paid));
-        network.await(
-                SETTLE_TIMEOUT,
-                () -> shop.disk().certified().contains(paid),
-                "the payment is final at the shop");
+        network.await(SETTLE_TIMEOUT, () -> shop.disk().certified().contains(paid), "the payment is final at the shop");
         settle(simulation, network, spender);
     }
 
     /** Requires that no final payment is lost and no coin is certified twice. */
     static void settle(Simulation simulation, VirtualNetwork network, Spender spender) {
-        Duration limit =
-                SETTLE_TIMEOUT.multipliedBy(
-                        network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL));
+        Duration limit = SETTLE_TIMEOUT.multipliedBy(network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL));
         network.up().forEach(simulation::checkFinalPaymentsOf);
-        network.pollUntilNone(
-                limit, () -> simulation.history().finals().outsideBlocks(network.nodes()));
-        network.poll(
-                limit,
-                () -> isSettled(network),
-                "all that is certified is in a block at every node");
+        network.pollUntilNone(limit, () -> simulation.history().finals().outsideBlocks(network.nodes()));
+        network.poll(limit, () -> isSettled(network), "all that is certified is in a block at every node");
         checkCertificates(simulation, network, spender);
     }
 
-    /** A full node can hold certificates from before its rewind block. Those of the backup bind as {@code FinalPayments}, and the others are void. */
+    /**
+     * A full node can hold certificates from before its rewind block. Those of the backup bind as {@code
+     * FinalPayments}, and the others are void.
+     */
     static boolean isSettled(VirtualNetwork network) {
         Set<Hash> certified = new TreeSet<>();
         network.nodes().forEach(other -> certified.addAll(other.disk().finalInBackup()));
         return network.allHaveInBlocks(certified);
     }
 
-    private static void checkCertificates(
-            Simulation simulation, VirtualNetwork network, Spender spender) {
+    private static void checkCertificates(Simulation simulation, VirtualNetwork network, Spender spender) {
         Map<OutPoint, Hash> spentBy = new TreeMap<>();
         for (VirtualNode node : network.nodes()) {
             for (Hash txid : node.disk().certified()) {

@@ -26,23 +26,15 @@ final class ProtocolUpgradeScenarios {
 
     /** Activation waits for the last owner despite one impatient leader; then all agree amid random faults. */
     static void activation(Simulation simulation) {
-        VirtualNetwork network =
-                simulation.network(simulation.random().nextInt(4, 7), Spender.allocations());
+        VirtualNetwork network = simulation.network(simulation.random().nextInt(4, 7), Spender.allocations());
         network.nodes()
-                .forEach(node ->
-                        node.config()
-                                .configure(
-                                        new RuleSettings(
-                                                Duration.ZERO, NEVER, NEVER, Instant.MAX)));
-        network.node(1)
-                .config()
-                .configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MIN));
+                .forEach(node -> node.config().configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MAX)));
+        network.node(1).config().configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MIN));
         VirtualNode last = network.node(0);
         network.startAll();
         last.deliver(new NodeEvent.RolloutKnown(false));
         network.run(Duration.ofSeconds(30));
-        simulation.require(
-                haveStored(network, RuleSet.FIRST), "the rule set activates without " + last);
+        simulation.require(haveStored(network, RuleSet.FIRST), "the rule set activates without " + last);
         simulation.require(network.reached(network.due() - 1), "a refused leader delays blocks");
         simulation.require(
                 network.node(2).status().rules().waitingFor().equals(List.of(last.id().toHex())),
@@ -55,10 +47,7 @@ final class ProtocolUpgradeScenarios {
                 () -> last.deliver(new NodeEvent.RolloutKnown(true)));
         RandomFaultScenarios.run(simulation, network);
         spender.stop();
-        network.await(
-                ACTIVATION_TIMEOUT,
-                () -> haveStored(network, RuleSet.NEWEST),
-                "all follow the newest rules");
+        network.await(ACTIVATION_TIMEOUT, () -> haveStored(network, RuleSet.NEWEST), "all follow the newest rules");
         PaymentScenarios.settle(simulation, network, spender);
     }
 
@@ -76,13 +65,9 @@ final class ProtocolUpgradeScenarios {
         network.run(ABSENT.minus(AWAY));
         network.up().forEach(network::restart);
         network.run(AWAY.minusSeconds(6));
-        simulation.require(
-                chain.registrar().isRegistered(gone), gone + " is deregistered too early");
+        simulation.require(chain.registrar().isRegistered(gone), gone + " is deregistered too early");
 
-        network.await(
-                ABSENT.minus(AWAY),
-                () -> !chain.registrar().isRegistered(gone),
-                gone + " is deregistered");
+        network.await(ABSENT.minus(AWAY), () -> !chain.registrar().isRegistered(gone), gone + " is deregistered");
         simulation.require(chain.seats() == network.up().size(), "others are unseated too");
         network.start(gone);
         chain.registrar().join(gone);

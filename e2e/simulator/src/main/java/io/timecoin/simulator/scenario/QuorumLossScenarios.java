@@ -34,10 +34,7 @@ final class QuorumLossScenarios {
 
     /** Returns a network that has decided a few blocks, and whose next slot opens in a second. */
     static VirtualNetwork running(
-            Simulation simulation,
-            int size,
-            AdmissionRule admission,
-            List<Genesis.Allocation> coins) {
+            Simulation simulation, int size, AdmissionRule admission, List<Genesis.Allocation> coins) {
         VirtualNetwork network = simulation.network(size, admission, coins);
         network.startAll();
         network.run(network.blockInterval().multipliedBy(2 + simulation.random().nextInt(8)));
@@ -47,8 +44,7 @@ final class QuorumLossScenarios {
 
     /** One survivor is locked on a block of round 0, the other on one of round 1, which a lost voter has committed. */
     static void lockedInDifferentRounds(Simulation simulation) {
-        VirtualNetwork network =
-                running(simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
+        VirtualNetwork network = running(simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
         long height = network.height() + 1;
         VirtualNode early = network.leader(2);
         VirtualNode late = network.leader(0);
@@ -61,11 +57,9 @@ final class QuorumLossScenarios {
                                     to == (compact.outline().round() == 0 ? unaware : early);
                             case ConsensusMessage.BlockProposal proposal ->
                                     to == (proposal.round() == 0 ? unaware : early);
-                            case ConsensusMessage.BlockVote vote
-                                    when vote.extension().orElseThrow().round() == 0 ->
+                            case ConsensusMessage.BlockVote vote when vote.extension().orElseThrow().round() == 0 ->
                                     from == early;
-                            case ConsensusMessage.BlockVote vote ->
-                                    to == early || (to != commits && isPrecommit(vote));
+                            case ConsensusMessage.BlockVote vote -> to == early || (to != commits && isPrecommit(vote));
                             default ->
                                     message instanceof ConsensusMessage.BlockCommit
                                             || message instanceof ExtensionMessage.ChainStatus;
@@ -74,9 +68,7 @@ final class QuorumLossScenarios {
         network.run(Duration.ofMillis(500));
         late.submit(new Treasury(network).pay(1, 1));
         network.await(TIMEOUT, () -> commits.height() == height, "one voter commits");
-        simulation.require(
-                !lock(early).block().equals(lock(late).block()),
-                "both survivors are locked on one block");
+        simulation.require(!lock(early).block().equals(lock(late).block()), "both survivors are locked on one block");
         network.remove(commits);
         network.remove(unaware);
         network.conditions().stopDropping();
@@ -100,10 +92,7 @@ final class QuorumLossScenarios {
         network.conditions().stopDropping();
         network.node(2).crash();
         long next = network.height() + 2;
-        network.await(
-                TIMEOUT,
-                () -> two.getLast().height() >= next && network.height() > next,
-                "it votes again");
+        network.await(TIMEOUT, () -> two.getLast().height() >= next && network.height() > next, "it votes again");
 
         VirtualNetwork other = lockedOnDeparture(simulation, 3);
         List.copyOf(other.nodes().subList(3, 5)).forEach(other::remove);
@@ -114,22 +103,16 @@ final class QuorumLossScenarios {
 
     /** Returns five voters, the first {@code survivors} of them cut off and locked on the block that removes node 0. */
     private static VirtualNetwork lockedOnDeparture(Simulation simulation, int survivors) {
-        VirtualNetwork network =
-                running(simulation, 5, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+        VirtualNetwork network = running(simulation, 5, AdmissionRule.FREE, SimulatedRegistrar.allocations());
         List<VirtualNode> cutOff = network.nodes().subList(0, survivors);
         network.conditions()
                 .drop((from, to, message) ->
                         cutOff.contains(to)
                                 && !cutOff.contains(from)
-                                && !(message instanceof ConsensusMessage.BlockVote vote
-                                        && !isPrecommit(vote))
+                                && !(message instanceof ConsensusMessage.BlockVote vote && !isPrecommit(vote))
                                 && !(message instanceof ConnectionMessage)
-                                && (from.disk().membership().number() > 0
-                                        || isLockedOnPayment(from)));
-        new SimulatedRegistrar(
-                        network,
-                        simulation.random(),
-                        new Spender(network, simulation.random(), false))
+                                && (from.disk().membership().number() > 0 || isLockedOnPayment(from)));
+        new SimulatedRegistrar(network, simulation.random(), new Spender(network, simulation.random(), false))
                 .leave(network.node(0));
         network.await(TIMEOUT, () -> network.members().size() == 4, "a voter leaves");
         return network;
@@ -141,8 +124,7 @@ final class QuorumLossScenarios {
             VirtualNetwork network = running(simulation, 7, AdmissionRule.CLOSED, List.of());
             network.nodes().subList(4, 7).forEach(network::remove);
             VirtualNode dying = network.node(simulation.random().nextInt(4));
-            List<VirtualNode> rest =
-                    network.nodes().stream().filter(node -> node != dying).toList();
+            List<VirtualNode> rest = network.nodes().stream().filter(node -> node != dying).toList();
             SurvivorGroup first = new SurvivorGroup(simulation, network, network.nodes());
             RecoveryRecord record = first.declare();
             network.partition(Set.of(dying));
@@ -218,12 +200,9 @@ final class QuorumLossScenarios {
         survivors.awaitBlocks(plan, List.of(convert));
     }
 
-    private static void staysBelow(
-            Simulation simulation, VirtualNetwork network, VirtualNode node, RecoveryPlan plan) {
+    private static void staysBelow(Simulation simulation, VirtualNetwork network, VirtualNode node, RecoveryPlan plan) {
         network.run(OBSERVATION_TIME);
-        simulation.require(
-                node.height() < plan.id().height(),
-                "a node follows a record that it has not accepted");
+        simulation.require(node.height() < plan.id().height(), "a node follows a record that it has not accepted");
     }
 
     private static ConsensusRecord.Lock lock(VirtualNode node) {

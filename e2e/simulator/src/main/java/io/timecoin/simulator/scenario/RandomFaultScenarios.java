@@ -62,8 +62,7 @@ public final class RandomFaultScenarios {
         repair(network);
         long next = network.height() + 2;
         network.awaitHeight(RECOVERY_TIMEOUT, next, "blocks resume");
-        network.awaitSchedule(
-                RECOVERY_TIMEOUT.plusSeconds(network.due() - next), "all are on schedule");
+        network.awaitSchedule(RECOVERY_TIMEOUT.plusSeconds(network.due() - next), "all are on schedule");
     }
 
     private static void injectFault(Random random, VirtualNetwork network) {
@@ -83,9 +82,7 @@ public final class RandomFaultScenarios {
             case 9 -> node.skewClock(Duration.ofMillis(random.nextInt(-SKEW_MILLIS, SKEW_MILLIS)));
             default ->
                     network.conditions()
-                            .latency(
-                                    Duration.ofMillis(random.nextInt(50)),
-                                    Duration.ofMillis(random.nextInt(50, 400)));
+                            .latency(Duration.ofMillis(random.nextInt(50)), Duration.ofMillis(random.nextInt(50, 400)));
         }
     }
 

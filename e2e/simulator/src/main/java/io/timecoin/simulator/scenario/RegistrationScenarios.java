@@ -39,15 +39,11 @@ final class RegistrationScenarios {
         OpenChain chain = OpenChain.running(simulation, 4);
         VirtualNetwork network = chain.network();
         List<VirtualNode> newcomers =
-                IntStream.range(0, REGISTRATIONS)
-                        .mapToObj(i -> chain.add("stranger " + i))
-                        .toList();
+                IntStream.range(0, REGISTRATIONS).mapToObj(i -> chain.add("stranger " + i)).toList();
         newcomers.subList(RUNNING, REGISTRATIONS).forEach(network::remove);
         network.startAll();
         newcomers.forEach(chain.registrar()::register);
-        chain.await(
-                () -> newcomers.stream().allMatch(chain.registrar()::isRegistered),
-                "all are registered");
+        chain.await(() -> newcomers.stream().allMatch(chain.registrar()::isRegistered), "all are registered");
         chain.runBlocks(8);
 
         newcomers.subList(0, RUNNING).forEach(network::remove);
@@ -60,24 +56,18 @@ final class RegistrationScenarios {
     /** Rule set 3 activates while registrations wait in the earlier rule set's queue. */
     static void activationWithQueue(Simulation simulation) {
         simulation.require(
-                IntStream.range(0, ATTEMPTS).anyMatch(_ -> activates(simulation)),
-                "rule set 3 never meets a queue");
+                IntStream.range(0, ATTEMPTS).anyMatch(_ -> activates(simulation)), "rule set 3 never meets a queue");
     }
 
     /** Returns false if a newly joined leader delayed the activation, so that the queue advanced. */
     private static boolean activates(Simulation simulation) {
         OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT);
         VirtualNetwork network = chain.network();
-        List<VirtualNode> guests =
-                IntStream.range(0, QUEUED).mapToObj(i -> chain.add("guest " + i)).toList();
+        List<VirtualNode> guests = IntStream.range(0, QUEUED).mapToObj(i -> chain.add("guest " + i)).toList();
         // The voters agree when their rollout completes, and do not wait for the signal of one that
         // has just joined.
         RuleSettings impatient =
-                new RuleSettings(
-                        Duration.ofDays(1),
-                        Timescale.DEFAULT.hour(),
-                        Timescale.DEFAULT.week(),
-                        Instant.MIN);
+                new RuleSettings(Duration.ofDays(1), Timescale.DEFAULT.hour(), Timescale.DEFAULT.week(), Instant.MIN);
         network.nodes().forEach(node -> node.config().configure(impatient));
         network.startAll();
         chain.await(() -> network.reached(2), "the first blocks are decided");
@@ -93,11 +83,8 @@ final class RegistrationScenarios {
         }
         chain.runBlocks(QUEUED);
 
-        simulation.require(
-                network.members().equals(before.set()), "queued registrations get seats");
-        simulation.require(
-                guests.stream().allMatch(chain.registrar()::isRegistered),
-                "a queued registration is lost");
+        simulation.require(network.members().equals(before.set()), "queued registrations get seats");
+        simulation.require(guests.stream().allMatch(chain.registrar()::isRegistered), "a queued registration is lost");
         chain.requireLiveness("after the activation");
         return true;
     }
@@ -107,21 +94,15 @@ final class RegistrationScenarios {
         OpenChain chain = OpenChain.running(simulation, 4);
         VirtualNetwork network = chain.network();
         List<VirtualNode> guests = List.of(chain.add("guest 0"), chain.add("guest 1"));
-        VirtualOperator operator =
-                new VirtualOperator(network, guests).scalingWith(chain.registrar()).joining();
+        VirtualOperator operator = new VirtualOperator(network, guests).scalingWith(chain.registrar()).joining();
 
         operator.apply(RolloutCoreScenarios.CURRENT);
 
         network.await(
-                Duration.ofMinutes(2),
-                () -> guests.stream().allMatch(chain::isStandby),
-                "both guests are standbys");
-        chain.await(
-                () -> operator.isTrue(ConditionType.SCALED),
-                "Scaled is true without an endorsement");
+                Duration.ofMinutes(2), () -> guests.stream().allMatch(chain::isStandby), "both guests are standbys");
+        chain.await(() -> operator.isTrue(ConditionType.SCALED), "Scaled is true without an endorsement");
         chain.runBlocks(6);
-        simulation.require(
-                operator.isTrue(ConditionType.SCALED), "Scaled is true only for a moment");
+        simulation.require(operator.isTrue(ConditionType.SCALED), "Scaled is true only for a moment");
         simulation.require(chain.seats() == 4, "the guests' own endorsement gives them seats");
         guests.forEach(chain::seat);
         network.node(0).crash();
@@ -145,8 +126,7 @@ final class RegistrationScenarios {
         long head = network.height();
 
         simulation.require(
-                proofError(network, List.of(registered, seated, head)).isEmpty(),
-                "the complete proof is refused");
+                proofError(network, List.of(registered, seated, head)).isEmpty(), "the complete proof is refused");
         simulation.require(
                 proofError(network, List.of(registered, head)).isPresent(),
                 "a proof without the seat motion is accepted");
@@ -155,8 +135,6 @@ final class RegistrationScenarios {
     private static Optional<String> proofError(VirtualNetwork network, List<Long> heights) {
         MembershipProof proof = new MembershipProof(network.genesis(), network.keys());
         BlockSource blocks = network.highest().disk().load().blocks();
-        return heights.stream()
-                .flatMap(height -> proof.take(blocks.block(height).orElseThrow()).stream())
-                .findFirst();
+        return heights.stream().flatMap(height -> proof.take(blocks.block(height).orElseThrow()).stream()).findFirst();
     }
 }

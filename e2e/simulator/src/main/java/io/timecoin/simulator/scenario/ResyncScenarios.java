@@ -26,8 +26,7 @@ final class ResyncScenarios {
 
         VirtualNode late = network.node(3);
         network.start(late);
-        network.awaitSchedule(
-                Duration.ofSeconds(5), "a node that missed " + blocksMissed + " blocks is back");
+        network.awaitSchedule(Duration.ofSeconds(5), "a node that missed " + blocksMissed + " blocks is back");
     }
 
     /**
@@ -38,10 +37,7 @@ final class ResyncScenarios {
         for (int i = 0; i < 4; i++) {
             VirtualNetwork network = OutageScenarios.running(simulation, 4);
             VirtualNode victim = network.node(simulation.random().nextInt(4));
-            network.nodes().stream()
-                    .filter(node -> node != victim)
-                    .limit(2)
-                    .forEach(VirtualNode::crash);
+            network.nodes().stream().filter(node -> node != victim).limit(2).forEach(VirtualNode::crash);
             network.run(Duration.ofMillis(simulation.random().nextInt(8_000)));
             victim.crash();
             simulation.loseDisk(victim);
@@ -52,10 +48,7 @@ final class ResyncScenarios {
                 network.start(node);
             }
             network.awaitSchedule(Duration.ofSeconds(20), "all are on schedule");
-            network.await(
-                    Duration.ofSeconds(20),
-                    () -> victim.disk().record().isPresent(),
-                    victim + " signs again");
+            network.await(Duration.ofSeconds(20), () -> victim.disk().record().isPresent(), victim + " signs again");
         }
     }
 
@@ -70,8 +63,7 @@ final class ResyncScenarios {
 
         network.start(victim);
         network.run(Duration.ofSeconds(30));
-        simulation.require(
-                victim.disk().record().equals(signed), victim + " loses its signing state");
+        simulation.require(victim.disk().record().equals(signed), victim + " loses its signing state");
 
         network.startAll();
         network.awaitSchedule(Duration.ofSeconds(20), "all are on schedule");
@@ -88,8 +80,8 @@ final class ResyncScenarios {
     }
 
     /**
-     * Of three honest voters, one misses a payment, one is repaired after its block, and the third is slow to start. The first two
-     * are a quorum that knows no spend of the coin.
+     * Of three honest voters, one misses a payment, one is repaired after its block, and the third is slow to start.
+     * The first two are a quorum that knows no spend of the coin.
      */
     static void conflictAfterRepair(Simulation simulation) {
         for (Repair repair : Repair.values()) {
@@ -109,15 +101,13 @@ final class ResyncScenarios {
             network.crashAll();
             repair(simulation, repaired, repair, backup);
 
-            network.conditions()
-                    .drop((_, _, message) -> message instanceof ConsensusMessage.BlockVote);
+            network.conditions().drop((_, _, message) -> message instanceof ConsensusMessage.BlockVote);
             network.start(repaired);
             network.start(lagging);
             network.run(Duration.ofSeconds(5));
             repaired.submit(new Treasury(network).pay(1, 2));
             network.run(Duration.ofSeconds(5));
-            simulation.require(
-                    !repaired.status().payments().approves(), "it approves after " + repair);
+            simulation.require(!repaired.status().payments().approves(), "it approves after " + repair);
 
             network.conditions().stopDropping();
             network.startAll();
@@ -127,8 +117,7 @@ final class ResyncScenarios {
         }
     }
 
-    private static void repair(
-            Simulation simulation, VirtualNode node, Repair repair, VirtualDisk backup) {
+    private static void repair(Simulation simulation, VirtualNode node, Repair repair, VirtualDisk backup) {
         switch (repair) {
             case RESYNC -> simulation.resetBlocks(node);
             case RESTORE -> simulation.restore(node, backup);
@@ -142,8 +131,6 @@ final class ResyncScenarios {
     private static void confirm(VirtualNetwork network, VirtualNode node, Transaction payment) {
         node.submit(payment);
         network.await(
-                STEP_TIMEOUT,
-                () -> node.disk().transactions().contains(payment.txid()),
-                "the payment is in a block");
+                STEP_TIMEOUT, () -> node.disk().transactions().contains(payment.txid()), "the payment is in a block");
     }
 }

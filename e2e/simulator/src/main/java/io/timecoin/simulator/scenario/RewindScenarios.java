@@ -71,11 +71,7 @@ final class RewindScenarios {
         for (VirtualNode voter : voters) {
             simulation.require(
                     voter.status().readiness().ready() && voter.height() >= network.due() - 1,
-                    voter
-                            + " "
-                            + voter.status().readiness().reason()
-                            + " at height "
-                            + voter.height());
+                    voter + " " + voter.status().readiness().reason() + " at height " + voter.height());
         }
         simulation.require(
                 returning.status().readiness().conflicts() && !returning.status().synced(),

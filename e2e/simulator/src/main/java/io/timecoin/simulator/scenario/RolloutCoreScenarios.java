@@ -33,8 +33,7 @@ final class RolloutCoreScenarios {
     /** Rolls out a healthy image on a network whose size and block interval the seed chooses. */
     static void healthyImage(Simulation simulation) {
         Random random = simulation.random();
-        VirtualNetwork network =
-                simulation.network(anyOf(SIZES, random), anyOf(INTERVALS, random), List.of());
+        VirtualNetwork network = simulation.network(anyOf(SIZES, random), anyOf(INTERVALS, random), List.of());
         VirtualOperator operator = new VirtualOperator(network);
         complete(simulation, network, operator, CURRENT);
         network.run(Duration.ofSeconds(random.nextLong(network.blockInterval().toSeconds())));
@@ -53,19 +52,13 @@ final class RolloutCoreScenarios {
 
     /** An image that signs blocks and approves no payments is rolled back from its first wave, on an idle chain. */
     static void imageWithoutApprovals(Simulation simulation) {
-        imageWithoutApprovals(
-                simulation, anyOf(INTERVALS, simulation.random()), VirtualOperator::new);
+        imageWithoutApprovals(simulation, anyOf(INTERVALS, simulation.random()), VirtualOperator::new);
     }
 
     static void imageWithoutApprovals(
-            Simulation simulation,
-            Duration interval,
-            Function<VirtualNetwork, VirtualOperator> operators) {
+            Simulation simulation, Duration interval, Function<VirtualNetwork, VirtualOperator> operators) {
         VirtualNetwork network = simulation.network(4, interval, List.of());
-        VirtualOperator operator =
-                operators
-                        .apply(network)
-                        .configure(rollout -> rollout.put("progressDeadline", "1m"));
+        VirtualOperator operator = operators.apply(network).configure(rollout -> rollout.put("progressDeadline", "1m"));
         complete(simulation, network, operator, CURRENT);
         operator.apply(VirtualImage.faulty("1.1.1", SoftwareFault.NO_APPROVALS));
         RolloutStatus ended = end(network, operator);
@@ -82,15 +75,11 @@ final class RolloutCoreScenarios {
      * @return how long it took until every masternode ran the image
      */
     static Duration upgrade(
-            Simulation simulation,
-            VirtualNetwork network,
-            VirtualOperator operator,
-            VirtualImage image) {
+            Simulation simulation, VirtualNetwork network, VirtualOperator operator, VirtualImage image) {
         Instant start = network.now();
         operator.apply(image);
         network.runUntil(
-                () -> operator.rollout().filter(RolloutCoreScenarios::hasNoWavesLeft).isPresent(),
-                BACKSTOP_TIMEOUT);
+                () -> operator.rollout().filter(RolloutCoreScenarios::hasNoWavesLeft).isPresent(), BACKSTOP_TIMEOUT);
         Duration waves = Duration.between(start, network.now());
         long missed = complete(simulation, network, operator, image).missedSlots();
         simulation.require(missed == 0, "the rollout misses %d slots".formatted(missed));
@@ -99,23 +88,16 @@ final class RolloutCoreScenarios {
 
     /** Rolls the image out, which must succeed at the first attempt. */
     static RolloutStatus complete(
-            Simulation simulation,
-            VirtualNetwork network,
-            VirtualOperator operator,
-            VirtualImage image) {
+            Simulation simulation, VirtualNetwork network, VirtualOperator operator, VirtualImage image) {
         operator.apply(image);
         RolloutStatus ended = end(network, operator);
         simulation.require(
                 ended.step() == RolloutStep.COMPLETE,
                 "%s fails on %d masternodes with blocks every %s: %s"
                         .formatted(
-                                image.reference(),
-                                network.nodes().size(),
-                                network.blockInterval(),
-                                ended.failure()));
+                                image.reference(), network.nodes().size(), network.blockInterval(), ended.failure()));
         simulation.require(
-                network.nodes().stream()
-                        .allMatch(node -> node.status().version().equals(image.version())),
+                network.nodes().stream().allMatch(node -> node.status().version().equals(image.version())),
                 "the rollout is complete, but not every masternode runs " + image.reference());
         return ended;
     }

@@ -130,8 +130,6 @@ public enum Scenario {
 
     /** Finds a scenario by its command-line name. */
     public static Optional<Scenario> named(String name) {
-        return Arrays.stream(values())
-                .filter(scenario -> scenario.commandName().equals(name))
-                .findFirst();
+        return Arrays.stream(values()).filter(scenario -> scenario.commandName().equals(name)).findFirst();
     }
 }

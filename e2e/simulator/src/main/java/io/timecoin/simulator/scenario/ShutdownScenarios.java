@@ -54,20 +54,14 @@ public final class ShutdownScenarios {
         VirtualNetwork network = OutageScenarios.running(simulation, 16);
         network.conditions().latency(Duration.ofMillis(5), Duration.ofMillis(40));
         List<VirtualNode> byTurn =
-                network.nodes().stream()
-                        .sorted(Comparator.comparing(VirtualNode::publicKey))
-                        .toList();
+                network.nodes().stream().sorted(Comparator.comparing(VirtualNode::publicKey)).toList();
         for (int first = 0; first < byTurn.size(); first += 5) {
             for (VirtualNode node : byTurn.subList(first, Math.min(first + 5, byTurn.size()))) {
                 node.crash();
-                network.after(
-                        Duration.ofMillis(random.nextInt(3_000, 12_000)),
-                        () -> network.start(node));
+                network.after(Duration.ofMillis(random.nextInt(3_000, 12_000)), () -> network.start(node));
             }
             network.await(
-                    WAVE_TIMEOUT,
-                    () -> network.down().isEmpty() && network.reached(network.due()),
-                    "the wave is back");
+                    WAVE_TIMEOUT, () -> network.down().isEmpty() && network.reached(network.due()), "the wave is back");
             network.run(Duration.ofMillis(random.nextInt(3_000, 5_000)));
             long missed = network.missedSlots();
             simulation.require(missed == 0, missed + " slots were missed");
@@ -78,8 +72,7 @@ public final class ShutdownScenarios {
     static void withFaults(Simulation simulation) {
         Random random = simulation.random();
         VirtualNetwork network = simulation.network(random.nextInt(4, 10));
-        List<VirtualNode> unaware =
-                network.nodes().subList(0, random.nextInt(network.nodes().size() / 2));
+        List<VirtualNode> unaware = network.nodes().subList(0, random.nextInt(network.nodes().size() / 2));
         unaware.forEach(one -> one.config().runEarlierRelease());
         network.startAll();
         network.run(SETTLE_TIME);
@@ -93,8 +86,7 @@ public final class ShutdownScenarios {
         network.await(Duration.ofMinutes(3), owners::areDone, "all have been stopped and are back");
     }
 
-    private static void injectFault(
-            Random random, VirtualNetwork network, MasternodeOwners owners) {
+    private static void injectFault(Random random, VirtualNetwork network, MasternodeOwners owners) {
         VirtualNode node = network.node(random.nextInt(network.nodes().size()));
         switch (random.nextInt(12)) {
             case 0, 1, 2, 3 -> owners.requestShutdown(node);

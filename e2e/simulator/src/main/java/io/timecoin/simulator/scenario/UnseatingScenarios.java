@@ -19,16 +19,14 @@ import java.util.Set;
 final class UnseatingScenarios {
     /** Shortens an hour to 15 blocks and three heartbeats, and a day to one such hour. */
     private static final Timescale PACE =
-            Timescale.shortened(
-                    VirtualNetwork.BLOCK_INTERVAL, Duration.ofSeconds(30), Duration.ofSeconds(210));
+            Timescale.shortened(VirtualNetwork.BLOCK_INTERVAL, Duration.ofSeconds(30), Duration.ofSeconds(210));
 
     /** Blocks by which a silent voter's timeout may expire earlier at one node than at another. */
     private static final int EARLY_BLOCKS = 2;
 
     /** An hour of six blocks, as on the main network. */
     private static final Timescale SLOW_BLOCKS =
-            Timescale.shortened(
-                    Duration.ofSeconds(10), Duration.ofMinutes(1), Timescale.DEFAULT.week());
+            Timescale.shortened(Duration.ofSeconds(10), Duration.ofMinutes(1), Timescale.DEFAULT.week());
 
     /** Blocks with one registration each: enough for the shortened hour, and as many again for the motion. */
     private static final int REGISTRATIONS = 30;
@@ -49,21 +47,21 @@ final class UnseatingScenarios {
             chain.runBlocks(1);
         }
 
-        simulation.require(
-                chain.isStandby(lost), "registrations keep " + lost + " from being unseated");
+        simulation.require(chain.isStandby(lost), "registrations keep " + lost + " from being unseated");
         long sets = chain.membership().number();
         simulation.require(sets == 1, "one seat has changed, and the set number is " + sets);
         network.node(0).crash();
         chain.requireLiveness("after a second loss");
     }
 
-    /** Seven voters lose three, one after the other, while each leader keeps proposing a standby that the others refuse. */
+    /**
+     * Seven voters lose three, one after the other, while each leader keeps proposing a standby that the others refuse.
+     */
     static void shrinkToFour(Simulation simulation) {
         OpenChain chain = OpenChain.running(simulation, 7, SLOW_BLOCKS);
         VirtualNetwork network = chain.network();
         List<VirtualNode> voters = network.nodes();
-        List<VirtualNode> standbys =
-                List.of(chain.standby("standby 0"), chain.standby("standby 1"));
+        List<VirtualNode> standbys = List.of(chain.standby("standby 0"), chain.standby("standby 1"));
         for (int i = 0; i < voters.size(); i++) {
             voters.get(i).endorse(standbys.get(i % 2));
         }
@@ -90,13 +88,10 @@ final class UnseatingScenarios {
     }
 
     /** Requires that a leader omits the motion only if it tried it before the others' timeout had expired. */
-    private static void requirePromptUnseating(
-            Simulation simulation, OpenChain chain, VirtualNode lost) {
+    private static void requirePromptUnseating(Simulation simulation, OpenChain chain, VirtualNode lost) {
         VirtualNetwork network = chain.network();
         Set<Member> early = new HashSet<>();
-        for (long height = network.height() - EARLY_BLOCKS + 1;
-                height <= network.height();
-                height++) {
+        for (long height = network.height() - EARLY_BLOCKS + 1; height <= network.height(); height++) {
             early.add(firstLeader(network, height));
         }
         Instant deadline = network.now().plus(SLOW_BLOCKS.hour().multipliedBy(3));
@@ -123,20 +118,14 @@ final class UnseatingScenarios {
         VirtualNetwork network = chain.network();
         VirtualNode isolated = network.node(1);
         simulation.corrupt(network, network.node(0));
-        long end =
-                network.height()
-                        + SLOW_BLOCKS.hour().multipliedBy(2).dividedBy(SLOW_BLOCKS.interval());
+        long end = network.height() + SLOW_BLOCKS.hour().multipliedBy(2).dividedBy(SLOW_BLOCKS.interval());
 
         network.partition(Set.of(isolated));
         // Each block needs the liar, so most take several rounds.
         network.await(
-                SLOW_BLOCKS.hour().multipliedBy(100),
-                () -> network.height() >= end,
-                "two hours of blocks are decided");
+                SLOW_BLOCKS.hour().multipliedBy(100), () -> network.height() >= end, "two hours of blocks are decided");
 
-        simulation.require(
-                chain.isVoter(isolated),
-                isolated + " is unseated, and three seats tolerate no liar");
+        simulation.require(chain.isVoter(isolated), isolated + " is unseated, and three seats tolerate no liar");
         network.heal();
         chain.await(() -> isolated.height() >= end, isolated + " is back");
     }

@@ -29,9 +29,7 @@ public final class HostilePeer implements NetworkObserver {
 
     /** Sends an arbitrary message to the victim. */
     public void say(Message message) {
-        network.links()
-                .connection(process, victim)
-                .ifPresent(id -> network.links().send(process, id, message));
+        network.links().connection(process, victim).ifPresent(id -> network.links().send(process, id, message));
     }
 
     /** Returns all messages that the victim has sent to this peer. */
@@ -41,12 +39,8 @@ public final class HostilePeer implements NetworkObserver {
 
     @Override
     public void performed(VirtualNode node, NodeEffect effect) {
-        if (node == victim
-                && effect instanceof NodeAction.Send(List<ConnectionId> to, Message message)) {
-            network.links()
-                    .connection(victim, process)
-                    .filter(to::contains)
-                    .ifPresent(_ -> answers.add(message));
+        if (node == victim && effect instanceof NodeAction.Send(List<ConnectionId> to, Message message)) {
+            network.links().connection(victim, process).filter(to::contains).ifPresent(_ -> answers.add(message));
         }
     }
 }

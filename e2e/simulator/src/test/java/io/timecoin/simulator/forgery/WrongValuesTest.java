@@ -48,8 +48,7 @@ class WrongValuesTest {
     void theFieldsOfATransactionAreThoseOfItsConstructor() {
         assertThat(
                         Arrays.stream(Transaction.class.getConstructors())
-                                .map(constructor ->
-                                        List.of(constructor.getGenericParameterTypes())))
+                                .map(constructor -> List.of(constructor.getGenericParameterTypes())))
                 .containsExactly(
                         Arrays.stream(WrongValues.TransactionFields.class.getRecordComponents())
                                 .map(RecordComponent::getGenericType)
@@ -63,8 +62,7 @@ class WrongValuesTest {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Object before = value;
             Object after = wrong.other(type, before);
-            left.removeIf(field ->
-                    !WrongValues.read(field, before).equals(WrongValues.read(field, after)));
+            left.removeIf(field -> !WrongValues.read(field, before).equals(WrongValues.read(field, after)));
             value = after;
         }
         return left.stream().map(field -> type.getSimpleName() + "." + field.getName()).toList();
@@ -72,15 +70,13 @@ class WrongValuesTest {
 
     private static void collect(Type type, Set<Class<?>> records) {
         if (type instanceof ParameterizedType generic) {
-            Arrays.stream(generic.getActualTypeArguments())
-                    .forEach(element -> collect(element, records));
+            Arrays.stream(generic.getActualTypeArguments()).forEach(element -> collect(element, records));
         } else if (type == Transaction.class) {
             collect(WrongValues.TransactionFields.class, records);
         } else if (type instanceof Class<?> kinds && kinds.isSealed()) {
             Arrays.stream(kinds.getPermittedSubclasses()).forEach(kind -> collect(kind, records));
         } else if (type instanceof Class<?> fields && fields.isRecord() && records.add(fields)) {
-            Arrays.stream(fields.getRecordComponents())
-                    .forEach(field -> collect(field.getGenericType(), records));
+            Arrays.stream(fields.getRecordComponents()).forEach(field -> collect(field.getGenericType(), records));
         }
     }
 }

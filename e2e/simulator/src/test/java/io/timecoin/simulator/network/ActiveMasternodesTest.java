@@ -40,11 +40,7 @@ class ActiveMasternodesTest {
         network.node(0).crash();
         network.start(network.node(0));
 
-        simulation.within(
-                network,
-                Duration.ofSeconds(8),
-                () -> active(0) == 4,
-                "as many active masternodes as sign");
+        simulation.within(network, Duration.ofSeconds(8), () -> active(0) == 4, "as many active masternodes as sign");
     }
 
     @Test
@@ -52,13 +48,10 @@ class ActiveMasternodesTest {
         VirtualNetwork seven = simulation.network(7, Duration.ofMinutes(10), List.of());
         seven.startAll();
         seven.run(Duration.ofSeconds(90));
-        assertThat(seven.node(0).status().consensus().tiers().getFirst().witnesses())
-                .isBetween(3.0, 4.0);
+        assertThat(seven.node(0).status().consensus().tiers().getFirst().witnesses()).isBetween(3.0, 4.0);
 
         List<VirtualNode> silent = seven.nodes().subList(5, 7);
-        seven.conditions()
-                .drop((from, _, message) ->
-                        silent.contains(from) && message instanceof HeartbeatAttestation);
+        seven.conditions().drop((from, _, message) -> silent.contains(from) && message instanceof HeartbeatAttestation);
         seven.run(COUNTED.plusMinutes(1));
 
         TierActivity tier = seven.node(0).status().consensus().tiers().getFirst();

@@ -52,10 +52,7 @@ class BackfilledCertificatesTest {
     private Message forge(Message message, int round) {
         return message instanceof CertifiedBlocks(List<CertifiedBlockData> blocks)
                 ? new CertifiedBlocks(
-                        blocks.stream()
-                                .map(data ->
-                                        data.block().height() == 1 ? firstBlockIn(round) : data)
-                                .toList())
+                        blocks.stream().map(data -> data.block().height() == 1 ? firstBlockIn(round) : data).toList())
                 : message;
     }
 
@@ -65,11 +62,6 @@ class BackfilledCertificatesTest {
         return new CertifiedBlockData(
                 first.block(),
                 ConsensusWire.toWire(
-                        new CommitCertificate(
-                                real.height(),
-                                round,
-                                real.block(),
-                                real.utxo(),
-                                real.signatures())));
+                        new CommitCertificate(real.height(), round, real.block(), real.utxo(), real.signatures())));
     }
 }

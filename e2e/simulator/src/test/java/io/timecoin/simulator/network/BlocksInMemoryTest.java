@@ -14,9 +14,7 @@ class BlocksInMemoryTest {
     @Test
     void aNodeNamesItsRecentBlocksAndHoldsOnlyTwoOfThem() {
         VirtualNode node =
-                LargeNetworkScenarios.runOnSchedule(
-                                new Simulation(1, List.of()), 4, Duration.ofMinutes(1))
-                        .node(0);
+                LargeNetworkScenarios.runOnSchedule(new Simulation(1, List.of()), 4, Duration.ofMinutes(1)).node(0);
 
         node.disk().pruneBelow(node.height());
 

@@ -43,8 +43,7 @@ class ChainStatusTest {
         assertThat(missedSlots(network.node(0))).isGreaterThanOrEqualTo(missed);
 
         network.run(TOLD);
-        assertThat(network.up())
-                .allMatch(node -> missedSlots(node) == missedSlots(network.node(0)));
+        assertThat(network.up()).allMatch(node -> missedSlots(node) == missedSlots(network.node(0)));
     }
 
     @Test
@@ -94,8 +93,7 @@ class ChainStatusTest {
         assertThat(late.height()).isZero();
         assertThat(late.status().readiness().ready()).isFalse();
         assertThat(late.status().readiness().reason())
-                .contains(
-                        "cannot fetch block 1: its peers have pruned the blocks below 20 (keepBlocks)")
+                .contains("cannot fetch block 1: its peers have pruned the blocks below 20 (keepBlocks)")
                 .contains("restore");
 
         late.crash();

@@ -41,9 +41,7 @@ class DiskSnapshotsTest {
 
         assertThat(node.height()).isEqualTo(network.height());
         assertThat(node.status().payments().reason()).isEqualTo(Payments.ABSTAINS);
-        assertThat(node.status().readiness().reason())
-                .contains("signs again after height")
-                .doesNotContain(PROCEDURE);
+        assertThat(node.status().readiness().reason()).contains("signs again after height").doesNotContain(PROCEDURE);
     }
 
     @Test
@@ -59,8 +57,7 @@ class DiskSnapshotsTest {
         network.start(node);
         network.run(Duration.ofSeconds(15));
         network.heal();
-        network.await(
-                Duration.ofMinutes(1), () -> !node.status().peers().isEmpty(), node + " connects");
+        network.await(Duration.ofMinutes(1), () -> !node.status().peers().isEmpty(), node + " connects");
         assertThat(node.height()).isLessThan(missed.height());
         network.partition(Set.of(node));
 
@@ -126,8 +123,7 @@ class DiskSnapshotsTest {
 
         assertThat(network.nodes())
                 .allMatch(node -> node.height() > highest + 2)
-                .allMatch(node ->
-                        node.status().readiness().ready() && node.status().payments().approves());
+                .allMatch(node -> node.status().readiness().ready() && node.status().payments().approves());
     }
 
     private VirtualNetwork afterTheFirstLongBlock() {
@@ -145,8 +141,7 @@ class DiskSnapshotsTest {
         node.disk().putBack(snapshot);
     }
 
-    private static void startAlone(
-            VirtualNetwork network, VirtualNode node, Duration alone, boolean restarted) {
+    private static void startAlone(VirtualNetwork network, VirtualNode node, Duration alone, boolean restarted) {
         network.partition(Set.of(node));
         network.start(node);
         network.run(alone);

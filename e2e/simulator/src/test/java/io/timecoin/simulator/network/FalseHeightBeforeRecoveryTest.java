@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A node that awaits a recovery cannot verify heights, and must not believe a false one afterwards (consensus.md, Withheld blocks). */
+/**
+ * A node that awaits a recovery cannot verify heights, and must not believe a false one afterwards (consensus.md,
+ * Withheld blocks).
+ */
 class FalseHeightBeforeRecoveryTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final long FAR = 1_000_000;
@@ -35,10 +38,7 @@ class FalseHeightBeforeRecoveryTest {
         SurvivorGroup.accept(full, plan);
         ChainStatus lie = farAhead(liar.block(1).orElseThrow().certificate());
         liar.corrupt((message, connection) ->
-                message instanceof ChainStatus
-                                && network.links()
-                                        .connection(liar, full)
-                                        .equals(Optional.of(connection))
+                message instanceof ChainStatus && network.links().connection(liar, full).equals(Optional.of(connection))
                         ? List.of(lie)
                         : List.of(message));
 
@@ -53,9 +53,7 @@ class FalseHeightBeforeRecoveryTest {
 
     private static ChainStatus farAhead(CommitCertificate real) {
         CommitCertificate bogus =
-                new CommitCertificate(
-                        FAR, real.round(), real.block(), real.utxo(), real.signatures());
-        return new ChainStatus(
-                FAR, real.block(), Optional.of(ConsensusWire.toWire(bogus)), Optional.of(FAR));
+                new CommitCertificate(FAR, real.round(), real.block(), real.utxo(), real.signatures());
+        return new ChainStatus(FAR, real.block(), Optional.of(ConsensusWire.toWire(bogus)), Optional.of(FAR));
     }
 }

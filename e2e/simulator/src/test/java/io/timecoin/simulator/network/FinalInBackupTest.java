@@ -13,7 +13,10 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A payment that was final in the backup enters a block after a rewind, however long the new branch takes to approve it again. */
+/**
+ * A payment that was final in the backup enters a block after a rewind, however long the new branch takes to approve it
+ * again.
+ */
 class FinalInBackupTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofSeconds(20);
@@ -22,16 +25,13 @@ class FinalInBackupTest {
     private final Simulation simulation = new Simulation(1, List.of());
     private final VirtualNetwork network = simulation.network(4, INTERVAL, Spender.allocations());
     private final VirtualNode first = network.node(0);
-    private final List<Transaction> payments =
-            new Spender(network, simulation.random(), false).signAll();
+    private final List<Transaction> payments = new Spender(network, simulation.random(), false).signAll();
     private final Transaction paid = payments.getFirst();
 
     @BeforeEach
     void rewindWhileApprovalsAreLost() {
         Capacity real = Capacity.DEFAULT;
-        Capacity small =
-                new Capacity(
-                        real.minBlockBytes(), real.maxBlockBytes(), MEMPOOL, real.mempoolBytes());
+        Capacity small = new Capacity(real.minBlockBytes(), real.maxBlockBytes(), MEMPOOL, real.mempoolBytes());
         network.nodes().forEach(node -> node.config().configure(small));
         network.startAll();
         network.await(SOON, () -> network.reached(1), "the first block");
@@ -39,8 +39,7 @@ class FinalInBackupTest {
         network.await(SOON, () -> first.disk().certified().contains(paid.txid()), "it is final");
         network.crashAll();
         simulation.rewind(network.nodes(), first.disk().snapshot());
-        network.conditions()
-                .drop(new MessageLoss(MessageLoss.Kind.APPROVALS, Set.copyOf(network.nodes())));
+        network.conditions().drop(new MessageLoss(MessageLoss.Kind.APPROVALS, Set.copyOf(network.nodes())));
         network.startAll();
         network.await(SOON, () -> network.reached(2), "the rewind block");
         assertThat(first.disk().transactions()).doesNotContain(paid.txid());
@@ -66,8 +65,7 @@ class FinalInBackupTest {
 
     @Test
     void newPaymentsDoNotEvictIt() {
-        payments.subList(1, 2 * MEMPOOL)
-                .forEach(payment -> first.deliver(new NodeEvent.Submitted(0, payment)));
+        payments.subList(1, 2 * MEMPOOL).forEach(payment -> first.deliver(new NodeEvent.Submitted(0, payment)));
         network.run(Duration.ofSeconds(1));
 
         awaitInBlock();
@@ -76,8 +74,6 @@ class FinalInBackupTest {
     private void awaitInBlock() {
         network.conditions().stopDropping();
         network.await(
-                INTERVAL.multipliedBy(3),
-                () -> first.disk().transactions().contains(paid.txid()),
-                "it is in a block");
+                INTERVAL.multipliedBy(3), () -> first.disk().transactions().contains(paid.txid()), "it is in a block");
     }
 }

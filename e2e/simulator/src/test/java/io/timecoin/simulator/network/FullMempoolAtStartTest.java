@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Final payments from peers are always admitted, so a burst at several nodes can leave each with more than its mempool holds. */
+/**
+ * Final payments from peers are always admitted, so a burst at several nodes can leave each with more than its mempool
+ * holds.
+ */
 class FullMempoolAtStartTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofSeconds(20);
@@ -22,8 +25,7 @@ class FullMempoolAtStartTest {
 
     @Test
     void everyFinalPaymentEntersABlockAfterAllNodesHaveRestarted() {
-        List<Transaction> payments =
-                new Spender(network, simulation.random(), false).signAll().subList(0, 2 * MEMPOOL);
+        List<Transaction> payments = new Spender(network, simulation.random(), false).signAll().subList(0, 2 * MEMPOOL);
         List<Hash> txids = payments.stream().map(Transaction::txid).toList();
         network.startAll();
         network.await(SOON, () -> network.reached(1), "the first block");
@@ -31,16 +33,12 @@ class FullMempoolAtStartTest {
         network.await(SOON, () -> first.disk().certified().containsAll(txids), "all are final");
         network.crashAll();
         Capacity real = Capacity.DEFAULT;
-        Capacity small =
-                new Capacity(
-                        real.minBlockBytes(), real.maxBlockBytes(), MEMPOOL, real.mempoolBytes());
+        Capacity small = new Capacity(real.minBlockBytes(), real.maxBlockBytes(), MEMPOOL, real.mempoolBytes());
         network.nodes().forEach(node -> node.config().configure(small));
 
         network.startAll();
 
         network.await(
-                INTERVAL.multipliedBy(6),
-                () -> first.disk().transactions().containsAll(txids),
-                "all are in blocks");
+                INTERVAL.multipliedBy(6), () -> first.disk().transactions().containsAll(txids), "all are in blocks");
     }
 }

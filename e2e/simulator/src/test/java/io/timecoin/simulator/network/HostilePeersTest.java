@@ -58,8 +58,7 @@ class HostilePeersTest {
             new Simulation(
                     1,
                     List.of((node, effect) ->
-                            List.copyOf(observers)
-                                    .forEach(observer -> observer.performed(node, effect))));
+                            List.copyOf(observers).forEach(observer -> observer.performed(node, effect))));
     private final VirtualNetwork network = simulation.network(4);
     private final VirtualNode victim = network.node(0);
     private final VirtualNode outsider = network.add(network.keys().signer("nobody"));
@@ -85,8 +84,7 @@ class HostilePeersTest {
     void nobodyAgreesToRulesForAnotherMasternodeOrByAnOlderNotice() {
         Hash chainId = network.genesis().hash();
         Signer other = network.node(2).signer();
-        Signature forged =
-                MemberNotice.sign(chainId, Long.MAX_VALUE, "", 2, outsider.signer()).signature();
+        Signature forged = MemberNotice.sign(chainId, Long.MAX_VALUE, "", 2, outsider.signer()).signature();
 
         member.say(new MemberNotice(other.publicKey(), Long.MAX_VALUE, "", 2, forged));
         member.say(MemberNotice.sign(chainId, 1, "", 2, other));
@@ -226,11 +224,8 @@ class HostilePeersTest {
 
     @Test
     void aHeightWithoutItsCertificateIsNotBelieved() {
-        unknownPeer.say(
-                new ChainStatus(Long.MAX_VALUE, Hash.ZERO, Optional.empty(), Optional.empty()));
-        unknownPeer.say(
-                new ChainStatus(
-                        victim.height() + 100, Hash.ZERO, Optional.empty(), Optional.empty()));
+        unknownPeer.say(new ChainStatus(Long.MAX_VALUE, Hash.ZERO, Optional.empty(), Optional.empty()));
+        unknownPeer.say(new ChainStatus(victim.height() + 100, Hash.ZERO, Optional.empty(), Optional.empty()));
         network.run(Duration.ofMillis(20));
 
         assertThat(victim.status().synced()).isTrue();
@@ -282,8 +277,7 @@ class HostilePeersTest {
     private static JsonNode withNumbers(JsonNode node, long number) {
         JsonNode copy = node.deepCopy();
         if (copy instanceof ObjectNode object) {
-            object.properties()
-                    .forEach(field -> field.setValue(withNumbers(field.getValue(), number)));
+            object.properties().forEach(field -> field.setValue(withNumbers(field.getValue(), number)));
         } else if (copy instanceof ArrayNode array && !isBytes(array)) {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, withNumbers(array.get(i), number));
@@ -298,15 +292,11 @@ class HostilePeersTest {
 
     private void assertThatTheChainGoesOn() {
         long next = network.height() + 3;
-        assertThat(network.runUntil(() -> victim.height() >= next, Duration.ofSeconds(10)))
-                .isTrue();
+        assertThat(network.runUntil(() -> victim.height() >= next, Duration.ofSeconds(10))).isTrue();
     }
 
     private static Block block(long height, Hash previous) {
-        return new Block(
-                new BlockHeader(1, height, previous, Hash.ZERO, 1, 10_000_000_000_000L),
-                List.of(),
-                List.of());
+        return new Block(new BlockHeader(1, height, previous, Hash.ZERO, 1, 10_000_000_000_000L), List.of(), List.of());
     }
 
     private BlockVote vote(long height, int round) {

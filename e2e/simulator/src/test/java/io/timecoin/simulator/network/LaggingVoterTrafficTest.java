@@ -17,8 +17,7 @@ class LaggingVoterTrafficTest {
 
     @Test
     void aVoterThatMissesAllVotesGetsTheCertificateFromAFewOfTheOthers() {
-        VirtualNetwork network =
-                new Simulation(1, List.of()).network(VOTERS, Duration.ofMinutes(1), List.of());
+        VirtualNetwork network = new Simulation(1, List.of()).network(VOTERS, Duration.ofMinutes(1), List.of());
         network.startAll();
         network.await(Duration.ofMinutes(2), () -> network.reached(1), "the first block");
         network.run(Duration.ofSeconds(10));
@@ -33,8 +32,7 @@ class LaggingVoterTrafficTest {
                     }
                     return to == lagging && message instanceof ConsensusMessage.BlockVote;
                 });
-        network.await(
-                Duration.ofMinutes(1), () -> network.reached(next), "the next block on all voters");
+        network.await(Duration.ofMinutes(1), () -> network.reached(next), "the next block on all voters");
         network.run(Duration.ofSeconds(1));
 
         assertThat(senders).hasSizeBetween(1, VOTERS / 2);

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node validates a large block in slices, prepares its commit in the background, and handles other events meanwhile. */
+/**
+ * A node validates a large block in slices, prepares its commit in the background, and handles other events meanwhile.
+ */
 class LargeBlocksTest {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final int SLICES = 4;
@@ -43,16 +45,14 @@ class LargeBlocksTest {
     private Consumer<VirtualNode> atPausedCommit = _ -> {};
     private final List<VirtualNode> syncs = new ArrayList<>();
     private final VirtualNetwork network =
-            new Simulation(1, List.of(this::performed))
-                    .network(4, INTERVAL, Treasury.allocations());
+            new Simulation(1, List.of(this::performed)).network(4, INTERVAL, Treasury.allocations());
     private List<Transaction> payments = List.of();
     private long height;
 
     @BeforeEach
     void finalizePayments() {
         network.startAll();
-        network.await(
-                INTERVAL.multipliedBy(2), () -> network.reached(1), "the first block is decided");
+        network.await(INTERVAL.multipliedBy(2), () -> network.reached(1), "the first block is decided");
         height = network.height() + 1;
         Treasury treasury = new Treasury(network);
         payments = Stream.generate(() -> treasury.pay(1, OUTPUTS)).limit(2 * SLICES).toList();
@@ -66,15 +66,12 @@ class LargeBlocksTest {
     void eachNodeValidatesEachSliceOnce() {
         assertThat(awaitBlock().certificate().round()).isZero();
         assertThat(network.nodes())
-                .allSatisfy(node ->
-                        assertThat(Collections.frequency(pauses, node)).isEqualTo(SLICES - 1));
+                .allSatisfy(node -> assertThat(Collections.frequency(pauses, node)).isEqualTo(SLICES - 1));
     }
 
     @Test
     void aTimeoutBetweenTwoSlicesCausesNoNilVote() {
-        NodeTimer timeout =
-                new NodeTimer.Consensus(
-                        new ConsensusTimeout(height, 0, ConsensusTimeout.Kind.PROPOSE));
+        NodeTimer timeout = new NodeTimer.Consensus(new ConsensusTimeout(height, 0, ConsensusTimeout.Kind.PROPOSE));
         atFirstPause = node -> node.deliver(new NodeEvent.TimerFired(timeout));
 
         assertThat(awaitBlock().certificate().round()).isZero();
@@ -112,18 +109,13 @@ class LargeBlocksTest {
 
         awaitBlock();
 
-        assertThat(network.nodes())
-                .filteredOn(node -> node.incarnation() > 1)
-                .hasSizeGreaterThanOrEqualTo(3);
+        assertThat(network.nodes()).filteredOn(node -> node.incarnation() > 1).hasSizeGreaterThanOrEqualTo(3);
     }
 
     @Test
     void theVotersTakeTurnsToCommitOnlyTheBlockWithPayments() {
         awaitBlock();
-        network.await(
-                INTERVAL.multipliedBy(2),
-                () -> network.reached(height + 1),
-                "an empty block follows");
+        network.await(INTERVAL.multipliedBy(2), () -> network.reached(height + 1), "an empty block follows");
 
         assertThat(pausedCommits).isEqualTo(Collections.nCopies(4, height));
         assertThat(turns).hasSize(4);
@@ -142,9 +134,7 @@ class LargeBlocksTest {
 
         awaitBlock();
 
-        assertThat(network.nodes())
-                .filteredOn(node -> node.incarnation() > 1)
-                .hasSizeGreaterThanOrEqualTo(3);
+        assertThat(network.nodes()).filteredOn(node -> node.incarnation() > 1).hasSizeGreaterThanOrEqualTo(3);
     }
 
     @Test
@@ -156,9 +146,7 @@ class LargeBlocksTest {
     @Test
     void aNodeThatGetsTheCertificateDoesNotDownloadTheBlockAgain() {
         VirtualNode deaf = network.leader(1);
-        network.conditions()
-                .drop((_, to, message) ->
-                        to == deaf && message instanceof ConsensusMessage.BlockVote);
+        network.conditions().drop((_, to, message) -> to == deaf && message instanceof ConsensusMessage.BlockVote);
         syncs.clear();
 
         awaitBlock();
@@ -187,8 +175,7 @@ class LargeBlocksTest {
     }
 
     private CertifiedBlock awaitBlock() {
-        network.await(
-                INTERVAL.multipliedBy(2), () -> network.reached(height), "the block is decided");
+        network.await(INTERVAL.multipliedBy(2), () -> network.reached(height), "the block is decided");
         CertifiedBlock block = network.node(0).block(height).orElseThrow();
         assertThat(block.block().transactions()).containsAll(payments);
         return block;

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The messages that a large set exchanges between blocks. Each one wakes a node. Connecting the set costs more than a test, so the
- * tests share one network, and each also passes alone.
+ * The messages that a large set exchanges between blocks. Each one wakes a node. Connecting the set costs more than a
+ * test, so the tests share one network, and each also passes alone.
  */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -66,8 +66,7 @@ class LargeSetTrafficTest {
     void aWitnessSendsItsAttestationsTwiceAMinute() {
         network.run(MINUTE);
 
-        assertThat(sent(MasternodeMessage.HeartbeatAttestation.class).count())
-                .isGreaterThan(2 * LINKS);
+        assertThat(sent(MasternodeMessage.HeartbeatAttestation.class).count()).isGreaterThan(2 * LINKS);
         for (VirtualNode witness : network.nodes()) {
             assertThat(
                             sent(MasternodeMessage.HeartbeatAttestation.class)
@@ -85,8 +84,7 @@ class LargeSetTrafficTest {
         List<VirtualNode> silent = network.nodes().subList(1, 3);
         network.conditions()
                 .drop((from, _, message) ->
-                        silent.contains(from)
-                                && message instanceof MasternodeMessage.HeartbeatAttestation);
+                        silent.contains(from) && message instanceof MasternodeMessage.HeartbeatAttestation);
 
         network.run(MINUTE.multipliedBy(4));
 
@@ -103,10 +101,7 @@ class LargeSetTrafficTest {
         assertThat(network.node(0).status().consensus().activeMasternodes()).isEqualTo(VOTERS - 1);
 
         network.start(network.node(1));
-        network.await(
-                MINUTE,
-                () -> network.node(1).status().peers().size() == VOTERS - 1,
-                "all connections");
+        network.await(MINUTE, () -> network.node(1).status().peers().size() == VOTERS - 1, "all connections");
         network.run(Duration.ofSeconds(3));
 
         assertThat(network.node(0).status().consensus().activeMasternodes()).isEqualTo(VOTERS);
@@ -125,9 +120,7 @@ class LargeSetTrafficTest {
             network.run(Duration.ofSeconds(3));
         }
 
-        assertThat(sent(FinalityMessage.TransactionApprovals.class).count())
-                .as("probes")
-                .isBetween(1L, 3L * LINKS);
+        assertThat(sent(FinalityMessage.TransactionApprovals.class).count()).as("probes").isBetween(1L, 3L * LINKS);
         assertThat(sent(MemberNotice.class).count()).as("notices").isBetween(1L, 5L * LINKS);
         assertThat(sent(PassOn.class).count()).as("relay subscriptions").isBetween(1L, 5L * LINKS);
     }
@@ -141,16 +134,13 @@ class LargeSetTrafficTest {
         network.conditions()
                 .drop((from, to, message) -> {
                     sent.add(new Sent(from, network.now(), message));
-                    return (from == author && !reachable.contains(to))
-                            || (to == author && !reachable.contains(from));
+                    return (from == author && !reachable.contains(to)) || (to == author && !reachable.contains(from));
                 });
         network.conditions().latency(Duration.ofMillis(900), Duration.ofSeconds(1));
         author.crash();
         network.start(author);
         network.run(MINUTE.multipliedBy(2));
-        assertThat(probesOf(author))
-                .as("relayed probes")
-                .anyMatch(one -> !reachable.contains(one.from()));
+        assertThat(probesOf(author)).as("relayed probes").anyMatch(one -> !reachable.contains(one.from()));
 
         author.crash();
         network.run(Duration.ofSeconds(20));

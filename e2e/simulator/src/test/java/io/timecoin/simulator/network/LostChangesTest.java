@@ -49,9 +49,7 @@ class LostChangesTest {
         keeper.crash();
         List.copyOf(network.up()).forEach(node -> restartPruned(node, true));
         chain.requireLiveness("while nobody has the blocks");
-        assertThat(network.up())
-                .allMatch(
-                        node -> lost(node).size() == 2 && node.status().sync().backfillLeft() == 2);
+        assertThat(network.up()).allMatch(node -> lost(node).size() == 2 && node.status().sync().backfillLeft() == 2);
 
         network.start(keeper);
         network.await(
@@ -63,8 +61,7 @@ class LostChangesTest {
             BlockSource blocks = node.disk().load().blocks();
             MembershipProof proof = new MembershipProof(network.genesis(), network.keys());
             blocks.membershipChanges(0, 10)
-                    .forEach(height ->
-                            assertThat(proof.take(blocks.block(height).orElseThrow())).isEmpty());
+                    .forEach(height -> assertThat(proof.take(blocks.block(height).orElseThrow())).isEmpty());
             assertThat(proof.members()).isEqualTo(chain.membership());
             assertThat(blocks.block(1)).as("it stays pruned").isEmpty();
             assertThat(node.status().sync().backfillLeft()).isZero();

@@ -24,21 +24,17 @@ class LostStoresTest {
     private static final Duration APPROVING = VirtualNetwork.BLOCK_INTERVAL.multipliedBy(30);
 
     private final Simulation simulation = new Simulation(1, List.of());
-    private final VirtualNetwork network =
-            simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+    private final VirtualNetwork network = simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
 
     @Test
     void aNetworkThatGrewAndShrankStandsTheLossOfOneStoreAfterTheOther() {
         Spender spender = new Spender(network, simulation.random(), false);
-        SimulatedRegistrar registrar =
-                new SimulatedRegistrar(network, simulation.random(), spender);
+        SimulatedRegistrar registrar = new SimulatedRegistrar(network, simulation.random(), spender);
         network.startAll();
         network.run(Duration.ofSeconds(4));
         List<VirtualNode> guests = new ArrayList<>();
         for (int number = 4; number < 7; number++) {
-            guests.add(
-                    MembershipScenarios.join(
-                            simulation, network, registrar, "masternode " + number));
+            guests.add(MembershipScenarios.join(simulation, network, registrar, "masternode " + number));
         }
         guests.forEach(guest -> MembershipScenarios.leave(network, registrar, guest));
 
@@ -48,10 +44,8 @@ class LostStoresTest {
             network.start(node);
             network.run(Duration.ofSeconds(4));
             assertThat(payments(node).reason())
-                    .isEqualTo(
-                            "lacks the record of what its key has approved, and waits until blocks carry that");
-            simulation.within(
-                    network, APPROVING, approves(node), node + " approves payments again");
+                    .isEqualTo("lacks the record of what its key has approved, and waits until blocks carry that");
+            simulation.within(network, APPROVING, approves(node), node + " approves payments again");
         }
 
         assertThat(network.nodes()).allMatch(node -> payments(node).approves());
@@ -63,10 +57,7 @@ class LostStoresTest {
     @Test
     void aResyncedVoterRemembersItsHandoverUntilTheNextSet() {
         SimulatedRegistrar registrar =
-                new SimulatedRegistrar(
-                        network,
-                        simulation.random(),
-                        new Spender(network, simulation.random(), false));
+                new SimulatedRegistrar(network, simulation.random(), new Spender(network, simulation.random(), false));
         VirtualNode node = network.node(0);
         network.startAll();
         network.run(Duration.ofSeconds(4));
@@ -82,7 +73,9 @@ class LostStoresTest {
         assertThat(node.disk().load().finality().adoptedBeforeRepair()).isZero();
     }
 
-    /** A leader includes a certificate only after a second, in which a chain that catches up decides dozens of blocks. */
+    /**
+     * A leader includes a certificate only after a second, in which a chain that catches up decides dozens of blocks.
+     */
     @Test
     @Tag("slow")
     void theAbstentionOutlastsTheFirstSecondsOfACatchUp() {
@@ -94,8 +87,7 @@ class LostStoresTest {
         network.run(Duration.ofHours(1));
         network.startAll();
 
-        Duration abstained =
-                simulation.within(network, APPROVING, approves(node), "it approves payments again");
+        Duration abstained = simulation.within(network, APPROVING, approves(node), "it approves payments again");
 
         assertThat(abstained).isGreaterThan(Duration.ofSeconds(3));
         assertThat(node.height()).isLessThan(network.due());
@@ -110,8 +102,7 @@ class LostStoresTest {
         node.crash();
         simulation.loseDisk(node);
         network.start(node);
-        simulation.within(
-                network, APPROVING, () -> node.disk().record().isPresent(), node + " signs again");
+        simulation.within(network, APPROVING, () -> node.disk().record().isPresent(), node + " signs again");
 
         node.crash();
         network.start(node);
@@ -154,15 +145,14 @@ class LostStoresTest {
 
             network.start(node);
 
-            simulation.within(
-                    network,
-                    Duration.ofSeconds(4),
-                    approves(node),
-                    node + " approves payments at once");
+            simulation.within(network, Duration.ofSeconds(4), approves(node), node + " approves payments at once");
         }
     }
 
-    /** Whether the node approves. Only its own steps change that, so its status is not built again after those of its peers. */
+    /**
+     * Whether the node approves. Only its own steps change that, so its status is not built again after those of its
+     * peers.
+     */
     private static BooleanSupplier approves(VirtualNode node) {
         return new BooleanSupplier() {
             private Duration work = node.cpu().used();

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node pauses between its passes over a proposal with thousands of payments. What arrives in a pause causes no extra work. */
+/**
+ * A node pauses between its passes over a proposal with thousands of payments. What arrives in a pause causes no extra
+ * work.
+ */
 @Tag("slow")
 class ManyPaymentsTest {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -35,16 +38,14 @@ class ManyPaymentsTest {
     private BiConsumer<VirtualNode, Integer> atPause = (_, _) -> {};
     private final List<NodeEffect> downloads = new ArrayList<>();
     private final VirtualNetwork network =
-            new Simulation(1, List.of(this::performed))
-                    .network(4, INTERVAL, Treasury.allocations());
+            new Simulation(1, List.of(this::performed)).network(4, INTERVAL, Treasury.allocations());
     private final Treasury treasury = new Treasury(network);
     private long height;
 
     @BeforeEach
     void finalizePayments() {
         network.startAll();
-        network.await(
-                INTERVAL.multipliedBy(2), () -> network.reached(1), "the first block is decided");
+        network.await(INTERVAL.multipliedBy(2), () -> network.reached(1), "the first block is decided");
         height = network.height() + 1;
         submit(network.node(0), treasury.pay(1, PAYMENTS + 1));
         network.run(Duration.ofSeconds(1));
@@ -58,9 +59,7 @@ class ManyPaymentsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void aTimeoutInAPauseCausesNoNilVote(int pause) {
-        NodeTimer timeout =
-                new NodeTimer.Consensus(
-                        new ConsensusTimeout(height, 0, ConsensusTimeout.Kind.PROPOSE));
+        NodeTimer timeout = new NodeTimer.Consensus(new ConsensusTimeout(height, 0, ConsensusTimeout.Kind.PROPOSE));
         atPause =
                 (node, count) -> {
                     if (count == pause) {
@@ -74,9 +73,7 @@ class ManyPaymentsTest {
     @Test
     void aNodeThatFindsTheVotesQueuedBehindTheProposalDownloadsNothing() {
         VirtualNode late = network.leader(1);
-        network.run(
-                Duration.between(network.now(), network.genesis().slotTime(height))
-                        .minusMillis(100));
+        network.run(Duration.between(network.now(), network.genesis().slotTime(height)).minusMillis(100));
         late.slowDisk(Duration.ofSeconds(2));
         submit(late, treasury.pay(1, 1));
 
@@ -95,16 +92,14 @@ class ManyPaymentsTest {
                 int count = pauses.merge(node, 1, Integer::sum);
                 network.after(Duration.ZERO, () -> atPause.accept(node, count));
             }
-            case NodeAction.Send(_, ExtensionMessage.GetBlockProposal _),
-                    NodeReport.SyncStarted _ ->
+            case NodeAction.Send(_, ExtensionMessage.GetBlockProposal _), NodeReport.SyncStarted _ ->
                     downloads.add(effect);
             default -> {}
         }
     }
 
     private CertifiedBlock awaitBlock() {
-        network.await(
-                INTERVAL.multipliedBy(2), () -> network.reached(height), "the block is decided");
+        network.await(INTERVAL.multipliedBy(2), () -> network.reached(height), "the block is decided");
         CertifiedBlock block = network.node(0).block(height).orElseThrow();
         assertThat(block.block().transactions()).hasSizeGreaterThan(PAYMENTS);
         return block;

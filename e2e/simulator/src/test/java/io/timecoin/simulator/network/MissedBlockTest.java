@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A node that casts no votes gets no certificate in reply, and must not wait ten minutes for the block after the one that it missed. */
+/**
+ * A node that casts no votes gets no certificate in reply, and must not wait ten minutes for the block after the one
+ * that it missed.
+ */
 class MissedBlockTest {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -36,8 +39,7 @@ class MissedBlockTest {
         node.crash();
         simulation.loseDisk(node);
         network.start(node);
-        network.await(
-                SOON, () -> node.disk().load().finality().abstainsThrough() > 0, "it abstains");
+        network.await(SOON, () -> node.disk().load().finality().abstainsThrough() > 0, "it abstains");
 
         missAndFetchTheSecondBlock(node);
     }

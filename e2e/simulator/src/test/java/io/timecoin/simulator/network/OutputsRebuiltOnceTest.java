@@ -64,9 +64,7 @@ class OutputsRebuiltOnceTest {
                 .contains(
                         new NodeReport.Halted(
                                 "the chain uses rule set %d, but this release supports only up to %d: upgrade the node; its peers run 3.0.0"
-                                        .formatted(
-                                                RuleSet.NEWEST.number() + 1,
-                                                RuleSet.NEWEST.number())));
+                                        .formatted(RuleSet.NEWEST.number() + 1, RuleSet.NEWEST.number())));
         assertThat(network.node(0).height()).isZero();
     }
 }

@@ -27,8 +27,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A node that syncs past the height that it is deciding must abandon that height. Otherwise it cannot commit the decision and halts
- * permanently. Found by the random fault scenario with seed 730.
+ * A node that syncs past the height that it is deciding must abandon that height. Otherwise it cannot commit the
+ * decision and halts permanently. Found by the random fault scenario with seed 730.
  */
 class OvertakenHeightTest {
     private static final int MISSED = 10;
@@ -52,15 +52,13 @@ class OvertakenHeightTest {
 
         assertThat(late.height()).isEqualTo(open + MISSED / 2);
         network.heal();
-        assertThat(network.runUntil(() -> network.reached(network.due()), Duration.ofSeconds(10)))
-                .isTrue();
+        assertThat(network.runUntil(() -> network.reached(network.due()), Duration.ofSeconds(10))).isTrue();
     }
 
     private void tell(Message message) {
         late.deliver(
                 new NodeEvent.Peers(
-                        new PeerEvent.MessageReceived(
-                                network.links().connection(late, peer).orElseThrow(), message)));
+                        new PeerEvent.MessageReceived(network.links().connection(late, peer).orElseThrow(), message)));
     }
 
     private CertifiedBlock block(long height) {
@@ -80,19 +78,11 @@ class OvertakenHeightTest {
                 leader.publicKey(),
                 leader.sign(
                         SignedBytes.proposal(
-                                network.genesis().hash(),
-                                height,
-                                round,
-                                certified.block(),
-                                OptionalInt.empty())));
+                                network.genesis().hash(), height, round, certified.block(), OptionalInt.empty())));
     }
 
     private Signer leader(long height, int round) {
-        var key =
-                network.genesis()
-                        .memberSet()
-                        .leader(block(height - 1).block().hash(), height, round)
-                        .publicKey();
+        var key = network.genesis().memberSet().leader(block(height - 1).block().hash(), height, round).publicKey();
         return network.nodes().stream()
                 .map(VirtualNode::signer)
                 .filter(signer -> signer.publicKey().equals(key))
@@ -103,26 +93,19 @@ class OvertakenHeightTest {
     private ChainStatus statusOf(long height) {
         CertifiedBlock head = block(height);
         return new ChainStatus(
-                height,
-                head.block().hash(),
-                Optional.of(ConsensusWire.toWire(head.certificate())),
-                Optional.empty());
+                height, head.block().hash(), Optional.of(ConsensusWire.toWire(head.certificate())), Optional.empty());
     }
 
     private CertifiedBlocks blocks(long first, long last) {
         return new CertifiedBlocks(
                 LongStream.rangeClosed(first, last)
                         .mapToObj(this::block)
-                        .map(block ->
-                                new CertifiedBlockData(
-                                        block.block(), ConsensusWire.toWire(block.certificate())))
+                        .map(block -> new CertifiedBlockData(block.block(), ConsensusWire.toWire(block.certificate())))
                         .toList());
     }
 
     private static List<Vote> precommits(CommitCertificate certificate) {
-        return certificate.signatures().stream()
-                .map(signed -> precommit(certificate, signed))
-                .toList();
+        return certificate.signatures().stream().map(signed -> precommit(certificate, signed)).toList();
     }
 
     private static Vote precommit(CommitCertificate certificate, CommitSignature signed) {

@@ -83,9 +83,7 @@ class PlantedFaultsTest {
     }
 
     private static Stream<String> violations(Consumer<Simulation> script) {
-        return LongStream.rangeClosed(1, SEEDS)
-                .boxed()
-                .flatMap(seed -> violation(script, seed).stream());
+        return LongStream.rangeClosed(1, SEEDS).boxed().flatMap(seed -> violation(script, seed).stream());
     }
 
     private static Optional<String> violation(Consumer<Simulation> script, long seed) {

@@ -50,8 +50,7 @@ class PresenceTest {
         network.run(SETTLED);
         network.conditions().disconnectPairwise(Set.of());
         network.heal();
-        simulation.within(
-                network, SETTLED, () -> observer.status().peers().size() == 3, "all are connected");
+        simulation.within(network, SETTLED, () -> observer.status().peers().size() == 3, "all are connected");
 
         network.node(1).crash();
         network.node(2).crash();
@@ -96,10 +95,7 @@ class PresenceTest {
         leader.crash();
         network.start(leader);
         simulation.within(
-                network,
-                network.blockInterval().plus(SETTLED),
-                () -> network.reached(next),
-                "the next block");
+                network, network.blockInterval().plus(SETTLED), () -> network.reached(next), "the next block");
 
         assertThat(leader.block(next).orElseThrow().certificate().round()).isZero();
     }

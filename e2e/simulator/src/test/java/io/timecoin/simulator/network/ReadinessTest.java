@@ -22,9 +22,7 @@ class ReadinessTest {
         network.run(SOON);
 
         assertThat(readiness(network.node(0)))
-                .isEqualTo(
-                        new Readiness(
-                                false, "is connected with 0 other masternodes of 4, and needs 2"));
+                .isEqualTo(new Readiness(false, "is connected with 0 other masternodes of 4, and needs 2"));
 
         network.start(network.node(1));
         network.start(network.node(2));

@@ -11,12 +11,14 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A voter has missed a rewind, and its signing record holds a vote of the dropped branch (consensus.md, Persist before send). */
+/**
+ * A voter has missed a rewind, and its signing record holds a vote of the dropped branch (consensus.md, Persist before
+ * send).
+ */
 class RecordOfDroppedBranchTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 
-    private final VirtualNetwork network =
-            new VirtualNetwork(4, 1, (_, _) -> {}, AdmissionRule.CLOSED, List.of());
+    private final VirtualNetwork network = new VirtualNetwork(4, 1, (_, _) -> {}, AdmissionRule.CLOSED, List.of());
     private final VirtualNode missed = network.node(0);
     private final VirtualNode silent = network.node(3);
     private final List<VirtualNode> rewound = network.nodes().subList(1, 4);
@@ -31,10 +33,7 @@ class RecordOfDroppedBranchTest {
         backup = silent.disk().snapshot();
         network.await(SOON, () -> network.reached(8), "blocks to drop");
         rewound.forEach(VirtualNode::crash);
-        network.await(
-                SOON,
-                () -> record().height() > missed.height() && !record().votes().isEmpty(),
-                "it votes alone");
+        network.await(SOON, () -> record().height() > missed.height() && !record().votes().isEmpty(), "it votes alone");
         missed.crash();
         recorded = record().height();
         rewound.forEach(this::rewind);
@@ -48,8 +47,7 @@ class RecordOfDroppedBranchTest {
 
         assertThat(missed.height()).isEqualTo(recorded - 1);
         assertThat(missed.status().readiness().ready()).isFalse();
-        assertThat(missed.status().readiness().reason())
-                .contains("signs again after height " + recorded);
+        assertThat(missed.status().readiness().reason()).contains("signs again after height " + recorded);
         network.conditions().stopDropping();
         network.await(SOON, () -> network.reached(recorded + 1), "the others continue");
         silent.crash();
@@ -79,9 +77,7 @@ class RecordOfDroppedBranchTest {
     private void haltBelowTheRecordedHeight() {
         network.conditions()
                 .drop((from, _, message) ->
-                        from == silent
-                                && message instanceof BlockVote vote
-                                && vote.height() >= recorded);
+                        from == silent && message instanceof BlockVote vote && vote.height() >= recorded);
         rewound.forEach(network::start);
         network.await(SOON, () -> silent.height() >= recorded - 1, "the new branch");
         network.start(missed);

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ReportRequestsTest {
     private final Simulation simulation = new Simulation(1, List.of((_, effect) -> count(effect)));
-    private final VirtualNetwork network =
-            simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+    private final VirtualNetwork network = simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
     private int reports;
 
     @Test
@@ -28,10 +27,8 @@ class ReportRequestsTest {
         network.startAll();
         network.run(Duration.ofSeconds(4));
         Spender spender = new Spender(network, simulation.random(), false);
-        SimulatedRegistrar registrar =
-                new SimulatedRegistrar(network, simulation.random(), spender);
-        VirtualNode newcomer =
-                MembershipScenarios.join(simulation, network, registrar, "masternode 4");
+        SimulatedRegistrar registrar = new SimulatedRegistrar(network, simulation.random(), spender);
+        VirtualNode newcomer = MembershipScenarios.join(simulation, network, registrar, "masternode 4");
         network.run(Duration.ofSeconds(10));
 
         assertThat(answersToFiftyRequestsOf(unknownPeer)).isZero();

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With the default settings, voters that start together connect promptly, and then stay connected. Times are virtual. */
+/**
+ * With the default settings, voters that start together connect promptly, and then stay connected. Times are virtual.
+ */
 class RestartedWaveTest {
     private static final Duration PROMPT = Duration.ofSeconds(1);
 
@@ -32,8 +34,7 @@ class RestartedWaveTest {
     }
 
     private static void startAndRestart(long seed, int size) {
-        VirtualNetwork network =
-                new Simulation(seed, List.of()).network(size, Duration.ofMinutes(10), List.of());
+        VirtualNetwork network = new Simulation(seed, List.of()).network(size, Duration.ofMinutes(10), List.of());
         network.nodes().forEach(node -> node.config().configure(PeerSettings.defaults()));
         network.startAll();
         assertMeshFormsAndStays(network);

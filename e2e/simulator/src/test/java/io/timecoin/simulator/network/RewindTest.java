@@ -43,12 +43,7 @@ class RewindTest {
     private final List<NodeReport> reports = new ArrayList<>();
     private final VirtualNetwork network =
             new VirtualNetwork(
-                    4,
-                    VirtualNetwork.BLOCK_INTERVAL,
-                    1,
-                    this::observe,
-                    AdmissionRule.CLOSED,
-                    Treasury.allocations());
+                    4, VirtualNetwork.BLOCK_INTERVAL, 1, this::observe, AdmissionRule.CLOSED, Treasury.allocations());
     private final List<VirtualNode> voters = List.copyOf(network.nodes());
     private final VirtualNode first = voters.getFirst();
     private final VirtualNode last = voters.getLast();
@@ -112,8 +107,7 @@ class RewindTest {
         confirmAndProve(dropped);
         Branch old = branch(first);
         for (long height = backup.head().height() + 1; height <= first.height(); height++) {
-            consensusMessages.add(
-                    ConsensusWire.toWire(first.block(height).orElseThrow().certificate()));
+            consensusMessages.add(ConsensusWire.toWire(first.block(height).orElseThrow().certificate()));
         }
         List<Message> replayed = List.copyOf(consensusMessages);
         rewind(voters);
@@ -121,17 +115,14 @@ class RewindTest {
         network.startAll();
 
         for (int step = 0; step < 100; step++) {
-            voters.subList(0, 3)
-                    .forEach(voter -> replayed.forEach(message -> send(last, voter, message)));
+            voters.subList(0, 3).forEach(voter -> replayed.forEach(message -> send(last, voter, message)));
             network.run(Duration.ofMillis(step < 80 ? 5 : 200));
         }
 
         awaitNewBranch(voters.subList(0, 3));
         assertThat(branch(first).firstSet()).isGreaterThan(old.firstSet());
         assertThat(reports)
-                .noneMatch(report ->
-                        report instanceof NodeReport.Halted
-                                || report instanceof NodeReport.EvidenceFound);
+                .noneMatch(report -> report instanceof NodeReport.Halted || report instanceof NodeReport.EvidenceFound);
         first.deliver(new NodeEvent.Submitted(0, conflicting));
         awaitInBlock(conflicting);
     }
@@ -144,8 +135,7 @@ class RewindTest {
         network.run(Duration.ofSeconds(10));
         full.deliver(new NodeEvent.Submitted(0, dropped));
         network.await(SOON, () -> full.disk().certified().contains(dropped.txid()), "it is final");
-        network.conditions()
-                .drop((from, _, message) -> from == full && message instanceof FinalityProofs);
+        network.conditions().drop((from, _, message) -> from == full && message instanceof FinalityProofs);
         rewind(voters);
 
         network.start(first);
@@ -157,9 +147,7 @@ class RewindTest {
         network.await(SOON, () -> full.status().readiness().conflicts(), "it learns of the rewind");
         voters.subList(1, 4).forEach(VirtualNode::crash);
         network.run(SOON);
-        assertThat(full.status().readiness().conflicts())
-                .as("after it has lost its voters")
-                .isTrue();
+        assertThat(full.status().readiness().conflicts()).as("after it has lost its voters").isTrue();
         assertThat(full.core().finality().contents().pending()).isEmpty();
         assertThat(full.core().finality().contents().certificate(dropped.txid())).isEmpty();
 
@@ -194,9 +182,7 @@ class RewindTest {
         first.deliver(new NodeEvent.Submitted(0, conflicting));
         awaitInBlock(conflicting);
         network.await(
-                SOON,
-                () -> fresh.disk().transactions().contains(conflicting.txid()),
-                "the new node has the payment");
+                SOON, () -> fresh.disk().transactions().contains(conflicting.txid()), "the new node has the payment");
 
         MembershipProof proof = new MembershipProof(network.genesis(), network.keys());
         CertifiedBlock head = first.block(first.height()).orElseThrow();
@@ -237,8 +223,7 @@ class RewindTest {
                 SOON,
                 () ->
                         voters.subList(0, 3).stream()
-                                .allMatch(voter ->
-                                        voter.disk().record().orElseThrow().locked().isPresent()),
+                                .allMatch(voter -> voter.disk().record().orElseThrow().locked().isPresent()),
                 "they are locked");
         voters.get(2).crash();
         network.run(SOON);
@@ -331,9 +316,7 @@ class RewindTest {
         rewind(voters);
         voters.subList(1, 4).forEach(network::start);
         network.run(SOON);
-        network.conditions()
-                .drop((from, to, message) ->
-                        to == first && from != last && message instanceof ChainStatus);
+        network.conditions().drop((from, to, message) -> to == first && from != last && message instanceof ChainStatus);
 
         network.start(first);
         network.run(SOON);
@@ -358,13 +341,9 @@ class RewindTest {
                                     new ChainStatus(
                                             earlier.height(),
                                             earlier.block().hash(),
-                                            Optional.of(
-                                                    ConsensusWire.toWire(earlier.certificate())),
+                                            Optional.of(ConsensusWire.toWire(earlier.certificate())),
                                             Optional.of(Long.MAX_VALUE),
-                                            Optional.of(
-                                                    new Branch(
-                                                            earlier.height(),
-                                                            network.now().toEpochMilli())),
+                                            Optional.of(new Branch(earlier.height(), network.now().toEpochMilli())),
                                             Optional.empty()));
                     case ConsensusMessage _ -> List.of();
                     case Message other -> List.of(other);
@@ -401,9 +380,7 @@ class RewindTest {
         rewind(voters);
         network.startAll();
         network.await(
-                SOON,
-                () -> voters.stream().allMatch(voter -> branch(voter).isRewound()),
-                "they have the rewind block");
+                SOON, () -> voters.stream().allMatch(voter -> branch(voter).isRewound()), "they have the rewind block");
 
         voters.subList(0, 3).forEach(voter -> send(last, voter, status));
         network.run(Duration.ofMillis(50));
@@ -449,12 +426,7 @@ class RewindTest {
         network.run(Duration.ofSeconds(6));
         first.crash();
         first.disk()
-                .write(
-                        List.of(
-                                new Write.SaveRewind(
-                                        Optional.of(
-                                                PendingRewind.declaredAt(
-                                                        backup.head().height())))));
+                .write(List.of(new Write.SaveRewind(Optional.of(PendingRewind.declaredAt(backup.head().height())))));
 
         network.start(first);
         network.run(Duration.ofMillis(1));
@@ -472,16 +444,13 @@ class RewindTest {
     }
 
     private void send(VirtualNode from, VirtualNode to, Message message) {
-        network.links()
-                .connection(from, to)
-                .ifPresent(connection -> network.links().send(from, connection, message));
+        network.links().connection(from, to).ifPresent(connection -> network.links().send(from, connection, message));
     }
 
     private Message confirmAndProve(Transaction payment) {
         first.deliver(new NodeEvent.Submitted(0, payment));
         awaitInBlock(payment);
-        return new FinalityProofs(
-                List.of(FinalityWire.toWire(payment, Optional.of(certificate(payment)))));
+        return new FinalityProofs(List.of(FinalityWire.toWire(payment, Optional.of(certificate(payment)))));
     }
 
     private FinalityCertificate certificate(Transaction payment) {
@@ -498,10 +467,7 @@ class RewindTest {
     }
 
     private void awaitInBlock(Transaction payment) {
-        network.await(
-                SOON,
-                () -> first.disk().transactions().contains(payment.txid()),
-                "the payment is in a block");
+        network.await(SOON, () -> first.disk().transactions().contains(payment.txid()), "the payment is in a block");
     }
 
     private void awaitNewBranch(List<VirtualNode> nodes) {

@@ -10,7 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A voter sees its own signature in the certificate of the next block, but does not get that block (consensus.md, Withheld blocks). */
+/**
+ * A voter sees its own signature in the certificate of the next block, but does not get that block (consensus.md,
+ * Withheld blocks).
+ */
 class ShownOwnSignatureTest {
     private static final Duration INTERVAL = Duration.ofMinutes(2);
     private static final Duration SEVERAL_TIMEOUTS = Duration.ofSeconds(30);
@@ -42,9 +45,7 @@ class ShownOwnSignatureTest {
         voter.disk().putBack(before);
         network.conditions()
                 .drop((_, to, message) ->
-                        to == voter
-                                && (message instanceof CertifiedBlocks
-                                        || message instanceof BlockResponse));
+                        to == voter && (message instanceof CertifiedBlocks || message instanceof BlockResponse));
 
         network.start(voter);
         network.run(SEVERAL_TIMEOUTS);

@@ -31,8 +31,7 @@ class SlowBlocksTest {
 
     @ParameterizedTest
     @CsvSource({"PT3M50S, PT8M50S", "PT4M10S, PT10M"})
-    void withOneDownAnotherStopsAfterFiveMinutesUnlessABlockIsDueWithinAMinute(
-            Duration toldAt, Duration stopsAt) {
+    void withOneDownAnotherStopsAfterFiveMinutesUnlessABlockIsDueWithinAMinute(Duration toldAt, Duration stopsAt) {
         runUntil(2, toldAt);
         network.node(3).crash();
 
@@ -114,11 +113,7 @@ class SlowBlocksTest {
 
         network.heal();
 
-        simulation.within(
-                network,
-                SOON,
-                () -> network.reached(2) && isReady(network.node(0)),
-                "it has the block");
+        simulation.within(network, SOON, () -> network.reached(2) && isReady(network.node(0)), "it has the block");
     }
 
     @Test
@@ -151,10 +146,8 @@ class SlowBlocksTest {
 
     @ParameterizedTest
     @CsvSource({"PT8M, true", "PT11M, false"})
-    void theNextRuleSetBeginsWithTheFirstBlockAfterAllHaveAgreed(
-            Duration agreeAfter, boolean begun) {
-        network.nodes()
-                .forEach(node -> node.config().configure(RuleSettings.agreeingAfter(agreeAfter)));
+    void theNextRuleSetBeginsWithTheFirstBlockAfterAllHaveAgreed(Duration agreeAfter, boolean begun) {
+        network.nodes().forEach(node -> node.config().configure(RuleSettings.agreeingAfter(agreeAfter)));
 
         runUntil(2, SOON);
 
@@ -166,9 +159,7 @@ class SlowBlocksTest {
         if (network.up().isEmpty()) {
             network.startAll();
         }
-        network.run(
-                Duration.between(
-                        network.now(), network.genesis().slotTime(height).plus(afterSlot)));
+        network.run(Duration.between(network.now(), network.genesis().slotTime(height).plus(afterSlot)));
     }
 
     private static boolean isReady(VirtualNode node) {

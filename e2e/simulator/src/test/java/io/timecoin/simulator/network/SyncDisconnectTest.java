@@ -48,9 +48,6 @@ class SyncDisconnectTest {
                     assertThat(loss.reason()).isEqualTo(CloseReason.BAD_BLOCKS);
                     assertThat(loss.detail()).contains("sent none of the blocks");
                 });
-        network.await(
-                Duration.ofSeconds(10),
-                () -> victim.status().peers().size() == 3,
-                "the peer is connected again");
+        network.await(Duration.ofSeconds(10), () -> victim.status().peers().size() == 3, "the peer is connected again");
     }
 }

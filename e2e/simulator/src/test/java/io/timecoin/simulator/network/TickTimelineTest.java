@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A simulated tick takes its CPU and disk time, although the event loop runs it at one instant. */
 class TickTimelineTest {
-    private final VirtualNetwork network =
-            new VirtualNetwork(4, 1, (_, _) -> {}, AdmissionRule.CLOSED, List.of());
+    private final VirtualNetwork network = new VirtualNetwork(4, 1, (_, _) -> {}, AdmissionRule.CLOSED, List.of());
     private final VirtualNode node = network.node(0);
     private final TickTimeline timeline = new TickTimeline(node, network.time());
     private final Instant start = network.now();

@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Consensus timers are never cancelled, so most of them are stale when they fire. Only those that end a wait count as timeouts. */
+/**
+ * Consensus timers are never cancelled, so most of them are stale when they fire. Only those that end a wait count as
+ * timeouts.
+ */
 class TimeoutReportsTest {
     private static final Duration SOME_BLOCKS = VirtualNetwork.BLOCK_INTERVAL.multipliedBy(5);
 
     private final List<ConsensusTimeout.Kind> reported = new ArrayList<>();
-    private final VirtualNetwork network =
-            new Simulation(1, List.of((_, effect) -> keep(effect))).network(4);
+    private final VirtualNetwork network = new Simulation(1, List.of((_, effect) -> keep(effect))).network(4);
 
     private void keep(NodeEffect effect) {
         if (effect instanceof NodeReport.TimedOut(var timeout)) {

@@ -57,9 +57,7 @@ class UndecidedHeightTest {
         return switch (message) {
             case BlockProposal proposal -> proposal.round() == 0;
             case BlockVote vote ->
-                    vote.extension()
-                            .filter(of -> of.round() == 1 && of.phase() == VotePhase.PRECOMMIT)
-                            .isPresent();
+                    vote.extension().filter(of -> of.round() == 1 && of.phase() == VotePhase.PRECOMMIT).isPresent();
             default -> false;
         };
     }

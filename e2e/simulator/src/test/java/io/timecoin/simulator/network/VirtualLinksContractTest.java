@@ -53,13 +53,10 @@ class VirtualLinksContractTest extends TransportContract {
         public void perform(NodeAction.NetworkAction action) {
             switch (action) {
                 case NodeAction.Dial(PeerAddress to) -> network.dial(host, to);
-                case NodeAction.Send(var to, var message) ->
-                        to.forEach(id -> network.links.send(host, id, message));
-                case NodeAction.HandshakeDone(var id, _, var encoding) ->
-                        network.links.handshakeDone(id, encoding);
+                case NodeAction.Send(var to, var message) -> to.forEach(id -> network.links.send(host, id, message));
+                case NodeAction.HandshakeDone(var id, _, var encoding) -> network.links.handshakeDone(id, encoding);
                 case NodeAction.Close(var id, _, _) -> network.links.close(id);
-                case NodeAction.Encrypt _ ->
-                        throw new AssertionError("encryption is not simulated");
+                case NodeAction.Encrypt _ -> throw new AssertionError("encryption is not simulated");
             }
         }
 

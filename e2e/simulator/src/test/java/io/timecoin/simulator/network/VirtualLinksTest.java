@@ -77,16 +77,12 @@ class VirtualLinksTest {
                             pair.network.links.beginOutage();
                             pair.network.links.send(
                                     pair.dialer,
-                                    pair.network
-                                            .links
-                                            .connection(pair.dialer, pair.acceptor)
-                                            .orElseThrow(),
+                                    pair.network.links.connection(pair.dialer, pair.acceptor).orElseThrow(),
                                     PING);
                             pair.network.time.run(Duration.ofSeconds(seconds));
                             pair.network.conditions.partition(List.of());
                             pair.network.links.resume();
-                            return pair.count(pair.dialer, PathLost.class)
-                                    + pair.count(pair.acceptor, PathLost.class);
+                            return pair.count(pair.dialer, PathLost.class) + pair.count(pair.acceptor, PathLost.class);
                         }))
                 .containsOnly(2L);
     }
@@ -95,8 +91,7 @@ class VirtualLinksTest {
     void theDialerMayHearOfAConnectionBeforeTheAcceptor() {
         assertThat(
                         outcomes(pair -> {
-                            pair.network.time.runUntil(
-                                    () -> !pair.dialer.events.isEmpty(), Duration.ofSeconds(1));
+                            pair.network.time.runUntil(() -> !pair.dialer.events.isEmpty(), Duration.ofSeconds(1));
                             return pair.acceptor.events.isEmpty();
                         }))
                 .containsOnly(true, false);
@@ -108,10 +103,7 @@ class VirtualLinksTest {
                         outcomes(pair -> {
                             pair.send(PING, 1);
                             pair.network.links.close(
-                                    pair.network
-                                            .links
-                                            .connection(pair.acceptor, pair.dialer)
-                                            .orElseThrow());
+                                    pair.network.links.connection(pair.acceptor, pair.dialer).orElseThrow());
                             return pair.count(pair.acceptor, MessageReceived.class);
                         }))
                 .containsOnly(0L, 1L);

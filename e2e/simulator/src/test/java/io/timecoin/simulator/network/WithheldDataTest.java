@@ -75,9 +75,7 @@ class WithheldDataTest {
                 () -> network.reached(network.height()) && !lacking.contains(network.nextLeader()),
                 "another voter leads");
         long height = network.height() + 1;
-        network.conditions()
-                .drop((_, to, message) ->
-                        lacking.contains(to) && message instanceof TransactionApprovals);
+        network.conditions().drop((_, to, message) -> lacking.contains(to) && message instanceof TransactionApprovals);
         Transaction payment = new Treasury(network).pay(1, 1);
         network.node(0).deliver(new NodeEvent.Submitted(0, payment));
 
@@ -96,25 +94,19 @@ class WithheldDataTest {
                 .drop((_, to, message) ->
                         isVote(message, 0, VotePhase.PRECOMMIT)
                                 || (to.equals(victim)
-                                        && (message instanceof BlockProposal
-                                                || message instanceof BlockResponse)));
-        network.await(
-                INTERVAL.multipliedBy(2),
-                () -> !askedForBlock.isEmpty(),
-                "a request for the block");
+                                        && (message instanceof BlockProposal || message instanceof BlockResponse)));
+        network.await(INTERVAL.multipliedBy(2), () -> !askedForBlock.isEmpty(), "a request for the block");
         Block genuine = proposed.getFirst();
         Transaction notFinal = new Treasury(network).pay(1, 1);
         Block forged =
                 new Block(
                         genuine.header(),
-                        Stream.concat(genuine.transactions().stream(), Stream.of(notFinal))
-                                .toList(),
+                        Stream.concat(genuine.transactions().stream(), Stream.of(notFinal)).toList(),
                         genuine.masternodeRewards());
 
         victim.deliver(
                 new NodeEvent.Peers(
-                        new PeerEvent.MessageReceived(
-                                askedForBlock.getFirst(), new BlockResponse(forged))));
+                        new PeerEvent.MessageReceived(askedForBlock.getFirst(), new BlockResponse(forged))));
         network.run(Duration.ofSeconds(2));
 
         assertThat(askedForBlock).hasSizeGreaterThan(1);
@@ -133,9 +125,7 @@ class WithheldDataTest {
 
     private static boolean isVote(Message message, int round, VotePhase phase) {
         return message instanceof BlockVote vote
-                && vote.extension()
-                        .filter(of -> of.round() == round && of.phase() == phase)
-                        .isPresent();
+                && vote.extension().filter(of -> of.round() == round && of.phase() == phase).isPresent();
     }
 
     private void note(NodeEffect effect) {

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A faulty voter of four alone has the next block, and the three honest ones must decide it again (consensus.md, Withheld blocks). */
+/**
+ * A faulty voter of four alone has the next block, and the three honest ones must decide it again (consensus.md,
+ * Withheld blocks).
+ */
 class WithheldHeadTest {
     private static final Duration SOON = Duration.ofSeconds(40);
 
@@ -51,16 +54,14 @@ class WithheldHeadTest {
         network.nodes().subList(0, 3).forEach(network::start);
         long kept = keepNextBlock();
         network.conditions()
-                .drop((from, to, message) ->
-                        from == network.node(1) && to == away && message instanceof ChainStatus);
+                .drop((from, to, message) -> from == network.node(1) && to == away && message instanceof ChainStatus);
 
         network.start(away);
         network.run(SOON);
 
         assertThat(away.disk().record()).isEmpty();
         assertThat(away.status().readiness().ready()).isFalse();
-        assertThat(away.status().readiness().reason())
-                .startsWith("does not vote on the overdue block " + kept);
+        assertThat(away.status().readiness().reason()).startsWith("does not vote on the overdue block " + kept);
     }
 
     private long keepNextBlock() {
@@ -68,8 +69,7 @@ class WithheldHeadTest {
         withholder.keep(
                 kept,
                 Withholder.Excuse.PRUNED,
-                connection ->
-                        network.links().connection(faulty, away).equals(Optional.of(connection)));
+                connection -> network.links().connection(faulty, away).equals(Optional.of(connection)));
         network.await(SOON, () -> faulty.height() == kept, "the faulty voter has the block");
         assertThat(network.node(1).height()).isLessThan(kept);
         return kept;

@@ -44,8 +44,7 @@ class WrongBranchTest {
 
         rewind(voters, backup, full);
 
-        network.poll(
-                SOON.multipliedBy(4), () -> full.status().readiness().conflicts(), "it notices");
+        network.poll(SOON.multipliedBy(4), () -> full.status().readiness().conflicts(), "it notices");
     }
 
     @Test
@@ -67,8 +66,7 @@ class WrongBranchTest {
 
     @Test
     void aNodeWithTheBlocksOfARehearsalIsNotReadyUntilItIsResynced() {
-        VirtualNetwork network =
-                new VirtualNetwork(4, 1, this::note, AdmissionRule.CLOSED, List.of());
+        VirtualNetwork network = new VirtualNetwork(4, 1, this::note, AdmissionRule.CLOSED, List.of());
         List<VirtualNode> voters = network.nodes();
         VirtualNode restored = voters.getLast();
         restored.exemptFromLiveness();
@@ -154,8 +152,7 @@ class WrongBranchTest {
     }
 
     private void note(VirtualNode node, NodeEffect effect) {
-        if (node.address().host().equals("node-4")
-                && effect instanceof NodeAction.Send(_, Message message)) {
+        if (node.address().host().equals("node-4") && effect instanceof NodeAction.Send(_, Message message)) {
             sentByFull.add(message);
         }
     }

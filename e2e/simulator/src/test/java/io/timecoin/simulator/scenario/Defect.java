@@ -18,13 +18,7 @@ public record Defect(
         String violation,
         int firstSeed) {
     /** Creates a defect for which the search starts at seed 1. */
-    public Defect(
-            String name,
-            String type,
-            String methods,
-            Mutation mutation,
-            Scenario scenario,
-            String violation) {
+    public Defect(String name, String type, String methods, Mutation mutation, Scenario scenario, String violation) {
         this(name, type, methods, mutation, scenario, violation, 1);
     }
 

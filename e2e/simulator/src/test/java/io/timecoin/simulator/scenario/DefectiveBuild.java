@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Loads a second copy of the project's classes with defects planted in their bytecode, so that production code needs no switches.
- * A defect is active only while its scenario runs. All defects therefore share one copy, which is compiled to machine code once.
+ * Loads a second copy of the project's classes with defects planted in their bytecode, so that production code needs no
+ * switches. A defect is active only while its scenario runs. All defects therefore share one copy, which is compiled to
+ * machine code once.
  */
 public final class DefectiveBuild extends ClassLoader {
     private static final String PROJECT = "io.timecoin.";
@@ -54,31 +55,22 @@ public final class DefectiveBuild extends ClassLoader {
      * @return what the simulator printed for the first seed that failed
      * @throws IllegalArgumentException if the class has no such method or call
      */
-    public Optional<String> firstViolation(Defect defect, int seeds)
-            throws ReflectiveOperationException {
-        return firstViolation(
-                defect, LongStream.range(defect.firstSeed(), defect.firstSeed() + seeds));
+    public Optional<String> firstViolation(Defect defect, int seeds) throws ReflectiveOperationException {
+        return firstViolation(defect, LongStream.range(defect.firstSeed(), defect.firstSeed() + seeds));
     }
 
     /** The same with these seeds. */
-    Optional<String> firstViolation(Defect defect, LongStream seeds)
-            throws ReflectiveOperationException {
+    Optional<String> firstViolation(Defect defect, LongStream seeds) throws ReflectiveOperationException {
         loadClass(PROJECT + defect.type());
         if (!planted.contains(defect)) {
             throw new IllegalArgumentException("found no place for the defect " + defect);
         }
-        var run =
-                loadClass(Simulate.class.getName())
-                        .getMethod("run", String[].class, PrintStream.class);
+        var run = loadClass(Simulate.class.getName()).getMethod("run", String[].class, PrintStream.class);
         for (long seed : seeds.toArray()) {
-            String[] arguments = {
-                "--scenario", defect.scenario().commandName(), "--seed", String.valueOf(seed)
-            };
+            String[] arguments = {"--scenario", defect.scenario().commandName(), "--seed", String.valueOf(seed)};
             ByteArrayOutputStream printed = new ByteArrayOutputStream();
             PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-            if (!ScopedValue.where(ACTIVE, defect.name())
-                    .call(() -> run.invoke(null, arguments, out))
-                    .equals(0)) {
+            if (!ScopedValue.where(ACTIVE, defect.name()).call(() -> run.invoke(null, arguments, out)).equals(0)) {
                 return Optional.of(printed.toString(StandardCharsets.UTF_8));
             }
         }
@@ -98,8 +90,7 @@ public final class DefectiveBuild extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        try (InputStream original =
-                getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
+        try (InputStream original = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
             if (original == null) {
                 throw new ClassNotFoundException(name);
             }
@@ -118,14 +109,12 @@ public final class DefectiveBuild extends ClassLoader {
     private byte[] plant(Defect defect, byte[] bytes) {
         ClassFile files =
                 ClassFile.of(
-                        ClassFile.ClassHierarchyResolverOption.of(
-                                ClassHierarchyResolver.ofClassLoading(getParent())));
+                        ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofClassLoading(getParent())));
         ClassModel model = files.parse(bytes);
         return files.transformClass(
                 model,
                 ClassTransform.transformingMethodBodies(
-                        method -> method.methodName().stringValue().matches(changedMethods(defect)),
-                        mutation(defect)));
+                        method -> method.methodName().stringValue().matches(changedMethods(defect)), mutation(defect)));
     }
 
     private static String changedMethods(Defect defect) {
@@ -136,13 +125,10 @@ public final class DefectiveBuild extends ClassLoader {
 
     private CodeTransform mutation(Defect defect) {
         return switch (defect.mutation()) {
-            case Defect.Returns(Object result) ->
-                    startingWith(defect, code -> code.return_(pushResult(code, result)));
+            case Defect.Returns(Object result) -> startingWith(defect, code -> code.return_(pushResult(code, result)));
             case Defect.DoesNothing() -> startingWith(defect, CodeBuilder::return_);
-            case Defect.IgnoresArgument() ->
-                    startingWith(defect, code -> code.aconst_null().astore(1));
-            case Defect.CallReturns(String callee, Object result) ->
-                    replacingCalls(defect, callee, result);
+            case Defect.IgnoresArgument() -> startingWith(defect, code -> code.aconst_null().astore(1));
+            case Defect.CallReturns(String callee, Object result) -> replacingCalls(defect, callee, result);
         };
     }
 
@@ -166,10 +152,7 @@ public final class DefectiveBuild extends ClassLoader {
             code.with(element);
             if (element instanceof InvokeInstruction call && call.name().equalsString(callee)) {
                 boolean isWide = TypeKind.from(call.typeSymbol().returnType()).slotSize() == 2;
-                ifActive(
-                        code,
-                        defect,
-                        then -> pushResult(isWide ? then.pop2() : then.pop(), result));
+                ifActive(code, defect, then -> pushResult(isWide ? then.pop2() : then.pop(), result));
             }
         };
     }
@@ -191,9 +174,7 @@ public final class DefectiveBuild extends ClassLoader {
             return TypeKind.REFERENCE;
         }
         ConstantDesc constant =
-                result instanceof Boolean truth
-                        ? Integer.valueOf(truth ? 1 : 0)
-                        : (ConstantDesc) result;
+                result instanceof Boolean truth ? Integer.valueOf(truth ? 1 : 0) : (ConstantDesc) result;
         code.loadConstant(constant);
         return result instanceof Long ? TypeKind.LONG : TypeKind.INT;
     }

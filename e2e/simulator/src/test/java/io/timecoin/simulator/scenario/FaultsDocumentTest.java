@@ -20,8 +20,7 @@ class FaultsDocumentTest {
     private static final Path ROOT = Path.of("../..");
 
     /** Matches a class, a class and method, or an ellipsis and a method of the previously named class. */
-    private static final Pattern TEST =
-            Pattern.compile("`(?:(\\w+(?:Test|IT|Scenarios))|…)(?:\\.(\\w+))?(?: [^`]*)?`");
+    private static final Pattern TEST = Pattern.compile("`(?:(\\w+(?:Test|IT|Scenarios))|…)(?:\\.(\\w+))?(?: [^`]*)?`");
 
     private static final Pattern SCENARIO = Pattern.compile("\\[([A-Z_]{2,})]");
 
@@ -82,7 +81,6 @@ class FaultsDocumentTest {
                         .toList();
 
         assertThat(named)
-                .containsExactlyInAnyOrderElementsOf(
-                        Arrays.stream(Scenario.values()).map(Scenario::name).toList());
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(Scenario.values()).map(Scenario::name).toList());
     }
 }

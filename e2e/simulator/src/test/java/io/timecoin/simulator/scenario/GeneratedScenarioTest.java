@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Tests the generator: a run without violations means little unless it reaches rare situations and finds planted defects. */
+/**
+ * Tests the generator: a run without violations means little unless it reaches rare situations and finds planted
+ * defects.
+ */
 @Tag("nightly")
 class GeneratedScenarioTest {
     /** Several times what the rarest situation and the best hidden defect need. */
@@ -270,8 +273,7 @@ class GeneratedScenarioTest {
                                     "former voters' keys"),
                             Feature.FORMER_KEYS));
 
-    private static final DefectiveBuild BUILD =
-            new DefectiveBuild(DEFECTS.stream().map(Planted::defect).toList());
+    private static final DefectiveBuild BUILD = new DefectiveBuild(DEFECTS.stream().map(Planted::defect).toList());
 
     @Test
     void everyRareSituationIsReached() {
@@ -292,7 +294,6 @@ class GeneratedScenarioTest {
         Defect defect = planted.defect();
 
         assertThat(BUILD.firstViolation(defect, planted.seeds()))
-                .hasValueSatisfying(
-                        printed -> assertThat(printed).containsPattern(defect.violation()));
+                .hasValueSatisfying(printed -> assertThat(printed).containsPattern(defect.violation()));
     }
 }

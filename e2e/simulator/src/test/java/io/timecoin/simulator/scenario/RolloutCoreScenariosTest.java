@@ -33,10 +33,8 @@ class RolloutCoreScenariosTest {
     private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
 
-    private static final VirtualImage EARLY_1_0 =
-            VirtualImage.firstRelease(VirtualImage.Build.EARLY_1_0);
-    private static final VirtualImage LATE_1_0 =
-            VirtualImage.firstRelease(VirtualImage.Build.LATE_1_0);
+    private static final VirtualImage EARLY_1_0 = VirtualImage.firstRelease(VirtualImage.Build.EARLY_1_0);
+    private static final VirtualImage LATE_1_0 = VirtualImage.firstRelease(VirtualImage.Build.LATE_1_0);
 
     private final Simulation simulation = new Simulation(1, List.of());
 
@@ -98,8 +96,7 @@ class RolloutCoreScenariosTest {
     void peersOfTheFirstReleaseSeeTheProbeSoNoWaveWaitsForABlock() {
         Cluster cluster = new Cluster(4, TEN_MINUTES).running(LATE_1_0);
         // Without the wait for the first block, only heartbeats could make a wave wait.
-        cluster.operator.configure(
-                rollout -> rollout.withObject("/gates/blocks").put("when", "Final"));
+        cluster.operator.configure(rollout -> rollout.withObject("/gates/blocks").put("when", "Final"));
 
         assertThat(cluster.upgrade(NEXT)).isLessThan(Duration.ofMinutes(5));
     }
@@ -115,10 +112,8 @@ class RolloutCoreScenariosTest {
     @Test
     void wavesThatMustWaitForBlocksHaveTheTimeForThem() {
         Cluster cluster = new Cluster(4, Duration.ofMinutes(2));
-        cluster.operator.configure(rollout ->
-                rollout.put("progressDeadline", "1m")
-                        .withObject("/gates/blocks")
-                        .put("when", "EveryWave"));
+        cluster.operator.configure(
+                rollout -> rollout.put("progressDeadline", "1m").withObject("/gates/blocks").put("when", "EveryWave"));
 
         cluster.running(CURRENT).upgrade(NEXT);
     }
@@ -134,8 +129,7 @@ class RolloutCoreScenariosTest {
     @Test
     void theFinalGateCountsABlockThatCameDuringTheLastWave() {
         Cluster cluster = new Cluster(4, Duration.ofMinutes(2)).running(CURRENT);
-        cluster.operator.configure(
-                rollout -> rollout.withObject("/gates/handshakes").put("stableFor", "150s"));
+        cluster.operator.configure(rollout -> rollout.withObject("/gates/handshakes").put("stableFor", "150s"));
 
         cluster.upgrade(NEXT);
 
@@ -144,8 +138,7 @@ class RolloutCoreScenariosTest {
                         .map(node -> node.status().startedAt())
                         .max(Instant::compareTo)
                         .orElseThrow();
-        assertThat(cluster.network.genesis().slotTime(cluster.network.height() - 2))
-                .isBefore(lastStart);
+        assertThat(cluster.network.genesis().slotTime(cluster.network.height() - 2)).isBefore(lastStart);
     }
 
     @Test
@@ -174,24 +167,20 @@ class RolloutCoreScenariosTest {
 
     @Test
     void anImageThatApprovesNoPaymentsIsRolledBackBetweenTenMinuteBlocks() {
-        RolloutCoreScenarios.imageWithoutApprovals(
-                simulation, TEN_MINUTES, RolloutCoreScenariosTest::operatorOf);
+        RolloutCoreScenarios.imageWithoutApprovals(simulation, TEN_MINUTES, RolloutCoreScenariosTest::operatorOf);
     }
 
     /** The deadline falls between the two blocks that the blocks gate waits for. */
     @Test
     void anImageThatApprovesNoPaymentsIsNotBlamedForBlocksThatStillHaveTime() {
-        RolloutCoreScenarios.imageWithoutApprovals(
-                simulation, Duration.ofMinutes(1), VirtualOperator::new);
+        RolloutCoreScenarios.imageWithoutApprovals(simulation, Duration.ofMinutes(1), VirtualOperator::new);
     }
 
     @Test
     void anImageWithoutTheProbePassesIdleAndUnderTraffic() {
         Cluster cluster = new Cluster(4, TWO_SECONDS).running(LATE_1_0);
         cluster.upgrade(NEXT);
-        cluster.network.after(
-                Duration.ofSeconds(30),
-                new Spender(cluster.network, simulation.random(), false)::start);
+        cluster.network.after(Duration.ofSeconds(30), new Spender(cluster.network, simulation.random(), false)::start);
 
         cluster.upgrade(LATE_1_0);
     }
@@ -200,14 +189,12 @@ class RolloutCoreScenariosTest {
     void anImageThatHasRunHereAndLacksTheRulesInForceIsRefusedBeforeAnyRestart() {
         Cluster cluster = agreeingAtOnce().running(EARLY_1_0).running(NEXT);
         cluster.activateRules();
-        List<Integer> lives =
-                cluster.network.nodes().stream().map(VirtualNode::incarnation).toList();
+        List<Integer> lives = cluster.network.nodes().stream().map(VirtualNode::incarnation).toList();
 
         RolloutStatus ended = cluster.attempt(EARLY_1_0);
 
         assertThat(ended.step()).isEqualTo(RolloutStep.ROLLED_BACK);
-        assertThat(ended.failure())
-                .startsWith("time-node:1.0.0 knows rule sets up to 1 and would halt");
+        assertThat(ended.failure()).startsWith("time-node:1.0.0 knows rule sets up to 1 and would halt");
         assertThat(cluster.network.nodes()).extracting(VirtualNode::incarnation).isEqualTo(lives);
     }
 
@@ -235,10 +222,7 @@ class RolloutCoreScenariosTest {
 
     private Cluster agreeingAtOnce() {
         Cluster cluster = new Cluster(4, TWO_SECONDS);
-        cluster.network
-                .nodes()
-                .forEach(
-                        node -> node.config().configure(RuleSettings.agreeingAfter(Duration.ZERO)));
+        cluster.network.nodes().forEach(node -> node.config().configure(RuleSettings.agreeingAfter(Duration.ZERO)));
         return cluster;
     }
 }

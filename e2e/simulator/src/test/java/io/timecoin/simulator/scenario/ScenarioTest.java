@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs every scenario with one seed. Further seeds, such as those that once failed, are tagged slow. The system property
- * simulation.seeds raises the number of seeds.
+ * Runs every scenario with one seed. Further seeds, such as those that once failed, are tagged slow. The system
+ * property simulation.seeds raises the number of seeds.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class ScenarioTest {
@@ -52,8 +52,7 @@ class ScenarioTest {
                     Scenario.WORK_GROWS_WITH_THE_VOTERS);
 
     static Stream<Scenario> quick() {
-        return Stream.of(Scenario.values())
-                .filter(scenario -> !scenario.isLarge() && !SLOW.contains(scenario));
+        return Stream.of(Scenario.values()).filter(scenario -> !scenario.isLarge() && !SLOW.contains(scenario));
     }
 
     static Stream<Scenario> slow() {
@@ -105,13 +104,7 @@ class ScenarioTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(
             value = Scenario.class,
-            names = {
-                "RANDOM_FAULTS",
-                "RANDOM_FAULTS_AND_LIES",
-                "ASYNCHRONOUS",
-                "LOST_DISK",
-                "GENERATED"
-            })
+            names = {"RANDOM_FAULTS", "RANDOM_FAULTS_AND_LIES", "ASYNCHRONOUS", "LOST_DISK", "GENERATED"})
     @Tag("slow")
     void holdsWithFurtherSeeds(Scenario scenario) {
         for (long seed = 1_000; seed < 1_000 + 2L * SEEDS; seed++) {
@@ -122,13 +115,7 @@ class ScenarioTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(
             value = Scenario.class,
-            names = {
-                "EVERY_SLOT",
-                "RANDOM_FAULTS",
-                "RANDOM_FAULTS_AND_LIES",
-                "ASYNCHRONOUS",
-                "GENERATED"
-            })
+            names = {"EVERY_SLOT", "RANDOM_FAULTS", "RANDOM_FAULTS_AND_LIES", "ASYNCHRONOUS", "GENERATED"})
     @Tag("slow")
     void isTheSameWithTheSameSeed(Scenario scenario) {
         EffectDigest first = new EffectDigest();
@@ -151,7 +138,10 @@ class ScenarioTest {
         run(Scenario.MASTERNODES_COME_AND_GO, seed);
     }
 
-    /** Restarted masternodes waited for their own lock reports, and for one from a masternode that left before it signed anything. */
+    /**
+     * Restarted masternodes waited for their own lock reports, and for one from a masternode that left before it signed
+     * anything.
+     */
     @ParameterizedTest
     @ValueSource(longs = 940_120)
     @Tag("slow")

@@ -40,8 +40,7 @@ class ComposeIT {
     private static final String IMAGE = "time-node:1.6.0-containers";
 
     private static final String NEXT_IMAGE = "time-node:1.6.1-containers";
-    private static final List<String> MASTERNODES =
-            List.of("gold-0", "silver-0", "bronze-0", "free-0");
+    private static final List<String> MASTERNODES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
 
     /** The first address of the documented recovery phrase. */
     private static final String ACCOUNT = "TIME0sT2dGUBEDs4KUUwNGjsQYrKx4Uxvzb3f";
@@ -62,8 +61,7 @@ class ComposeIT {
                         folder.resolve("network.yaml"),
                         Files.readString(timenet.testnet()).replaceFirst("time-node:\\S+", IMAGE));
         String file = folder.resolve("compose.yaml").toString();
-        timenet.run("compose", manifest.toString(), "--output", file, "--port-base", "0")
-                .succeeded();
+        timenet.run("compose", manifest.toString(), "--output", file, "--port-base", "0").succeeded();
         compose.addAll(program);
         compose.addAll(List.of("--project-name", name, "--file", file));
         compose("up", "--detach");
@@ -72,10 +70,7 @@ class ComposeIT {
     /** The Docker Compose plugin, or else the standalone program. */
     private static List<String> program() {
         if (Command.isThere("docker")
-                && new RunningCommand(new ProcessBuilder("docker", "compose", "version"))
-                                .finish()
-                                .exitCode()
-                        == 0) {
+                && new RunningCommand(new ProcessBuilder("docker", "compose", "version")).finish().exitCode() == 0) {
             return List.of("docker", "compose");
         }
         assumeTrue(
@@ -106,13 +101,10 @@ class ComposeIT {
     @Test
     void theKnownTokenShowsTheFundedAccounts() throws Exception {
         awaitBlocks(1);
-        NodeAccess access =
-                new NodeAccess(
-                        URI.create(node("gold-0").address()), Optional.of("time-testnet-token"));
+        NodeAccess access = new NodeAccess(URI.create(node("gold-0").address()), Optional.of("time-testnet-token"));
 
         try (RpcClient client = new RpcClient(access)) {
-            assertThat(client.call(Calls.balance(Address.parse(ACCOUNT))))
-                    .isEqualTo(Amounts.units("10000"));
+            assertThat(client.call(Calls.balance(Address.parse(ACCOUNT)))).isEqualTo(Amounts.units("10000"));
         }
     }
 
@@ -135,14 +127,11 @@ class ComposeIT {
         long before = node("free-0").height();
         Path upgrade =
                 Files.writeString(
-                        folder.resolve("upgrade.yaml"),
-                        "services: {free-0: {image: '%s'}}".formatted(NEXT_IMAGE));
+                        folder.resolve("upgrade.yaml"), "services: {free-0: {image: '%s'}}".formatted(NEXT_IMAGE));
 
         compose("--file", upgrade.toString(), "up", "--detach", "free-0");
 
-        Eventually.await(
-                "free-0 reports its new version",
-                () -> node("free-0").version().equals("1.6.1-containers"));
+        Eventually.await("free-0 reports its new version", () -> node("free-0").version().equals("1.6.1-containers"));
         awaitBlocks(1);
         assertThat(node("free-0").height()).isGreaterThan(before);
         assertThat(node("gold-0").version()).isEqualTo("1.6.0-containers");
@@ -155,10 +144,7 @@ class ComposeIT {
     }
 
     private long lowestHeight() {
-        return MASTERNODES.stream()
-                .mapToLong(masternode -> node(masternode).height())
-                .min()
-                .orElseThrow();
+        return MASTERNODES.stream().mapToLong(masternode -> node(masternode).height()).min().orElseThrow();
     }
 
     /** Looks up the published port, which changes on each start. */
@@ -172,8 +158,7 @@ class ComposeIT {
                         .getBindings()
                         .get(ExposedPort.tcp(24_101));
         assertThat(published).as("the RPC port of %s", masternode).isNotEmpty();
-        return new Node(
-                "http://127.0.0.1:" + Objects.requireNonNull(published)[0].getHostPortSpec());
+        return new Node("http://127.0.0.1:" + Objects.requireNonNull(published)[0].getHostPortSpec());
     }
 
     private void compose(String... arguments) {

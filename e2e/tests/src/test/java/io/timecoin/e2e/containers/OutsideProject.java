@@ -50,10 +50,7 @@ record OutsideProject(Path folder) {
                         Stream.ofNullable(System.getenv("JAVA_HOME_17")).map(Path::of),
                         StateFiles.names(jvms).stream().map(jvms::resolve))
                 .filter(home -> Files.isExecutable(home.resolve("bin/javac")))
-                .filter(home ->
-                        StateFiles.readText(home.resolve("release"))
-                                .orElse("")
-                                .contains("JAVA_VERSION=\"17"))
+                .filter(home -> StateFiles.readText(home.resolve("release")).orElse("").contains("JAVA_VERSION=\"17"))
                 .findFirst();
     }
 
@@ -62,14 +59,11 @@ record OutsideProject(Path folder) {
         Path dist = release();
         Path project = folder.resolve("shop");
         Files.writeString(
-                Files.createDirectories(project.resolve("src/test/java"))
-                        .resolve("PaymentTest.java"),
-                source);
+                Files.createDirectories(project.resolve("src/test/java")).resolve("PaymentTest.java"), source);
         Files.writeString(project.resolve("pom.xml"), pom(dist, dependency));
         Path repository = localRepository();
         try {
-            return maven(
-                    project, java, "--show-version", "-Dmaven.repo.local=" + repository, "test");
+            return maven(project, java, "--show-version", "-Dmaven.repo.local=" + repository, "test");
         } finally {
             // JUnit would warn of each of its links.
             StateFiles.deleteTree(repository);
@@ -81,13 +75,7 @@ record OutsideProject(Path folder) {
         Path copy = Files.createDirectories(folder.resolve("checkout"));
         List<String> command =
                 new ArrayList<>(
-                        List.of(
-                                "cp",
-                                "--recursive",
-                                "--parents",
-                                ".mvn",
-                                "pom.xml",
-                                "operator/testcontainers/src"));
+                        List.of("cp", "--recursive", "--parents", ".mvn", "pom.xml", "operator/testcontainers/src"));
         MODULE.matcher(Files.readString(CHECKOUT.resolve("pom.xml")))
                 .results()
                 .forEach(module -> command.add(module.group(1) + "/pom.xml"));
@@ -105,8 +93,7 @@ record OutsideProject(Path folder) {
                 "-Dspotless.check.skip=true",
                 "deploy");
         return Files.move(
-                copy.resolve("target/maven"),
-                Files.createDirectories(folder.resolve("dist")).resolve("maven"));
+                copy.resolve("target/maven"), Files.createDirectories(folder.resolve("dist")).resolve("maven"));
     }
 
     /** The machine's local repository without this project's artifacts: Maven would prefer those of an earlier run. */
@@ -128,19 +115,15 @@ record OutsideProject(Path folder) {
 
     /** Failsafe sets the property. */
     private static Path sharedRepository() {
-        return Path.of(
-                System.getProperty(
-                        "localRepository", System.getProperty("user.home") + "/.m2/repository"));
+        return Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
     }
 
     private static String maven(Path project, Path java, String... arguments) {
         ProcessBuilder maven =
-                new ProcessBuilder("mvn", "--batch-mode", "--no-transfer-progress")
-                        .directory(project.toFile());
+                new ProcessBuilder("mvn", "--batch-mode", "--no-transfer-progress").directory(project.toFile());
         maven.command().addAll(List.of(arguments));
         maven.environment().put("JAVA_HOME", java.toString());
-        maven.environment()
-                .merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (given, own) -> given + " " + own);
+        maven.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (given, own) -> given + " " + own);
         // Set by the Maven that runs this test; it would make this checkout the project's root.
         maven.environment().remove("MAVEN_PROJECTBASEDIR");
         return Command.run(maven);

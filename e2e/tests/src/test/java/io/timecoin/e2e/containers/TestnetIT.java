@@ -50,7 +50,10 @@ class TestnetIT {
     private static final String IMAGE = SharedImages.TESTNET;
     private static final BigDecimal INITIAL = new BigDecimal("10000");
 
-    /** Without AOT caches the start takes about 30 CPU seconds, and beside kind's nodes a container can get as little as a seventh of a core. */
+    /**
+     * Without AOT caches the start takes about 30 CPU seconds, and beside kind's nodes a container can get as little as
+     * a seventh of a core.
+     */
     private static final Duration UNTRAINED_STARTUP = Duration.ofMinutes(8);
 
     @BeforeAll
@@ -64,20 +67,15 @@ class TestnetIT {
     }
 
     @Test
-    void aMavenProjectOnJava17PaysKillsAMasternodeAndPaysAgain(@TempDir Path folder)
-            throws IOException {
+    void aMavenProjectOnJava17PaysKillsAMasternodeAndPaysAgain(@TempDir Path folder) throws IOException {
         Optional<Path> java17 = OutsideProject.java17();
         assumeTrue(java17.isPresent(), "no JDK 17: set JAVA_HOME_17 to one");
 
         String output =
                 new OutsideProject(folder)
-                        .test(
-                                java17.get(),
-                                example("xml"),
-                                example("java").replace("time-testnet:1.6.0", IMAGE));
+                        .test(java17.get(), example("xml"), example("java").replace("time-testnet:1.6.0", IMAGE));
 
-        assertThat(output)
-                .contains("Java version: 17", "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(output).contains("Java version: 17", "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     }
 
     @Test
@@ -115,8 +113,7 @@ class TestnetIT {
         CurrentRelease release = CurrentRelease.get();
         String image = release.image("time-testnet");
         Docker.load(release.archive("time-testnet"));
-        try (TimeTestnetContainer released =
-                new TimeTestnetContainer(image).withStartupTimeout(UNTRAINED_STARTUP)) {
+        try (TimeTestnetContainer released = new TimeTestnetContainer(image).withStartupTimeout(UNTRAINED_STARTUP)) {
             released.start();
             Node node = gateway(released);
             long height = node.height();
@@ -173,8 +170,7 @@ class TestnetIT {
             assertThat(testnet.getChainId()).isNotEqualTo(chain);
             assertThat(testnet.getAccounts().stream().skip(1))
                     .hasSize(9)
-                    .allSatisfy(account ->
-                            assertThat(testnet.getBalance(account)).isEqualByComparingTo(INITIAL));
+                    .allSatisfy(account -> assertThat(testnet.getBalance(account)).isEqualByComparingTo(INITIAL));
         }
 
         @Test
@@ -190,8 +186,7 @@ class TestnetIT {
                         .isNotEqualTo(restarted);
                 for (int i = 0; i < 10; i++) {
                     testnet.pay(accounts.get(5), receiver, BigDecimal.ONE);
-                    assertThat(testnet.getBalance(receiver))
-                            .isEqualByComparingTo(BigDecimal.valueOf(++paid));
+                    assertThat(testnet.getBalance(receiver)).isEqualByComparingTo(BigDecimal.valueOf(++paid));
                 }
                 testnet.startMasternode(masternode);
                 restarted = masternode;
@@ -201,15 +196,11 @@ class TestnetIT {
 
         @Test
         void healthFollowsTheQuorum() {
-            Eventually.await(
-                    "Docker's health check passes",
-                    () -> "healthy".equals(state().getHealth().getStatus()));
+            Eventually.await("Docker's health check passes", () -> "healthy".equals(state().getHealth().getStatus()));
 
             testnet.stopMasternode("free-0");
             testnet.killMasternode("bronze-0");
-            Eventually.await(
-                    "/health fails without a quorum",
-                    () -> status(testnet.getControlUrl(), "/health") == 503);
+            Eventually.await("/health fails without a quorum", () -> status(testnet.getControlUrl(), "/health") == 503);
 
             testnet.startMasternode("free-0");
             testnet.startMasternode("bronze-0");
@@ -223,9 +214,7 @@ class TestnetIT {
             String account = testnet.getAccounts().get(9);
             String outsider = newAddress();
 
-            assertThat(status(testnet.getControlUrl(), "/testnet"))
-                    .as("without the token")
-                    .isEqualTo(401);
+            assertThat(status(testnet.getControlUrl(), "/testnet")).as("without the token").isEqualTo(401);
             assertThatThrownBy(() -> testnet.killMasternode("gold-7"))
                     .hasMessageContainingAll("404", "it has bronze-0");
             assertThatThrownBy(() -> testnet.fund("TIME0", BigDecimal.ONE))

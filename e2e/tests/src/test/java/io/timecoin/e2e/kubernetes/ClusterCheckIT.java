@@ -41,10 +41,7 @@ class ClusterCheckIT {
     void itRunsTheImageUnderItsDigestAndLeavesNothing() throws IOException {
         ImageReference name = ImageReference.parse("team/node:pr-17");
         Path archive = folder.resolve("node.tar");
-        SavedImage image =
-                SavedImage.in(
-                        SharedImages.productArchives().getFirst(),
-                        ImageReference.parse(Images.NODE));
+        SavedImage image = SavedImage.in(SharedImages.productArchives().getFirst(), ImageReference.parse(Images.NODE));
         image.copyAs(name, archive);
         String[] arguments =
                 namespace.withOptions(
@@ -62,10 +59,8 @@ class ClusterCheckIT {
                     .matches("localhost/timenet-check-\\p{XDigit}{12}/team/node:pr-17");
             check.awaitLine("kill all voters");
             check.awaitLine("add a masternode");
-            assertThat(check.finish().succeeded().output())
-                    .contains("digest " + image.digest(), "the check passed");
+            assertThat(check.finish().succeeded().output()).contains("digest " + image.digest(), "the check passed");
         }
-        Eventually.await(
-                "nothing left", () -> namespace.kubectl("get", KINDS, "-o", "name").isBlank());
+        Eventually.await("nothing left", () -> namespace.kubectl("get", KINDS, "-o", "name").isBlank());
     }
 }

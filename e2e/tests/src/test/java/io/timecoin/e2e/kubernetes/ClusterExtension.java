@@ -9,11 +9,12 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 
-/** Provides the cluster that a test requests. It is created once, with the operator installed, and deleted after its last test. */
-final class ClusterExtension
-        implements ExecutionCondition, ParameterResolver, ResourceLocksProvider {
-    private static final ExtensionContext.Namespace STORE =
-            ExtensionContext.Namespace.create(ClusterExtension.class);
+/**
+ * Provides the cluster that a test requests. It is created once, with the operator installed, and deleted after its
+ * last test.
+ */
+final class ClusterExtension implements ExecutionCondition, ParameterResolver, ResourceLocksProvider {
+    private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(ClusterExtension.class);
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

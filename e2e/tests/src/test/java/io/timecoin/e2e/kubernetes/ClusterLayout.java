@@ -3,7 +3,10 @@ package io.timecoin.e2e.kubernetes;
 import java.util.List;
 import java.util.Optional;
 
-/** The cluster layouts that tests can request. {@value #VARIABLE} lists the providers that a run may use, such as {@code source,kind}. */
+/**
+ * The cluster layouts that tests can request. {@value #VARIABLE} lists the providers that a run may use, such as {@code
+ * source,kind}.
+ */
 enum ClusterLayout {
     /** One node, shared by all tests of a run. */
     ONE_NODE,

@@ -108,11 +108,7 @@ class DisasterRecoveryIT {
         shell(withKeys(manual("disaster-recovery.md", "kubectl create -f keys.json"), WRONG_KEY));
         assertThat(store.rclone("cat", "store:backups/testnet", "--include=/*/genesis.json"))
                 .isEqualToIgnoringNewLines(
-                        network.kubectl(
-                                "get",
-                                "configmap/testnet-genesis",
-                                "-o",
-                                "jsonpath={.data.genesis\\.json}"));
+                        network.kubectl("get", "configmap/testnet-genesis", "-o", "jsonpath={.data.genesis\\.json}"));
         network.apply(yaml(cold, 1) + restoreSpec());
         network.await("refused by the store", DisasterRecoveryIT::namesTheCredentials);
         assertTheReportNamesTheCauseAndNoSecret();
@@ -150,13 +146,10 @@ class DisasterRecoveryIT {
                         .map(JsonNode::asText)
                         .filter(value -> !value.isEmpty())
                         .toList();
-        assertThat(encoded)
-                .as("five keys, the funding key, tokens and credentials")
-                .hasSizeGreaterThan(8);
+        assertThat(encoded).as("five keys, the funding key, tokens and credentials").hasSizeGreaterThan(8);
         Stream<String> lines =
                 encoded.stream()
-                        .flatMap(value ->
-                                new String(Base64.getDecoder().decode(value), UTF_8).lines())
+                        .flatMap(value -> new String(Base64.getDecoder().decode(value), UTF_8).lines())
                         .filter(line -> !line.isBlank() && !line.startsWith("-----"));
         return Stream.concat(encoded.stream(), lines).toList();
     }
@@ -176,8 +169,7 @@ class DisasterRecoveryIT {
     }
 
     private String objectStore() {
-        return "{url: 's3://backups/testnet', endpoint: '%s', credentialsSecret: s3}"
-                .formatted(store.endpoint());
+        return "{url: 's3://backups/testnet', endpoint: '%s', credentialsSecret: s3}".formatted(store.endpoint());
     }
 
     private String restoreSpec() {
@@ -219,17 +211,12 @@ class DisasterRecoveryIT {
     /** Runs {@code time-cli} as a process, whose environment names the node. */
     private String cli(String arguments) {
         return withNode((url, token) ->
-                shell(
-                        "TIME_RPC_URL=%s TIME_RPC_COOKIE=%s ./time-cli %s"
-                                .formatted(url, token, arguments)));
+                shell("TIME_RPC_URL=%s TIME_RPC_COOKIE=%s ./time-cli %s".formatted(url, token, arguments)));
     }
 
     private String wallet(String arguments) {
         return withNode((url, token) ->
-                timenet.cliWithWallet(
-                        "%s --rpc-url=%s --rpc-cookie=%s"
-                                .formatted(arguments, url, token)
-                                .split(" ")));
+                timenet.cliWithWallet("%s --rpc-url=%s --rpc-cookie=%s".formatted(arguments, url, token).split(" ")));
     }
 
     /** Gives a client outside the cluster the URL of a node, and the file with the client token. */
@@ -237,8 +224,7 @@ class DisasterRecoveryIT {
         try (LocalPortForward rpc = network.forward("gold-0")) {
             Path token =
                     Files.writeString(
-                            folder.resolve("token"),
-                            network.secret(new Names("testnet").rpcClientSecret(), "token"));
+                            folder.resolve("token"), network.secret(new Names("testnet").rpcClientSecret(), "token"));
             return client.apply("http://127.0.0.1:" + rpc.getLocalPort(), token);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -246,10 +232,7 @@ class DisasterRecoveryIT {
     }
 
     private String shell(String commands) {
-        return timenet.shell("set -e\n" + network.shellSetUp() + commands)
-                .succeeded()
-                .output()
-                .strip();
+        return timenet.shell("set -e\n" + network.shellSetUp() + commands).succeeded().output().strip();
     }
 
     /** The code block of a page that starts with these words. */

@@ -46,16 +46,14 @@ class FillingVolumeIT {
         assumeTrue(cluster.option().equals("source"), "kind has no volumes that fill up");
         network.apply(withGoldStorage(BOUNDED));
         network.awaitComplete();
-        assertThat(await(ConditionType.DISK_SPACE_AVAILABLE, "AsExpected").getStatus())
-                .isEqualTo("True");
+        assertThat(await(ConditionType.DISK_SPACE_AVAILABLE, "AsExpected").getStatus()).isEqualTo("True");
         SortedMap<String, String> pods = network.uids();
         NodeStatus before = Eventually.find("a status", () -> network.node("gold-0"));
         assertThat(before.disk().map(DiskSpace::totalBytes)).contains(512L * MIB);
 
         fill(cluster.volumes().resolve(claim("{.spec.volumeName}")));
 
-        assertThat(await(ConditionType.DISK_SPACE_AVAILABLE, "DiskAlmostFull").getMessage())
-                .startsWith("gold-0: ");
+        assertThat(await(ConditionType.DISK_SPACE_AVAILABLE, "DiskAlmostFull").getMessage()).startsWith("gold-0: ");
         assertThat(Timenet.forClusters(folder).run(network.withOptions("status")).output())
                 .contains("warning", "DiskAlmostFull", "storage.maxSize");
         assertThat(claim("{.spec.resources.requests.storage}")).isEqualTo("512Mi");
@@ -64,22 +62,18 @@ class FillingVolumeIT {
 
         await(ConditionType.DISK_SPACE_AVAILABLE, "AsExpected");
         await(ConditionType.VOLUMES_MATCH, "AsExpected");
-        assertThat(claim("{.spec.resources.requests.storage} {.status.capacity.storage}"))
-                .isEqualTo("1Gi 1Gi");
+        assertThat(claim("{.spec.resources.requests.storage} {.status.capacity.storage}")).isEqualTo("1Gi 1Gi");
         NodeStatus after = Eventually.find("a status", () -> network.node("gold-0"));
         assertThat(after.disk().map(DiskSpace::totalBytes)).contains(1024L * MIB);
         assertThat(after.startedAt()).isEqualTo(before.startedAt());
         assertThat(network.uids()).isEqualTo(pods);
-        assertThat(network.find().orElseThrow().getSpec().masternodes().getFirst().storage().size())
-                .isEqualTo("512Mi");
+        assertThat(network.find().orElseThrow().getSpec().masternodes().getFirst().storage().size()).isEqualTo("512Mi");
         network.awaitHeight(after.chain().height() + 1);
     }
 
     /** The files of a bounded volume count as the node's memory, so its limit is higher. */
     private String withGoldStorage(String storage) {
-        return network.yaml("Delete")
-                .replaceFirst("size: 1Gi", storage)
-                .replaceFirst("memory: 384Mi", "memory: 640Mi");
+        return network.yaml("Delete").replaceFirst("size: 1Gi", storage).replaceFirst("memory: 384Mi", "memory: 640Mi");
     }
 
     private static void fill(Path volume) throws IOException {

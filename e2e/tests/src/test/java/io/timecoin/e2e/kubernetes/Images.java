@@ -18,13 +18,10 @@ final class Images {
 
     /** Archives for a cluster that only upgrades. Every worker unpacks each of them. */
     static final List<Path> FOR_UPGRADES =
-            Stream.concat(
-                            SharedImages.productArchives().stream(),
-                            Stream.of(SharedImages.archive(NEXT_NODE, Map.of())))
+            Stream.concat(SharedImages.productArchives().stream(), Stream.of(SharedImages.archive(NEXT_NODE, Map.of())))
                     .toList();
 
-    static final List<Path> FOR_FAULTS =
-            List.of(SharedImages.archive(FOREIGN_NODE, Map.of("TIME_NETWORK", "Mainnet")));
+    static final List<Path> FOR_FAULTS = List.of(SharedImages.archive(FOREIGN_NODE, Map.of("TIME_NETWORK", "Mainnet")));
 
     private Images() {}
 }

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One network is restored from a backup, adopted after a deletion, run beside a second network, and finally deleted. */
+/**
+ * One network is restored from a backup, adopted after a deletion, run beside a second network, and finally deleted.
+ */
 @OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -44,8 +46,7 @@ class LifecycleIT {
     @BeforeAll
     void bringUp() {
         network.createClaim("backups");
-        network.apply(
-                network.yaml("Retain") + "  backup: {schedule: '* * * * *', claimName: backups}\n");
+        network.apply(network.yaml("Retain") + "  backup: {schedule: '* * * * *', claimName: backups}\n");
         network.awaitComplete();
     }
 
@@ -80,9 +81,7 @@ class LifecycleIT {
         long height = network.height();
         network.kubectl("delete", "tnet", "testnet");
         Eventually.await("no Pod left", () -> network.pods().isEmpty());
-        assertThat(objects())
-                .filteredOn(object -> object.startsWith("persistentvolumeclaim/"))
-                .hasSize(4);
+        assertThat(objects()).filteredOn(object -> object.startsWith("persistentvolumeclaim/")).hasSize(4);
 
         network.bringUp("Retain");
 
@@ -96,16 +95,13 @@ class LifecycleIT {
     @Order(Integer.MAX_VALUE)
     void twoNetworksInOneNamespaceKeepApartAndLeaveNothingBehind() {
         TestNetwork other = network.neighbour("mixed-tiers");
-        network.kubectl(
-                "apply", "-f", cluster.manifests().resolve("networks/mixed-tiers.yaml").toString());
+        network.kubectl("apply", "-f", cluster.manifests().resolve("networks/mixed-tiers.yaml").toString());
         TimeNetworkStatus status = other.awaitComplete();
         assertThat(TestNetwork.connections(status)).isEqualTo(15);
         assertThat(genesis(other)).isPresent().isNotEqualTo(genesis(network));
         SortedMap<String, String> before = other.uids();
 
-        network.apply(
-                network.yaml("Delete").replace(Images.NODE, Images.NEXT_NODE)
-                        + "    strategy: AllAtOnce\n");
+        network.apply(network.yaml("Delete").replace(Images.NODE, Images.NEXT_NODE) + "    strategy: AllAtOnce\n");
         network.awaitComplete();
 
         assertThat(other.uids()).isEqualTo(before);
@@ -132,18 +128,12 @@ class LifecycleIT {
                 () ->
                         cluster.client().persistentVolumes().list().getItems().stream()
                                 .noneMatch(volume ->
-                                        network.namespace()
-                                                .equals(
-                                                        volume.getSpec()
-                                                                .getClaimRef()
-                                                                .getNamespace())));
+                                        network.namespace().equals(volume.getSpec().getClaimRef().getNamespace())));
     }
 
     /** The objects with the network's label, as {@code kind/name}. */
     private List<String> objects() {
-        return network.kubectl("get", KINDS, "-l", "time-coin.io/network=testnet", "-o", "name")
-                .lines()
-                .toList();
+        return network.kubectl("get", KINDS, "-l", "time-coin.io/network=testnet", "-o", "name").lines().toList();
     }
 
     @Test
@@ -154,12 +144,7 @@ class LifecycleIT {
             assertThat(files.filter(file -> file.toString().endsWith(".yaml")))
                     .isNotEmpty()
                     .allSatisfy(file ->
-                            assertThat(
-                                            empty.kubectl(
-                                                    "apply",
-                                                    "--dry-run=server",
-                                                    "-f",
-                                                    file.toString()))
+                            assertThat(empty.kubectl("apply", "--dry-run=server", "-f", file.toString()))
                                     .contains("created (server dry run)"));
         } finally {
             empty.remove();

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(5)
 class MembershipIT {
-    private static final String SERVICES =
-            "  p2p: {service: {type: NodePort, perMasternode: true}}\n";
+    private static final String SERVICES = "  p2p: {service: {type: NodePort, perMasternode: true}}\n";
     private static final Pattern ADDRESS = Pattern.compile("TIME0\\w+");
 
     private final TestNetwork first;
@@ -53,27 +52,17 @@ class MembershipIT {
     @Test
     void theSecondJoinsByTheAddressesOfServicesAndBothAreUpgradedAndDrainedAtOnce() {
         second.apply(
-                joining(
-                                line(first.await(
-                                                "offered outside",
-                                                status -> line(status).isPresent()))
-                                        .orElseThrow())
+                joining(line(first.await("offered outside", status -> line(status).isPresent())).orElseThrow())
                         + SERVICES);
         String funds =
-                wantsCoinsAt(
-                                second.await(
-                                        "asking for coins",
-                                        status -> wantsCoinsAt(status).isPresent()))
+                wantsCoinsAt(second.await("asking for coins", status -> wantsCoinsAt(status).isPresent()))
                         .orElseThrow();
         String guest = requireNonNull(second.status().members().getFirst().nodeId());
         timenet.run(first.withOptions("endorse", guest)).succeeded();
         timenet.run(first.withOptions("faucet", funds, "10")).succeeded();
         second.await(
                 "seated",
-                status ->
-                        status.scaling() == null
-                                && status.chain() != null
-                                && status.chain().members() == 5);
+                status -> status.scaling() == null && status.chain() != null && status.chain().members() == 5);
 
         second.evict("free-0");
         first.evict("gold-0");
@@ -93,8 +82,7 @@ class MembershipIT {
         return Optional.ofNullable(status.chain())
                 .map(ChainStatus::join)
                 .map(JoinLine::parse)
-                .filter(line ->
-                        line.addresses().stream().noneMatch(address -> address.contains(".svc:")));
+                .filter(line -> line.addresses().stream().noneMatch(address -> address.contains(".svc:")));
     }
 
     private static Optional<String> wantsCoinsAt(TimeNetworkStatus status) {

@@ -7,7 +7,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Marks tests that need a real cluster, which they share with concurrent tests. They are skipped if no cluster is available. */
+/**
+ * Marks tests that need a real cluster, which they share with concurrent tests. They are skipped if no cluster is
+ * available.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ClusterExtension.class)

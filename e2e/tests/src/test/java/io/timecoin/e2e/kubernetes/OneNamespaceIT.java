@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Runs the operator with the RBAC permissions of one namespace, under its quota and the restricted Pod Security Standard. The network is
- * then drained. Both tests need exclusive use of the cluster.
+ * Runs the operator with the RBAC permissions of one namespace, under its quota and the restricted Pod Security
+ * Standard. The network is then drained. Both tests need exclusive use of the cluster.
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
@@ -48,10 +48,7 @@ class OneNamespaceIT {
 
     private void startOnceTheQuotaHasRoom() {
         network.kubectl(
-                "create",
-                "quota",
-                "team",
-                "--hard=pods=5,requests.cpu=1,requests.memory=3Gi,limits.memory=3Gi");
+                "create", "quota", "team", "--hard=pods=5,requests.cpu=1,requests.memory=3Gi,limits.memory=3Gi");
         install();
         network.kubectl("rollout", "status", "deployment/time-operator", "--timeout=8m");
 
@@ -60,8 +57,7 @@ class OneNamespaceIT {
                 "refused a Pod",
                 status ->
                         status.conditions().stream()
-                                .anyMatch(condition ->
-                                        condition.getMessage().contains("exceeded quota")));
+                                .anyMatch(condition -> condition.getMessage().contains("exceeded quota")));
         network.kubectl("patch", "quota", "team", "-p", "{\"spec\":{\"hard\":{\"pods\":6}}}");
 
         assertThat(TestNetwork.connections(network.awaitComplete())).isEqualTo(6);
@@ -80,8 +76,7 @@ class OneNamespaceIT {
                             "--timeout=20s");
 
             assertThat(said).contains("Cannot evict pod", "disruption budget");
-            TimeNetworkStatus status =
-                    network.await("one masternode short", seen -> TestNetwork.ready(seen) == 3);
+            TimeNetworkStatus status = network.await("one masternode short", seen -> TestNetwork.ready(seen) == 3);
             assertThat(TestNetwork.isTrue(status, "Ready")).isTrue();
             long before = network.height();
             Eventually.await("blocks go on", () -> network.height() > before + 2);
@@ -96,9 +91,7 @@ class OneNamespaceIT {
     /** Installs only the namespaced objects; a cluster administrator would install the rest. */
     private void install() {
         String manifests =
-                cluster.kubectl(
-                                "kustomize",
-                                cluster.manifests().resolve("operator-one-namespace").toString())
+                cluster.kubectl("kustomize", cluster.manifests().resolve("operator-one-namespace").toString())
                         .replace(TestCluster.OPERATOR_NAMESPACE, network.namespace());
         cluster.client().resourceList(manifests).items().stream()
                 .filter(Namespaced.class::isInstance)
@@ -107,10 +100,6 @@ class OneNamespaceIT {
 
     private void scaleTheOperatorOfAll(int replicas) {
         cluster.kubectl(
-                "-n",
-                TestCluster.OPERATOR_NAMESPACE,
-                "scale",
-                "deployment/time-operator",
-                "--replicas=" + replicas);
+                "-n", TestCluster.OPERATOR_NAMESPACE, "scale", "deployment/time-operator", "--replicas=" + replicas);
     }
 }

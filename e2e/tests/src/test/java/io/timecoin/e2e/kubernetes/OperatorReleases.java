@@ -34,12 +34,7 @@ record OperatorReleases(TestCluster cluster, TestNetwork network) {
 
     /** Stops every replica, until the next upgrade or rollback. */
     void stop() {
-        cluster.kubectl(
-                "-n",
-                TestCluster.OPERATOR_NAMESPACE,
-                "scale",
-                "deployment/time-operator",
-                "--replicas=0");
+        cluster.kubectl("-n", TestCluster.OPERATOR_NAMESPACE, "scale", "deployment/time-operator", "--replicas=0");
         Eventually.await("the operator to stop", () -> cluster.operatorPods().isEmpty());
     }
 

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * A network of the previous release sees no restart and keeps its volumes while its operator is upgraded and rolled back,
- * with Kubernetes' own garbage collector, and a rollout survives either change. It runs near the end, because it does not put the shared operator back.
+ * A network of the previous release sees no restart and keeps its volumes while its operator is upgraded and rolled
+ * back, with Kubernetes' own garbage collector, and a rollout survives either change. It runs near the end, because it
+ * does not put the shared operator back.
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
@@ -94,8 +95,7 @@ class OperatorRollbackIT {
         network.assertOneHash();
     }
 
-    private void handOverInSecondWave(
-            OperatorReleases operator, String image, Runnable startTheOther) {
+    private void handOverInSecondWave(OperatorReleases operator, String image, Runnable startTheOther) {
         network.upgradeTo(image);
         network.await(
                 "in the second wave",
@@ -117,8 +117,7 @@ class OperatorRollbackIT {
     }
 
     private void awaitOwnedByNetwork() {
-        Eventually.await(
-                "the network to own the volumes", () -> owners().equals(Set.of("TimeNetwork")));
+        Eventually.await("the network to own the volumes", () -> owners().equals(Set.of("TimeNetwork")));
     }
 
     private static String retainAll() {
@@ -130,11 +129,7 @@ class OperatorRollbackIT {
     }
 
     private List<PersistentVolumeClaim> claims() {
-        return cluster.client()
-                .persistentVolumeClaims()
-                .inNamespace(network.namespace())
-                .list()
-                .getItems();
+        return cluster.client().persistentVolumeClaims().inNamespace(network.namespace()).list().getItems();
     }
 
     /** Names the volumes of the claims that are not being deleted. */

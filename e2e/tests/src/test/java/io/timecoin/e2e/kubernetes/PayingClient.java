@@ -28,8 +28,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Pays through one URL and never retries, so that every failed call is seen. Its payments alternate between a kept-alive
- * connection and a new one, because a rollout can break each kind in its own way.
+ * Pays through one URL and never retries, so that every failed call is seen. Its payments alternate between a
+ * kept-alive connection and a new one, because a rollout can break each kind in its own way.
  */
 final class PayingClient implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 200;

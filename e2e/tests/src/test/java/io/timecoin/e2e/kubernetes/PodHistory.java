@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Records the UID of every Pod through a watch. Events are unsuitable, because the API server may drop or merge them. */
+/**
+ * Records the UID of every Pod through a watch. Events are unsuitable, because the API server may drop or merge them.
+ */
 final class PodHistory implements AutoCloseable {
     private final Map<String, Set<String>> uidsByName = new ConcurrentHashMap<>();
     private final SharedIndexInformer<Pod> informer;
@@ -46,8 +48,7 @@ final class PodHistory implements AutoCloseable {
 
         private void record(Pod pod) {
             uidsByName
-                    .computeIfAbsent(
-                            pod.getMetadata().getName(), _ -> ConcurrentHashMap.newKeySet())
+                    .computeIfAbsent(pod.getMetadata().getName(), _ -> ConcurrentHashMap.newKeySet())
                     .add(pod.getMetadata().getUid());
         }
     }

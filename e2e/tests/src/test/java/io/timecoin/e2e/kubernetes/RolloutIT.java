@@ -35,8 +35,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The example network, managed with {@code timenet --on}, goes through an upgrade whose operator is killed, a rollback and failed
- * upgrades.
+ * The example network, managed with {@code timenet --on}, goes through an upgrade whose operator is killed, a rollback
+ * and failed upgrades.
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -81,8 +81,7 @@ class RolloutIT {
     void anUpgradeUnderLoadSurvivesEveryReplicaOfTheOperatorAndIsRolledBackOnRequest() {
         assertEveryMasternodeIsReplacedOnce();
 
-        assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output())
-                .contains("nothing to do");
+        assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output()).contains("nothing to do");
         assertThat(printedStatus().version()).isEqualTo("1.6.1");
         assertThat(run("up", timenet.testnet().toString(), "-o", "json").succeeded().output())
                 .contains(
@@ -97,9 +96,7 @@ class RolloutIT {
     private void assertEveryMasternodeIsReplacedOnce() {
         long height = network.height();
         try (PodHistory pods = network.watchPods()) {
-            Load.during(
-                    timenet.start(network.withOptions(Load.arguments(5))),
-                    this::upgradeAndKillTheOperator);
+            Load.during(timenet.start(network.withOptions(Load.arguments(5))), this::upgradeAndKillTheOperator);
 
             TimeNetworkStatus after = network.awaitComplete();
 
@@ -107,9 +104,7 @@ class RolloutIT {
             assertThat(TestNetwork.lastRollout(after).waves()).isEqualTo(4);
             assertThat(TestNetwork.MASTERNODES)
                     .allSatisfy(node ->
-                            assertThat(pods.made(network.pod(node)))
-                                    .as("Pods that %s has had", node)
-                                    .isEqualTo(2));
+                            assertThat(pods.made(network.pod(node))).as("Pods that %s has had", node).isEqualTo(2));
         }
         assertThat(network.height()).isGreaterThan(height);
         assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, "1.6.1"));
@@ -122,13 +117,10 @@ class RolloutIT {
         assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output())
                 .contains("WaveStarted: wave 1 of 4", "timenet promote");
         try (StartedCommand upgrade = timenet.start(network.withOptions("promote"))) {
-            network.await(
-                    "in its second wave",
-                    status -> status.rollout() != null && status.rollout().wave() == 2);
+            network.await("in its second wave", status -> status.rollout() != null && status.rollout().wave() == 2);
             killOperators();
 
-            assertThat(upgrade.finish().succeeded().output())
-                    .contains("all masternodes run " + Images.NEXT_NODE);
+            assertThat(upgrade.finish().succeeded().output()).contains("all masternodes run " + Images.NEXT_NODE);
         }
         network.patch("{\"spec\":{\"rollout\":{\"canary\":0,\"promotion\":\"Automatic\"}}}");
     }
@@ -154,8 +146,7 @@ class RolloutIT {
 
         setVariableOfFree("TIME_P2P_ENCRYPTION", "require");
         awaitRolledBack("preflight", "TIME_P2P_ENCRYPTION");
-        System.out.println(
-                "the mistyped setting was refused after " + Duration.between(start, Instant.now()));
+        System.out.println("the mistyped setting was refused after " + Duration.between(start, Instant.now()));
         awaitEvent("TIME_P2P_ENCRYPTION");
         removeVariableOfFree();
 
@@ -165,9 +156,7 @@ class RolloutIT {
 
         network.awaitComplete();
         assertThat(network.uids()).isEqualTo(before);
-        Eventually.await(
-                "no Job left",
-                () -> !network.kubectl("get", "jobs", "-o", "name").contains("testnet-check-"));
+        Eventually.await("no Job left", () -> !network.kubectl("get", "jobs", "-o", "name").contains("testnet-check-"));
     }
 
     /** The preflight opens no file, so only the wave sees this. */
@@ -175,8 +164,7 @@ class RolloutIT {
     @Order(4)
     void aCrashInTheWaveIsTakenBackAndItsErrorIsQuoted() {
         assertTakenBack(
-                () -> setVariableOfFree("TIME_KEY_FILE", "/nowhere.pem"),
-                "/nowhere.pem: there is no such key file");
+                () -> setVariableOfFree("TIME_KEY_FILE", "/nowhere.pem"), "/nowhere.pem: there is no such key file");
         awaitEvent("/nowhere.pem: there is no such key file");
         awaitEvent("PreflightPassed");
         removeVariableOfFree();
@@ -184,9 +172,7 @@ class RolloutIT {
     }
 
     private void pull(String image, String policy) {
-        network.patch(
-                "{\"spec\": {\"image\": \"%s\", \"imagePullPolicy\": \"%s\"}}"
-                        .formatted(image, policy));
+        network.patch("{\"spec\": {\"image\": \"%s\", \"imagePullPolicy\": \"%s\"}}".formatted(image, policy));
     }
 
     private void setVariableOfFree(String name, String value) {
@@ -204,18 +190,14 @@ class RolloutIT {
                 "testnet",
                 "--type=json",
                 "-p",
-                "[{\"op\": \"add\", \"path\": \"/spec/masternodes/3/env\", \"value\": %s}]"
-                        .formatted(value));
+                "[{\"op\": \"add\", \"path\": \"/spec/masternodes/3/env\", \"value\": %s}]".formatted(value));
     }
 
     private void awaitEvent(String text) {
         Eventually.await(
                 "an event with " + text,
                 () ->
-                        network.kubectl(
-                                        "get",
-                                        "events",
-                                        "--field-selector=involvedObject.kind=TimeNetwork")
+                        network.kubectl("get", "events", "--field-selector=involvedObject.kind=TimeNetwork")
                                 .contains(text));
     }
 
@@ -231,10 +213,8 @@ class RolloutIT {
         try (RunningCommand forward = timenet.startProcess(network.withOptions("console"));
                 HttpClient http = HttpClient.newHttpClient()) {
             URI console = URI.create(forward.awaitLine("http"));
-            NodeStatus.RecentBlock block =
-                    network.node("gold-0").orElseThrow().chain().recent().getFirst();
-            HttpRequest page =
-                    HttpRequest.newBuilder(console.resolve("/blocks/" + block.height())).build();
+            NodeStatus.RecentBlock block = network.node("gold-0").orElseThrow().chain().recent().getFirst();
+            HttpRequest page = HttpRequest.newBuilder(console.resolve("/blocks/" + block.height())).build();
             Eventually.await(
                     "the block in the explorer",
                     () ->
@@ -245,9 +225,7 @@ class RolloutIT {
 
             HttpRequest pause =
                     HttpRequest.newBuilder(console.resolve("/rollout/pause"))
-                            .header(
-                                    "Authorization",
-                                    console.getFragment().replace("key=", "Bearer "))
+                            .header("Authorization", console.getFragment().replace("key=", "Bearer "))
                             .POST(HttpRequest.BodyPublishers.noBody())
                             .build();
             Eventually.await("the operator's answer", () -> isAccepted(http, pause));
@@ -255,20 +233,15 @@ class RolloutIT {
         } finally {
             network.patch("{\"spec\": {\"console\": null, \"rollout\": {\"paused\": false}}}");
         }
-        network.await(
-                "running",
-                status -> network.isAboutSpec(status) && status.phase() == Phase.RUNNING);
+        network.await("running", status -> network.isAboutSpec(status) && status.phase() == Phase.RUNNING);
         Eventually.await(
                 "the end of the console",
-                () ->
-                        !network.kubectl("get", "deployments,roles", "-o", "name")
-                                .contains("console"));
+                () -> !network.kubectl("get", "deployments,roles", "-o", "name").contains("console"));
     }
 
     /** The console withdraws a request that a busy operator leaves unanswered, and says to ask again. */
     private static boolean isAccepted(HttpClient http, HttpRequest request) {
-        HttpResponse<String> answer =
-                http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        HttpResponse<String> answer = http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
         if (answer.body().contains("the operator did not answer")) {
             return false;
         }
@@ -338,8 +311,7 @@ class RolloutIT {
     private TimeNetworkStatus printedStatus() {
         String printed = run("status", "-o", "json").succeeded().output();
         TimeNetwork shown =
-                TimeNetworkCodec.parse(
-                        printed.substring(printed.indexOf('{'), printed.lastIndexOf('}') + 1));
+                TimeNetworkCodec.parse(printed.substring(printed.indexOf('{'), printed.lastIndexOf('}') + 1));
         TimeNetworkStatus status = requireNonNull(shown.getStatus());
         assertThat(status.phase()).isEqualTo(Phase.RUNNING);
         return status;

@@ -41,12 +41,7 @@ final class TestCluster implements AutoCloseable {
             started.load(Images.FOR_FAULTS);
         }
         // A reused cluster may run another build of the operator under the same tag.
-        started.kubectl(
-                "-n",
-                OPERATOR_NAMESPACE,
-                "delete",
-                "deployment/time-operator",
-                "--ignore-not-found");
+        started.kubectl("-n", OPERATOR_NAMESPACE, "delete", "deployment/time-operator", "--ignore-not-found");
         started.installOperator(started.manifests());
         return started;
     }
@@ -105,20 +100,13 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits for the rollout of the operator's Deployment. */
     void awaitOperator() {
-        kubectl(
-                "-n",
-                OPERATOR_NAMESPACE,
-                "rollout",
-                "status",
-                "deployment/time-operator",
-                "--timeout=5m");
+        kubectl("-n", OPERATOR_NAMESPACE, "rollout", "status", "deployment/time-operator", "--timeout=5m");
     }
 
     /** The directory with the contents of each PersistentVolume; only the cluster from source has one. */
     Path volumes() {
         Path script = manifests().resolveSibling("e2e/cluster/volumes");
-        return Path.of(
-                ExternalProgram.of(script.toString(), "it is part of the checkout").run().strip());
+        return Path.of(ExternalProgram.of(script.toString(), "it is part of the checkout").run().strip());
     }
 
     Path manifests() {

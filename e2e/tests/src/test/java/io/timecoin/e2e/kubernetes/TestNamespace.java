@@ -26,22 +26,16 @@ record TestNamespace(TestCluster cluster, String name) {
     /** Deletes the namespace with everything in it, and waits until it is gone. */
     void destroy() {
         cluster.kubectl("delete", "namespace", name, "--wait=false");
-        Eventually.await(
-                "no Pod left",
-                () -> cluster.client().pods().inNamespace(name).list().getItems().isEmpty());
+        Eventually.await("no Pod left", () -> cluster.client().pods().inNamespace(name).list().getItems().isEmpty());
         // Kubernetes would look again after half of the Pods' grace period, five minutes.
         Eventually.await("the end of namespace " + name, () -> !wakeController());
     }
 
     /** Changes an annotation, so that the namespace is reconciled. Returns false if it is gone. */
     private boolean wakeController() {
-        String patch =
-                "{\"metadata\": {\"annotations\": {\"touched\": \"%s\"}}}".formatted(Instant.now());
+        String patch = "{\"metadata\": {\"annotations\": {\"touched\": \"%s\"}}}".formatted(Instant.now());
         try {
-            cluster.client()
-                    .namespaces()
-                    .withName(name)
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+            cluster.client().namespaces().withName(name).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {

@@ -72,23 +72,18 @@ final class TestNetwork implements Reportable {
 
     /** The arguments of {@code timenet}, with the options that select this cluster and namespace. */
     String[] withOptions(String... arguments) {
-        return Stream.concat(
-                        Stream.of(arguments),
-                        Stream.of("--on", cluster.option(), "--namespace", namespace))
+        return Stream.concat(Stream.of(arguments), Stream.of("--on", cluster.option(), "--namespace", namespace))
                 .toArray(String[]::new);
     }
 
     /** Runs kubectl in the namespace. */
     String kubectl(String... arguments) {
-        return cluster.kubectl(
-                Stream.concat(Stream.of("-n", namespace), Stream.of(arguments))
-                        .toArray(String[]::new));
+        return cluster.kubectl(Stream.concat(Stream.of("-n", namespace), Stream.of(arguments)).toArray(String[]::new));
     }
 
     /** Shell commands after which kubectl works in the namespace. */
     String shellSetUp() {
-        return "%s\nkubectl() { command kubectl -n %s \"$@\"; }\n"
-                .formatted(cluster.kubectlHint(), namespace);
+        return "%s\nkubectl() { command kubectl -n %s \"$@\"; }\n".formatted(cluster.kubectlHint(), namespace);
     }
 
     void createClaim(String claim) {
@@ -121,8 +116,8 @@ final class TestNetwork implements Reportable {
     }
 
     /**
-     * Uses short gates, and a wave deadline that is long enough for a busy machine. Slots are twice as long as in the examples, so that a
-     * missed slot indicates missing votes and not CPU starvation.
+     * Uses short gates, and a wave deadline that is long enough for a busy machine. Slots are twice as long as in the
+     * examples, so that a missed slot indicates missing votes and not CPU starvation.
      */
     String yaml(String reclaim) {
         // The CPU request is small, so that the Pods of all concurrent tests fit on two cores.
@@ -168,12 +163,7 @@ final class TestNetwork implements Reportable {
     void evict(String masternode) {
         Eventually.await(
                 "the eviction of " + masternode,
-                () ->
-                        cluster.client()
-                                .pods()
-                                .inNamespace(namespace)
-                                .withName(pod(masternode))
-                                .evict());
+                () -> cluster.client().pods().inNamespace(namespace).withName(pod(masternode)).evict());
     }
 
     String secret(String secret, String entry) {
@@ -183,22 +173,16 @@ final class TestNetwork implements Reportable {
 
     Optional<TimeNetwork> find() {
         return Optional.ofNullable(
-                cluster.client()
-                        .resources(TimeNetwork.class)
-                        .inNamespace(namespace)
-                        .withName(name)
-                        .get());
+                cluster.client().resources(TimeNetwork.class).inNamespace(namespace).withName(name).get());
     }
 
     TimeNetworkStatus status() {
-        return find().map(TimeNetwork::getStatus)
-                .orElseGet(() -> TimeNetworkStatus.builder().build());
+        return find().map(TimeNetwork::getStatus).orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
     TimeNetworkStatus await(String what, Predicate<TimeNetworkStatus> condition) {
         Eventually.await(
-                "network " + name + " in namespace " + namespace + " to be " + what,
-                () -> condition.test(status()));
+                "network " + name + " in namespace " + namespace + " to be " + what, () -> condition.test(status()));
         return status();
     }
 
@@ -222,14 +206,11 @@ final class TestNetwork implements Reportable {
 
     static boolean isTrue(TimeNetworkStatus status, String condition) {
         return status.conditions().stream()
-                .anyMatch(found ->
-                        condition.equals(found.getType()) && "True".equals(found.getStatus()));
+                .anyMatch(found -> condition.equals(found.getType()) && "True".equals(found.getStatus()));
     }
 
     static int connections(TimeNetworkStatus status) {
-        return Optional.ofNullable(status.connections())
-                .map(ConnectionCounts::established)
-                .orElse(0);
+        return Optional.ofNullable(status.connections()).map(ConnectionCounts::established).orElse(0);
     }
 
     static int ready(TimeNetworkStatus status) {
@@ -265,7 +246,10 @@ final class TestNetwork implements Reportable {
         return new Names(name).pod(masternode);
     }
 
-    /** The node's status, or empty if it does not respond. Unlike the API server's proxy, a port forward passes the NetworkPolicy. */
+    /**
+     * The node's status, or empty if it does not respond. Unlike the API server's proxy, a port forward passes the
+     * NetworkPolicy.
+     */
     Optional<NodeStatus> node(String masternode) {
         try (LocalPortForward forward = forward(masternode);
                 RpcClient node = new RpcClient(accessBy(forward))) {
@@ -278,8 +262,7 @@ final class TestNetwork implements Reportable {
     }
 
     private static NodeAccess accessBy(LocalPortForward forward) {
-        return new NodeAccess(
-                URI.create("http://127.0.0.1:" + forward.getLocalPort()), Optional.empty());
+        return new NodeAccess(URI.create("http://127.0.0.1:" + forward.getLocalPort()), Optional.empty());
     }
 
     /** Forwards a loopback port to the masternode's RPC port. */
@@ -313,10 +296,7 @@ final class TestNetwork implements Reportable {
                 "one hash at one height",
                 () -> {
                     long common = MASTERNODES.stream().mapToLong(this::height).min().orElse(0);
-                    List<String> hashes =
-                            MASTERNODES.stream()
-                                    .flatMap(node -> hash(node, common).stream())
-                                    .toList();
+                    List<String> hashes = MASTERNODES.stream().flatMap(node -> hash(node, common).stream()).toList();
                     assertThat(hashes.stream().distinct().count())
                             .as("hashes at height %d: %s", common, hashes)
                             .isLessThanOrEqualTo(1);
@@ -345,16 +325,11 @@ final class TestNetwork implements Reportable {
     @Override
     public void report(Path directory) {
         for (TimeNetwork network :
-                cluster.client()
-                        .resources(TimeNetwork.class)
-                        .inNamespace(namespace)
-                        .list()
-                        .getItems()) {
+                cluster.client().resources(TimeNetwork.class).inNamespace(namespace).list().getItems()) {
             String found = network.getMetadata().getName();
             Timenet.run(
                     cluster.context(),
-                    withOptions(
-                            "report", directory.resolve(found + ".zip").toString(), "-n", found));
+                    withOptions("report", directory.resolve(found + ".zip").toString(), "-n", found));
         }
     }
 

@@ -75,8 +75,7 @@ final class TestStore implements AutoCloseable {
         cluster.kubectl("create", "namespace", namespace);
         cluster.kubectl("-n", namespace, "wait", "--for=create", "serviceaccount/default");
         cluster.client().resourceList(MANIFESTS).inNamespace(namespace).create();
-        cluster.kubectl(
-                "-n", namespace, "wait", "--for=condition=Ready", "pod/minio", "--timeout=8m");
+        cluster.kubectl("-n", namespace, "wait", "--for=condition=Ready", "pod/minio", "--timeout=8m");
         rclone("mkdir", "store:" + bucket);
     }
 
@@ -113,9 +112,7 @@ final class TestStore implements AutoCloseable {
                         .withName("minio")
                         .portForward(PORT, InetAddress.getLoopbackAddress(), 0)) {
             ProcessBuilder rclone =
-                    new ProcessBuilder(
-                            Stream.concat(Stream.of("rclone", "--quiet"), Stream.of(arguments))
-                                    .toList());
+                    new ProcessBuilder(Stream.concat(Stream.of("rclone", "--quiet"), Stream.of(arguments)).toList());
             rclone.environment().keySet().retainAll(List.of("PATH"));
             rclone.environment()
                     .putAll(

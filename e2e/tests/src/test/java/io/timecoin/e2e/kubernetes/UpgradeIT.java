@@ -24,14 +24,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * The operator and a network of the previous release are upgraded as docs/upgrade.md says, to the manifests and images that
- * {@code timenet release} ships. It runs last, because it does not put the shared operator back.
+ * The operator and a network of the previous release are upgraded as docs/upgrade.md says, to the manifests and images
+ * that {@code timenet release} ships. It runs last, because it does not put the shared operator back.
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
 @Order(Integer.MAX_VALUE - 1)
 class UpgradeIT {
-    /** Long enough for a block beside a starting Pod on a shared machine; short enough that a stalled chain misses a slot. */
+    /**
+     * Long enough for a block beside a starting Pod on a shared machine; short enough that a stalled chain misses a
+     * slot.
+     */
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(5);
 
     private final TestCluster cluster;
@@ -66,8 +69,7 @@ class UpgradeIT {
 
         machine.awaitExclusive();
         Eventually.await(
-                "no overdue block",
-                () -> nodes().stream().allMatch(node -> Node.hasBlockWithin(node, BLOCK_INTERVAL)));
+                "no overdue block", () -> nodes().stream().allMatch(node -> Node.hasBlockWithin(node, BLOCK_INTERVAL)));
         NodeStatus.Chain before = network.node("gold-0").orElseThrow().chain();
         Load.during(
                 timenet.start(network.withOptions(Load.arguments(10))),
@@ -93,17 +95,12 @@ class UpgradeIT {
     private void startThePreviousRelease() {
         String yaml =
                 network.yaml("Delete")
-                        .replace(
-                                "blockInterval: 4s",
-                                "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s");
+                        .replace("blockInterval: 4s", "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s");
         new OperatorReleases(cluster, network).startOnPrevious(yaml, folder);
-        assertThat(nodes())
-                .allSatisfy(node -> assertThat(node.commit()).startsWith(PreviousRelease.COMMIT));
+        assertThat(nodes()).allSatisfy(node -> assertThat(node.commit()).startsWith(PreviousRelease.COMMIT));
     }
 
     private List<NodeStatus> nodes() {
-        return TestNetwork.MASTERNODES.stream()
-                .map(name -> network.node(name).orElseThrow())
-                .toList();
+        return TestNetwork.MASTERNODES.stream().map(name -> network.node(name).orElseThrow()).toList();
     }
 }

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A network spread over workers in several zones. It starts after the tour and the console's tests: a starting kind cluster takes most
- * of the CPU, and Chromium cancels its requests when Docker adds a network interface.
+ * A network spread over workers in several zones. It starts after the tour and the console's tests: a starting kind
+ * cluster takes most of the CPU, and Chromium cancels its requests when Docker adds a network interface.
  */
 @OnCluster(ClusterLayout.THREE_ZONES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -49,8 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(6)
 class WorkersIT {
     private static final int ZONES = 3;
-    private static final ExternalProgram DOCKER =
-            ExternalProgram.of("docker", "install docker and put it in PATH");
+    private static final ExternalProgram DOCKER = ExternalProgram.of("docker", "install docker and put it in PATH");
 
     /** Healthy until the test kills its processes. */
     private static final String CRASHING_NODE = "time-node:1.6.3";
@@ -86,8 +85,7 @@ class WorkersIT {
     @Order(1)
     void noZoneHasSoManyMasternodesThatItsLossTakesTheQuorumMoreThanItMust() {
         Map<String, Long> byZone =
-                network.pods().stream()
-                        .collect(Collectors.groupingBy(this::zone, Collectors.counting()));
+                network.pods().stream().collect(Collectors.groupingBy(this::zone, Collectors.counting()));
 
         assertThat(byZone).hasSize(ZONES);
         assertThat(byZone.values()).allMatch(masternodes -> masternodes <= 2);
@@ -143,8 +141,7 @@ class WorkersIT {
     @Test
     @Order(3)
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // includes the wait for the other classes
-    void aCanaryIsHeldAndPromotedInWavesAndNoCallToTheRpcNodesFails(MachineLock.Share machine)
-            throws Exception {
+    void aCanaryIsHeldAndPromotedInWavesAndNoCallToTheRpcNodesFails(MachineLock.Share machine) throws Exception {
         addRpcNodes();
         // Short of CPU, a block is late, and the nodes rightly answer BUSY.
         machine.awaitExclusive();
@@ -155,8 +152,7 @@ class WorkersIT {
             client.awaitMorePayments(10);
             assertThat(network.status().rollout()).extracting(RolloutStatus::wave).isEqualTo(1);
 
-            network.kubectl(
-                    "annotate", "tnet", "testnet", "time-coin.io/promote=" + held.revision());
+            network.kubectl("annotate", "tnet", "testnet", "time-coin.io/promote=" + held.revision());
             TimeNetworkStatus after = network.awaitComplete();
             client.awaitMorePayments(10);
 
@@ -190,8 +186,7 @@ class WorkersIT {
                     });
             assertThat(step(network.status())).isNotEqualTo(RolloutStep.PAUSED);
             network.patch("{\"spec\": {\"rollout\": {\"progressDeadline\": null}}}");
-            TimeNetworkStatus after =
-                    network.await("rolled back", status -> step(status) == RolloutStep.ROLLED_BACK);
+            TimeNetworkStatus after = network.await("rolled back", status -> step(status) == RolloutStep.ROLLED_BACK);
             client.awaitMorePayments(10);
 
             assertThat(after.version()).isEqualTo(before.version());
@@ -216,12 +211,8 @@ class WorkersIT {
                         "held at its canary",
                         status ->
                                 status.conditions().stream()
-                                        .anyMatch(one ->
-                                                one.getReason().equals("AwaitingPromotion")));
-        assertThat(network.pods())
-                .filteredOn(pod -> image(pod).equals(image))
-                .as("a voter and an RPC node")
-                .hasSize(2);
+                                        .anyMatch(one -> one.getReason().equals("AwaitingPromotion")));
+        assertThat(network.pods()).filteredOn(pod -> image(pod).equals(image)).as("a voter and an RPC node").hasSize(2);
         return requireNonNull(held.rollout());
     }
 
@@ -254,11 +245,9 @@ class WorkersIT {
                 "-p",
                 "{\"spec\": {\"externalIPs\": [\"%s\"]}}".formatted(ip));
         URI uri = URI.create("http://" + ip + ":24101");
-        NodeAccess access =
-                new NodeAccess(uri, Optional.of(network.secret(names.rpcClientSecret(), "token")));
+        NodeAccess access = new NodeAccess(uri, Optional.of(network.secret(names.rpcClientSecret(), "token")));
         Eventually.await("an answer from " + uri, () -> answers(access));
-        MasternodeKey key =
-                MasternodeKey.parse(network.secret(names.fundingSecret(), Names.KEY_ENTRY));
+        MasternodeKey key = MasternodeKey.parse(network.secret(names.fundingSecret(), Names.KEY_ENTRY));
         return new PayingClient(access, OwnedKey.of(key.seed()));
     }
 

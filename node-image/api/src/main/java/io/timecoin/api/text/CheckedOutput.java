@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A program's output that remembers why a write failed; a plain {@link PrintStream} discards the reason. Writes never
- * throw, so a full disk cannot interrupt a payment or a rollout halfway. The program calls {@link #exitCode} at its end.
+ * throw, so a full disk cannot interrupt a payment or a rollout halfway. The program calls {@link #exitCode} at its
+ * end.
  */
 public final class CheckedOutput extends PrintStream {
     /** The exit code of a command that succeeded but could not write its output. No other outcome has it. */

@@ -17,9 +17,7 @@ public final class PathText {
     private static final List<Mistake> MISTAKES =
             List.of(
                     new Mistake("\\A\\z", "is empty"),
-                    new Mistake(
-                            "(^|/)\\$|\\$[{(]|%[A-Za-z_]+%",
-                            "has a variable, which is not expanded"),
+                    new Mistake("(^|/)\\$|\\$[{(]|%[A-Za-z_]+%", "has a variable, which is not expanded"),
                     new Mistake("^~", "begins with a ~ that is not expanded"),
                     new Mistake("^[\"'`\\p{Pi}\\p{Pf}\u201e]", "begins with a quotation mark"),
                     new Mistake(

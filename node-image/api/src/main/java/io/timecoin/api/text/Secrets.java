@@ -27,9 +27,7 @@ public final class Secrets {
     /** Whether a text that should name a file may be a token, key or passphrase instead. */
     public static boolean mayBeSecret(String name) {
         File folder = new File(name).getParentFile();
-        return !name.isEmpty()
-                && !FILE_NAME.matcher(name).matches()
-                && (folder == null || !folder.isDirectory());
+        return !name.isEmpty() && !FILE_NAME.matcher(name).matches() && (folder == null || !folder.isDirectory());
     }
 
     /** Whether a secret's file is missing, and its name may be the secret itself. */
@@ -47,7 +45,9 @@ public final class Secrets {
                 .formatted(what, what);
     }
 
-    /** Whether a token is one line of printable ASCII. HTTP clients refuse other headers with an error that quotes them. */
+    /**
+     * Whether a token is one line of printable ASCII. HTTP clients refuse other headers with an error that quotes them.
+     */
     public static boolean fitsHeader(String token) {
         return HEADER_VALUE.matcher(token).matches();
     }

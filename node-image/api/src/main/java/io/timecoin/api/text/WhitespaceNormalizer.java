@@ -14,8 +14,7 @@ final class WhitespaceNormalizer {
     private static final Pattern INDENTATION = Pattern.compile("(?m)^[\\t\\p{Zs}]+");
 
     /** An indenting tab has no known width, so it is kept and rejected later. Before a comment it is harmless. */
-    private static final Pattern SEPARATION =
-            Pattern.compile("(?m)(^[\\t ]+(?=[^\\t #\\n]))|[\\t\\p{Zs}]");
+    private static final Pattern SEPARATION = Pattern.compile("(?m)(^[\\t ]+(?=[^\\t #\\n]))|[\\t\\p{Zs}]");
 
     /** Detects a flow-style document, such as JSON, where indentation is insignificant. */
     private static final Pattern BRACKETS = Pattern.compile("\\A\\s*[\\[{]");
@@ -31,10 +30,7 @@ final class WhitespaceNormalizer {
         if (!SPECIAL.matcher(text).find()) {
             return text;
         }
-        String indented =
-                INDENTATION
-                        .matcher(text)
-                        .replaceAll(blanks -> blanks.group().replaceAll("\\p{Zs}", " "));
+        String indented = INDENTATION.matcher(text).replaceAll(blanks -> blanks.group().replaceAll("\\p{Zs}", " "));
         boolean inBrackets = BRACKETS.matcher(indented).lookingAt();
         String separated =
                 SEPARATION

@@ -82,9 +82,7 @@ public final class YamlText {
     /** Removes a code fence and preserves line numbers. */
     private static String withoutFence(String text) {
         Matcher fence = FENCE.matcher(text);
-        return fence.find()
-                ? END_OF_FENCE.matcher(fence.replaceFirst("$1")).replaceFirst("\n")
-                : text;
+        return fence.find() ? END_OF_FENCE.matcher(fence.replaceFirst("$1")).replaceFirst("\n") : text;
     }
 
     private static void refuseControlCharacters(String text) {

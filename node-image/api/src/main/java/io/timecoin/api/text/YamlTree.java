@@ -37,8 +37,7 @@ final class YamlTree {
 
     JsonNode of(Node node) {
         if (!known.add(node) && ++repeated > MAX_REPEATED) {
-            throw refused(
-                    node, "aliases repeat more than " + MAX_REPEATED + " values: write them out");
+            throw refused(node, "aliases repeat more than " + MAX_REPEATED + " values: write them out");
         }
         if (!open.add(node)) {
             throw refused(node, "this value holds an alias of itself");

@@ -98,11 +98,7 @@ class YamlTextTest {
                     a: 1\\nb: x\\u0001     | line 2, column 5: the control character U+0001 is not allowed
                     """)
     void whatIsNoYamlIsToldWithItsPlaceAndCause(String text, String message) {
-        assertThatThrownBy(() ->
-                        words(
-                                text.replace("\\n", "\n")
-                                        .replace("\\t", "\t")
-                                        .replace("\\u0001", "\u0001")))
+        assertThatThrownBy(() -> words(text.replace("\\n", "\n").replace("\\t", "\t").replace("\\u0001", "\u0001")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(message);
     }
@@ -147,7 +143,6 @@ class YamlTextTest {
 
     @Test
     void aTextWithoutEndOfNestingIsRefused() {
-        assertThatThrownBy(() -> words("[".repeat(5_000)))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> words("[".repeat(5_000))).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -20,8 +20,8 @@ public final class ChildProcess {
     private ChildProcess() {}
 
     /**
-     * Starts the builder's command without input. Ask it to exit with {@code toHandle().destroy()}:
-     * {@link Process#destroy} also closes the pipe, and so kills it.
+     * Starts the builder's command without input. Ask it to exit with {@code toHandle().destroy()}: {@link
+     * Process#destroy} also closes the pipe, and so kills it.
      */
     public static Process start(ProcessBuilder builder) throws IOException {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", WATCHED, "sh"));

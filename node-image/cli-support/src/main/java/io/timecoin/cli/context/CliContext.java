@@ -20,12 +20,7 @@ public record CliContext(
         Terminal terminal,
         ProgramFiles program) {
     /** Creates a context for the program of this process. */
-    public CliContext(
-            Directories directories,
-            Path java,
-            Optional<Path> checkout,
-            Clock clock,
-            Terminal terminal) {
+    public CliContext(Directories directories, Path java, Optional<Path> checkout, Clock clock, Terminal terminal) {
         this(directories, java, checkout, clock, terminal, ProgramFiles.ofProcess());
     }
 
@@ -33,10 +28,7 @@ public record CliContext(
     public static CliContext ofProcess() {
         Terminal terminal = Terminal.ofProcess();
         return new CliContext(
-                Directories.find(
-                        System.getenv(),
-                        Path.of(System.getProperty("user.home")),
-                        terminal::printErr),
+                Directories.find(System.getenv(), Path.of(System.getProperty("user.home")), terminal::printErr),
                 Path.of(System.getProperty("java.home"), "bin", "java"),
                 Optional.ofNullable(System.getProperty("timenet.home")).map(Path::of),
                 Clock.systemUTC(),
@@ -65,8 +57,7 @@ public record CliContext(
      * @throws CommandException if this CLI runs without one
      */
     public Path requireCheckout() {
-        return checkout.orElseThrow(() ->
-                CommandException.failed(
-                        "images are built from a checkout of the project; run its ./timenet"));
+        return checkout.orElseThrow(
+                () -> CommandException.failed("images are built from a checkout of the project; run its ./timenet"));
     }
 }

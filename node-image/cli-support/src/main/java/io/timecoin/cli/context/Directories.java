@@ -37,8 +37,7 @@ public record Directories(Path stateHome, Path dataHome) {
      *
      * @param notices receives that warning
      */
-    public static Directories find(
-            Map<String, String> environment, Path account, Consumer<String> notices) {
+    public static Directories find(Map<String, String> environment, Path account, Consumer<String> notices) {
         Directories found = of(environment, account);
         Map<String, String> withoutHome = new HashMap<>(environment);
         withoutHome.remove(HOME);
@@ -51,8 +50,7 @@ public record Directories(Path stateHome, Path dataHome) {
     }
 
     private boolean hasData() {
-        return !StateFiles.names(networks()).isEmpty()
-                || Files.exists(dataHome.resolve("time-cli"));
+        return !StateFiles.names(networks()).isEmpty() || Files.exists(dataHome.resolve("time-cli"));
     }
 
     private static Path base(Map<String, String> environment, String variable, Path fallback) {

@@ -24,9 +24,7 @@ public final class Fingerprint {
         for (Path file : files) {
             content.append(file.getFileName()).append(' ');
             if (Files.exists(file)) {
-                content.append(Files.size(file))
-                        .append(' ')
-                        .append(Files.getLastModifiedTime(file));
+                content.append(Files.size(file)).append(' ').append(Files.getLastModifiedTime(file));
             }
             content.append('\n');
         }

@@ -30,8 +30,7 @@ public record LocalNodes(CliContext context, Path containerCookie) {
 
     private record LocalNode(Path folder, int port) {
         boolean isRunning() {
-            return StateFiles.readTransient(
-                            folder.resolve(StateLayout.PROCESS), ProcessRecord.class)
+            return StateFiles.readTransient(folder.resolve(StateLayout.PROCESS), ProcessRecord.class)
                     .flatMap(process -> Processes.find(process, folder))
                     .isPresent();
         }
@@ -47,17 +46,13 @@ public record LocalNodes(CliContext context, Path containerCookie) {
         String chosen = new NetworkSelector(networks(), "this machine").choose(Optional.of(name));
         return running(folderOf(chosen)).stream()
                 .findFirst()
-                .orElseThrow(() ->
-                        CommandException.notFound(
-                                "no masternode of " + name + " runs; timenet up brings it up"));
+                .orElseThrow(
+                        () -> CommandException.notFound("no masternode of " + name + " runs; timenet up brings it up"));
     }
 
     /** Returns the URL of a running node of this chain; empty if no local network has that chain. */
     public Optional<URI> of(Hash chainId) {
-        return networks().stream()
-                .filter(network -> hasChainId(chainId, network))
-                .findFirst()
-                .map(this::of);
+        return networks().stream().filter(network -> hasChainId(chainId, network)).findFirst().map(this::of);
     }
 
     private boolean hasChainId(Hash chainId, String network) {
@@ -72,16 +67,11 @@ public record LocalNodes(CliContext context, Path containerCookie) {
      * @throws CommandException if several networks run
      */
     public URI only() {
-        List<String> networks =
-                networks().stream()
-                        .filter(network -> !running(folderOf(network)).isEmpty())
-                        .toList();
+        List<String> networks = networks().stream().filter(network -> !running(folderOf(network)).isEmpty()).toList();
         if (networks.size() > 1) {
             throw CommandException.badInput(
                     "several networks run on this machine; choose one: "
-                            + networks.stream()
-                                    .map(network -> "-n " + network)
-                                    .collect(Collectors.joining(", ")));
+                            + networks.stream().map(network -> "-n " + network).collect(Collectors.joining(", ")));
         }
         return networks.isEmpty() ? DEFAULT_URI : running(folderOf(networks.getFirst())).getFirst();
     }
@@ -139,8 +129,7 @@ public record LocalNodes(CliContext context, Path containerCookie) {
     private static Stream<LocalNode> nodes(Path folder, PortBlock ports) {
         return StateFiles.entries(folder).stream()
                 .flatMap(node ->
-                        StateFiles.read(node.resolve(StateLayout.ASSIGNMENT), PortSlot.class)
-                                .stream()
+                        StateFiles.read(node.resolve(StateLayout.ASSIGNMENT), PortSlot.class).stream()
                                 .map(assigned -> new LocalNode(node, ports.rpc(assigned.slot()))));
     }
 }

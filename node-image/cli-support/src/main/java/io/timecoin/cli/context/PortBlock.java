@@ -39,12 +39,7 @@ public record PortBlock(int base) {
     public PortBlock {
         if (base < 1_024 || base > LAST_BASE) {
             throw CommandException.badInput(
-                    "the first of "
-                            + SIZE
-                            + " ports must be from 1024 to "
-                            + LAST_BASE
-                            + ", not "
-                            + base);
+                    "the first of " + SIZE + " ports must be from 1024 to " + LAST_BASE + ", not " + base);
         }
     }
 
@@ -57,8 +52,7 @@ public record PortBlock(int base) {
         return IntStream.iterate(FIRST_BASE, base -> base <= LAST_BASE, base -> base + SIZE)
                 .mapToObj(PortBlock::new)
                 .filter(block -> block.hasRoomFor(masternodes))
-                .filter(block ->
-                        block.bases(masternodes).noneMatch(base -> overlapsAny(base, takenBases)));
+                .filter(block -> block.bases(masternodes).noneMatch(base -> overlapsAny(base, takenBases)));
     }
 
     /** Returns currently unused ports without claiming them, for a benchmark that has the machine to itself. */
@@ -123,10 +117,7 @@ public record PortBlock(int base) {
 
     /** The RPC and P2P ports of this many masternodes. */
     public List<Integer> used(int masternodes) {
-        return IntStream.range(0, masternodes)
-                .boxed()
-                .flatMap(slot -> Stream.of(rpc(slot), p2p(slot)))
-                .toList();
+        return IntStream.range(0, masternodes).boxed().flatMap(slot -> Stream.of(rpc(slot), p2p(slot))).toList();
     }
 
     /**

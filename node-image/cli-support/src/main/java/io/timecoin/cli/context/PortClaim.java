@@ -60,16 +60,12 @@ public final class PortClaim implements AutoCloseable {
     private static Optional<PortClaim> tryClaim(PortBlock block, int masternodes) {
         PortClaim claim;
         try {
-            claim =
-                    new PortClaim(
-                            block,
-                            new ServerSocket(block.marker(), 1, InetAddress.getLoopbackAddress()));
+            claim = new PortClaim(block, new ServerSocket(block.marker(), 1, InetAddress.getLoopbackAddress()));
         } catch (IOException claimed) {
             return Optional.empty();
         }
         // Probing binds the ports for a moment, so only the owner of the claim may do it.
-        if (PortBlock.firstUsed(List.of(block.console())).isEmpty()
-                && block.isUnused(masternodes)) {
+        if (PortBlock.firstUsed(List.of(block.console())).isEmpty() && block.isUnused(masternodes)) {
             return Optional.of(claim);
         }
         claim.close();

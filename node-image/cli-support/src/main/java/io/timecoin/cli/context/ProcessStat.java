@@ -31,8 +31,8 @@ record ProcessStat(String state, boolean isExiting, int threads, long startTicks
     }
 
     /**
-     * The main thread may be a zombie while other threads still hold the process's ports and file
-     * locks. While it is reaped, a process is dead and then has no threads.
+     * The main thread may be a zombie while other threads still hold the process's ports and file locks. While it is
+     * reaped, a process is dead and then has no threads.
      */
     boolean hasExited() {
         return (state.equals(ZOMBIE) && threads == 1) || state.equals(DEAD) || threads == 0;

@@ -24,12 +24,7 @@ public final class Processes {
         Instant now = Instant.now();
         Instant told = handle.info().startInstant().orElse(now);
         return new ProcessRecord(
-                handle.pid(),
-                told.isBefore(now) ? told : now,
-                revision,
-                crashes,
-                null,
-                birth(handle).orElse(null));
+                handle.pid(), told.isBefore(now) ? told : now, revision, crashes, null, birth(handle).orElse(null));
     }
 
     /**
@@ -67,8 +62,7 @@ public final class Processes {
     /** False for a process in another container, where the same path is another file. */
     public static boolean seesSameFiles(ProcessHandle handle) {
         try {
-            return !Files.exists(PROC)
-                    || Files.isSameFile(proc(handle).resolve("root"), Path.of("/"));
+            return !Files.exists(PROC) || Files.isSameFile(proc(handle).resolve("root"), Path.of("/"));
         } catch (IOException goneOrOfAnotherUser) {
             return false;
         }
@@ -76,9 +70,7 @@ public final class Processes {
 
     private static boolean isSame(ProcessHandle handle, ProcessRecord record, Path folder) {
         return record.birth() == null
-                ? startedAt(handle, record.startedAt())
-                        || hasWorkingDirectory(handle, folder)
-                        || isExiting(handle)
+                ? startedAt(handle, record.startedAt()) || hasWorkingDirectory(handle, folder) || isExiting(handle)
                 : birth(handle).filter(record.birth()::equals).isPresent();
     }
 
@@ -98,7 +90,10 @@ public final class Processes {
         }
     }
 
-    /** An exiting process has lost its working directory, but may still hold ports and locks, so it counts as the recorded one. */
+    /**
+     * An exiting process has lost its working directory, but may still hold ports and locks, so it counts as the
+     * recorded one.
+     */
     private static boolean isExiting(ProcessHandle handle) {
         return stat(handle).filter(ProcessStat::isExiting).isPresent();
     }
@@ -106,9 +101,7 @@ public final class Processes {
     /** Returns the boot ID and the process's start tick, if the system has /proc. */
     private static Optional<String> birth(ProcessHandle handle) {
         return stat(handle)
-                .flatMap(stat ->
-                        StateFiles.readText(BOOT_ID)
-                                .map(boot -> boot.strip() + " " + stat.startTicks()));
+                .flatMap(stat -> StateFiles.readText(BOOT_ID).map(boot -> boot.strip() + " " + stat.startTicks()));
     }
 
     /** Whether the process is alive and not a zombie. */

@@ -25,9 +25,7 @@ public record ProgramFiles(List<Path> classPath, Optional<Path> cache, Path nati
                         .map(Path::of)
                         .map(Path::toAbsolutePath)
                         .toList(),
-                Optional.ofNullable(System.getProperty("timenet.cache"))
-                        .map(Path::of)
-                        .filter(Files::isRegularFile),
+                Optional.ofNullable(System.getProperty("timenet.cache")).map(Path::of).filter(Files::isRegularFile),
                 Path.of(System.getProperty("java.library.path")));
     }
 }

@@ -70,7 +70,9 @@ public final class StateFiles {
         }
     }
 
-    /** Replaces a file that matters only while its processes run, without fsync. Read it with {@link #readTransient}. */
+    /**
+     * Replaces a file that matters only while its processes run, without fsync. Read it with {@link #readTransient}.
+     */
     public static void writeTransient(Path file, String text) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -116,8 +118,7 @@ public final class StateFiles {
     }
 
     private static CommandException damaged(Path file, String problem) {
-        return CommandException.failed(
-                file + " is damaged (" + problem + "); restore or remove it");
+        return CommandException.failed(file + " is damaged (" + problem + "); restore or remove it");
     }
 
     /** Lists the sorted names in a folder, except hidden ones; empty if the folder does not exist. */

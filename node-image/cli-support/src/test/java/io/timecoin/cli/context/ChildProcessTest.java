@@ -42,10 +42,7 @@ class ChildProcessTest {
     void aChildThatIsAskedToExitFinishesItsWork() throws Exception {
         Process child =
                 ChildProcess.start(
-                        new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "trap 'exit 7' TERM; echo ready; while sleep 0.05; do :; done"));
+                        new ProcessBuilder("sh", "-c", "trap 'exit 7' TERM; echo ready; while sleep 0.05; do :; done"));
         assertThat(child.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
 
         child.toHandle().destroy();

@@ -19,8 +19,7 @@ class DirectoriesTest {
     @Test
     void theXdgVariablesDecide() {
         Directories directories =
-                Directories.of(
-                        Map.of("XDG_STATE_HOME", "/var/state", "XDG_DATA_HOME", "/var/data"), HOME);
+                Directories.of(Map.of("XDG_STATE_HOME", "/var/state", "XDG_DATA_HOME", "/var/data"), HOME);
 
         assertThat(directories.networks()).isEqualTo(Path.of("/var/state/timenet/networks"));
         assertThat(directories.images()).isEqualTo(Path.of("/var/data/timenet/images"));
@@ -42,8 +41,7 @@ class DirectoriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".local/state/timenet/networks/testnet", ".local/share/time-cli"})
-    void whatIsOnlyInTheAccountsFolderIsNamed(String kept, @TempDir Path folder)
-            throws IOException {
+    void whatIsOnlyInTheAccountsFolderIsNamed(String kept, @TempDir Path folder) throws IOException {
         Path account = folder.resolve("account");
         Path other = folder.resolve("other");
         Map<String, String> environment = Map.of("HOME", other.toString());
@@ -54,8 +52,7 @@ class DirectoriesTest {
 
         Files.createDirectories(account.resolve(kept));
 
-        assertThat(Directories.find(environment, account, notices::add))
-                .isEqualTo(Directories.of(Map.of(), other));
+        assertThat(Directories.find(environment, account, notices::add)).isEqualTo(Directories.of(Map.of(), other));
         assertThat(notices)
                 .containsExactly(
                         "HOME is %s, which has no networks or wallet; found some under HOME=%s"

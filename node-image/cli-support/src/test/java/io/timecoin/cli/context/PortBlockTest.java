@@ -46,8 +46,7 @@ class PortBlockTest {
         assertThat(ports.used(PortBlock.MAX_SLOTS)).doesNotHaveDuplicates();
         assertThat(PortBlock.candidates(new TreeSet<>(List.of(24_300)), 100).findFirst())
                 .contains(new PortBlock(24_400));
-        assertThatThrownBy(() -> new PortBlock(65_300).used(100))
-                .hasMessageContaining("--port-base below 65201");
+        assertThatThrownBy(() -> new PortBlock(65_300).used(100)).hasMessageContaining("--port-base below 65201");
     }
 
     @Test
@@ -57,8 +56,7 @@ class PortBlockTest {
 
             assertThatThrownBy(() -> PortBlock.requireFree(ports))
                     .isInstanceOf(CommandException.class)
-                    .hasMessageContainingAll(
-                            "port " + foreign.getLocalPort(), "in use", "--port-base");
+                    .hasMessageContainingAll("port " + foreign.getLocalPort(), "in use", "--port-base");
         }
     }
 

@@ -11,17 +11,9 @@ class ProcessStatTest {
             "4711 (%s) %s 1 4711 4711 0 -1 4228108 9120 0 0 0 312 41 0 0 20 0 %d 0 88210 0 0\n";
 
     @ParameterizedTest
-    @CsvSource({
-        "S, 1, false",
-        "R, 30, false",
-        "Z, 2, false",
-        "Z, 1, true",
-        "X, 1, true",
-        "R, 0, true"
-    })
+    @CsvSource({"S, 1, false", "R, 30, false", "Z, 2, false", "Z, 1, true", "X, 1, true", "R, 0, true"})
     void aProcessHasExitedOnlyWhenItsLastThreadHas(String state, int threads, boolean exited) {
-        assertThat(ProcessStat.parse(LINE.formatted("java", state, threads)).hasExited())
-                .isEqualTo(exited);
+        assertThat(ProcessStat.parse(LINE.formatted("java", state, threads)).hasExited()).isEqualTo(exited);
     }
 
     @Test

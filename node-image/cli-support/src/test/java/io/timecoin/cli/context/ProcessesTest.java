@@ -41,15 +41,12 @@ class ProcessesTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
     void aProcessThatVersion100StartedIsFoundAgainWhateverTheClockWasSetTo() {
-        assertThat(Processes.find(clockSet(withoutBirth(record)), folder))
-                .contains(process.toHandle());
+        assertThat(Processes.find(clockSet(withoutBirth(record)), folder)).contains(process.toHandle());
     }
 
     @Test
     void anotherProcessWithItsPidIsNotTakenForIt() {
-        ProcessRecord other =
-                new ProcessRecord(
-                        record.pid(), record.startedAt(), "revision", 0, null, "a boot 4711");
+        ProcessRecord other = new ProcessRecord(record.pid(), record.startedAt(), "revision", 0, null, "a boot 4711");
 
         assertThat(Processes.find(other, folder)).isEmpty();
         assertThat(Processes.find(clockSet(withoutBirth(record)), Path.of("/"))).isEmpty();
@@ -80,7 +77,10 @@ class ProcessesTest {
         }
     }
 
-    /** A JVM has no working directory once its first thread has exited. Repeated, because the other threads follow quickly. */
+    /**
+     * A JVM has no working directory once its first thread has exited. Repeated, because the other threads follow
+     * quickly.
+     */
     @RepeatedTest(10)
     @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
     void aProcessThatVersion100StartedIsFoundUntilItsLastThreadHasExited() throws IOException {
@@ -118,8 +118,7 @@ class ProcessesTest {
 
     @Test
     void aCommandLineIsSearchedForWholeWords() {
-        assertThat(Processes.findByCommandLine("node=" + folder + "/gold-10"))
-                .contains(process.toHandle());
+        assertThat(Processes.findByCommandLine("node=" + folder + "/gold-10")).contains(process.toHandle());
         assertThat(Processes.findByCommandLine("node=" + folder + "/gold-1")).isEmpty();
     }
 
@@ -135,7 +134,6 @@ class ProcessesTest {
     }
 
     private static ProcessRecord withoutBirth(ProcessRecord record) {
-        return new ProcessRecord(
-                record.pid(), record.startedAt(), record.revision(), record.crashes(), null, null);
+        return new ProcessRecord(record.pid(), record.startedAt(), record.revision(), record.crashes(), null, null);
     }
 }

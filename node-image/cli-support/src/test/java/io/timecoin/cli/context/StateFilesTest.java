@@ -17,9 +17,7 @@ class StateFilesTest {
 
     @Test
     void aRecordIsReadAsItWasWritten() {
-        ProcessRecord process =
-                new ProcessRecord(
-                        7, Instant.parse("2026-11-01T00:00:00.123Z"), "r", 1, null, "boot 7");
+        ProcessRecord process = new ProcessRecord(7, Instant.parse("2026-11-01T00:00:00.123Z"), "r", 1, null, "boot 7");
         Path file = folder.resolve("new folder/process.json");
 
         StateFiles.write(file, process);

@@ -41,14 +41,7 @@ public record ConsensusRecord(
     /** Returns the record of a key that has signed nothing above this committed height. */
     public static ConsensusRecord committed(long height) {
         return new ConsensusRecord(
-                height,
-                0,
-                ConsensusStep.COMMIT,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of());
+                height, 0, ConsensusStep.COMMIT, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
     }
 
     /** The block that this node precommitted last. */

@@ -36,9 +36,7 @@ final class ConsensusRecordCodec {
                 .u64(record.height())
                 .u32(record.round())
                 .text(record.step().name())
-                .list(
-                        record.locked().stream().toList(),
-                        lock -> out.raw(lock.block().bytes()).u32(lock.round()))
+                .list(record.locked().stream().toList(), lock -> out.raw(lock.block().bytes()).u32(lock.round()))
                 .list(record.valid().stream().toList(), valid -> write(out, valid))
                 .list(record.entry(), vote -> write(out, vote))
                 .list(record.proposals(), proposal -> write(out, proposal))
@@ -154,9 +152,7 @@ final class ConsensusRecordCodec {
                 height,
                 round,
                 block,
-                validRound == SignedBytes.NO_ROUND
-                        ? OptionalInt.empty()
-                        : OptionalInt.of(validRound),
+                validRound == SignedBytes.NO_ROUND ? OptionalInt.empty() : OptionalInt.of(validRound),
                 votes(in),
                 in.publicKey(),
                 in.signature());

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts consensus messages to and from protocol v1 with its extension fields (protocol.md, Messages). A voter
- * is identified by its key in hex; a nil vote has the zero hash and {@code approve} set to false.
+ * Converts consensus messages to and from protocol v1 with its extension fields (protocol.md, Messages). A voter is
+ * identified by its key in hex; a nil vote has the zero hash and {@code approve} set to false.
  */
 public final class ConsensusWire {
     private ConsensusWire() {}
@@ -53,8 +53,7 @@ public final class ConsensusWire {
     public static Verification<Proposal> parse(BlockProposal message) {
         Optional<PublicKey> proposer = key(message.proposer());
         Optional<Signature> signature = signature(message.signature());
-        Optional<List<Vote>> justification =
-                message.extension().flatMap(extension -> votes(extension.justification()));
+        Optional<List<Vote>> justification = message.extension().flatMap(extension -> votes(extension.justification()));
         if (proposer.isEmpty()
                 || signature.isEmpty()
                 || justification.isEmpty()
@@ -75,9 +74,7 @@ public final class ConsensusWire {
 
     /** Parses a vote. One without the extension fields comes from a reference node and is rejected. */
     public static Verification<Vote> parse(BlockVote message) {
-        return vote(message)
-                .<Verification<Vote>>map(Verification.Ok::new)
-                .orElseGet(() -> malformed("a vote"));
+        return vote(message).<Verification<Vote>>map(Verification.Ok::new).orElseGet(() -> malformed("a vote"));
     }
 
     /** Parses a certificate. One without the extension fields comes from a reference node and is rejected. */
@@ -105,9 +102,7 @@ public final class ConsensusWire {
                 Optional.of(
                         new ProposalExtension(
                                 proposal.validRound(),
-                                proposal.justification().stream()
-                                        .map(ConsensusWire::toWire)
-                                        .toList())));
+                                proposal.justification().stream().map(ConsensusWire::toWire).toList())));
     }
 
     private static BlockVote toWire(Vote vote) {
@@ -121,8 +116,7 @@ public final class ConsensusWire {
     }
 
     private static ConsensusMessage.CommitSignature toWire(CommitSignature signed) {
-        return new ConsensusMessage.CommitSignature(
-                signed.voter().toHex(), signed.signature().bytes());
+        return new ConsensusMessage.CommitSignature(signed.voter().toHex(), signed.signature().bytes());
     }
 
     private static VotePhase toWire(VoteStep phase) {
@@ -143,10 +137,7 @@ public final class ConsensusWire {
         Optional<PublicKey> voter = key(message.voter());
         Optional<Signature> signature = signature(message.signature());
         boolean nil = message.blockHash().equals(Hash.ZERO);
-        if (voter.isEmpty()
-                || signature.isEmpty()
-                || message.extension().isEmpty()
-                || nil == message.approve()) {
+        if (voter.isEmpty() || signature.isEmpty() || message.extension().isEmpty() || nil == message.approve()) {
             return Optional.empty();
         }
         VoteExtension extension = message.extension().get();
@@ -170,9 +161,8 @@ public final class ConsensusWire {
 
     private static Optional<CommitSignature> parse(ConsensusMessage.CommitSignature signed) {
         return key(signed.voter())
-                .flatMap(voter ->
-                        signature(signed.signature())
-                                .map(signature -> new CommitSignature(voter, signature)));
+                .flatMap(
+                        voter -> signature(signed.signature()).map(signature -> new CommitSignature(voter, signature)));
     }
 
     private static Optional<PublicKey> key(String hex) {
@@ -184,13 +174,10 @@ public final class ConsensusWire {
     }
 
     private static Optional<Signature> signature(Bytes bytes) {
-        return bytes.length() == Signature.LENGTH
-                ? Optional.of(new Signature(bytes))
-                : Optional.empty();
+        return bytes.length() == Signature.LENGTH ? Optional.of(new Signature(bytes)) : Optional.empty();
     }
 
     private static <T> Verification<T> malformed(String what) {
-        return new Verification.Refused<>(
-                Refusal.MALFORMED, what + " is not in the form that masternodes use");
+        return new Verification.Refused<>(Refusal.MALFORMED, what + " is not in the form that masternodes use");
     }
 }

@@ -42,15 +42,12 @@ final class DecidedHeight {
                         && vote.block().filter(certificate.block()::equals).isPresent()
                         && vote.utxo().equals(certificate.utxo());
         List<ConsensusEffect> grown =
-                agrees
-                        ? add(List.of(new CommitSignature(vote.voter(), vote.signature())))
-                        : List.of();
+                agrees ? add(List.of(new CommitSignature(vote.voter(), vote.signature()))) : List.of();
         return grown.isEmpty() ? answer(vote.voter()) : grown;
     }
 
     List<ConsensusEffect> handle(CommitCertificate other) {
-        if (!other.block().equals(certificate.block())
-                || !other.utxo().equals(certificate.utxo())) {
+        if (!other.block().equals(certificate.block()) || !other.utxo().equals(certificate.utxo())) {
             return List.of(
                     new ConsensusEffect.Halted(
                             "two certificates for height %d: block %s with state %s in round %d, and block %s with state %s in round %d"
@@ -68,9 +65,7 @@ final class DecidedHeight {
 
     /** Sends the certificate to a voter, at most once until {@link #resetAnswered}. */
     List<ConsensusEffect> answer(PublicKey sender) {
-        return answered.add(sender)
-                ? List.of(new ConsensusEffect.Send(sender, certificate))
-                : List.of();
+        return answered.add(sender) ? List.of(new ConsensusEffect.Send(sender, certificate)) : List.of();
     }
 
     private List<ConsensusEffect> add(List<CommitSignature> signatures) {
@@ -86,11 +81,7 @@ final class DecidedHeight {
         }
         certificate =
                 new CommitCertificate(
-                        certificate.height(),
-                        certificate.round(),
-                        certificate.block(),
-                        certificate.utxo(),
-                        all);
+                        certificate.height(), certificate.round(), certificate.block(), certificate.utxo(), all);
         return List.of(new ConsensusEffect.CertificateExtended(certificate));
     }
 }

@@ -48,17 +48,13 @@ public final class HeightConsensus {
      * @throws IllegalArgumentException if the record is for another height or holds messages of another key
      */
     public HeightConsensus(
-            HeightContext context,
-            Optional<Signer> signer,
-            Timeouts timeouts,
-            Optional<ConsensusRecord> restored) {
+            HeightContext context, Optional<Signer> signer, Timeouts timeouts, Optional<ConsensusRecord> restored) {
         this.context = context;
         this.votes = new HeightVotes(context.members().honestWitness());
         this.own =
                 signer.filter(key -> context.members().contains(key.publicKey()))
                         .map(key -> new OwnMessages(context, key));
-        this.rounds =
-                new Rounds(context, own, votes, proposals, blocks, timeouts, heard::contains, out);
+        this.rounds = new Rounds(context, own, votes, proposals, blocks, timeouts, heard::contains, out);
         this.restored = restored;
         restored.ifPresent(this::restoreOwn);
     }
@@ -66,14 +62,12 @@ public final class HeightConsensus {
     private void restoreOwn(ConsensusRecord record) {
         if (record.height() != context.height()) {
             throw new IllegalArgumentException(
-                    "the consensus record is of height %d, not %d"
-                            .formatted(record.height(), context.height()));
+                    "the consensus record is of height %d, not %d".formatted(record.height(), context.height()));
         }
         for (Vote vote : record.votes()) {
             if (own.filter(messages -> messages.key().equals(vote.voter())).isEmpty()) {
                 throw new IllegalArgumentException(
-                        "the consensus record holds votes of %s: start the node with that key"
-                                .formatted(vote.voter()));
+                        "the consensus record holds votes of %s: start the node with that key".formatted(vote.voter()));
             }
         }
         own.ifPresent(messages -> messages.restore(record));
@@ -144,16 +138,13 @@ public final class HeightConsensus {
 
     /** The block with its {@link #certificate}, once decided. */
     public Optional<CertifiedBlock> decision() {
-        return certificate()
-                .map(commit ->
-                        new CertifiedBlock(blocks.find(commit.block()).orElseThrow(), commit));
+        return certificate().map(commit -> new CertifiedBlock(blocks.find(commit.block()).orElseThrow(), commit));
     }
 
     private void handle(ConsensusEvent event) {
         switch (event) {
             case ConsensusEvent.SlotOpened() -> slotOpen = true;
-            case ConsensusEvent.ProposalReceived(Verified<Proposal> proposal) ->
-                    onProposal(proposal);
+            case ConsensusEvent.ProposalReceived(Verified<Proposal> proposal) -> onProposal(proposal);
             case ConsensusEvent.VoteReceived(Verified<Vote> vote) -> onVote(vote);
             case ConsensusEvent.CertificateReceived(Verified<CommitCertificate> certificate) ->
                     onCertificate(certificate.message());
@@ -168,8 +159,7 @@ public final class HeightConsensus {
                     rounds.built(block);
                 }
             }
-            case ConsensusEvent.BlockChecked(Block block, Validity validity) ->
-                    blocks.setValidity(block, validity);
+            case ConsensusEvent.BlockChecked(Block block, Validity validity) -> blocks.setValidity(block, validity);
             case ConsensusEvent.BlockFetched(Block block) -> blocks.supply(block);
         }
     }
@@ -262,8 +252,6 @@ public final class HeightConsensus {
                 first.round(),
                 first.block().orElseThrow(),
                 first.utxo(),
-                precommits.stream()
-                        .map(vote -> new CommitSignature(vote.voter(), vote.signature()))
-                        .toList());
+                precommits.stream().map(vote -> new CommitSignature(vote.voter(), vote.signature())).toList());
     }
 }

@@ -24,8 +24,9 @@ final class HeightVotes {
     static final int FUTURE_ROUNDS = 2;
 
     /**
-     * Past rounds whose votes may still decide, or show a leader a lock: 13,000 votes with 100 voters. A voter that decided
-     * in an older round sends its certificate, and one that is locked since then proposes its block when it leads.
+     * Past rounds whose votes may still decide, or show a leader a lock: 13,000 votes with 100 voters. A voter that
+     * decided in an older round sends its certificate, and one that is locked since then proposes its block when it
+     * leads.
      */
     static final int PAST_ROUNDS = 64;
 
@@ -33,7 +34,9 @@ final class HeightVotes {
     private final int honestWitness;
     private int current;
 
-    /** @param honestWitness the number of voters of which one is honest */
+    /**
+     * @param honestWitness the number of voters of which one is honest
+     */
     HeightVotes(int honestWitness) {
         this.honestWitness = honestWitness;
     }
@@ -44,8 +47,7 @@ final class HeightVotes {
         if (round < current - PAST_ROUNDS) {
             return Optional.empty();
         }
-        Optional<Evidence> evidence =
-                rounds.computeIfAbsent(round, r -> new RoundVotes()).add(vote, honestWitness);
+        Optional<Evidence> evidence = rounds.computeIfAbsent(round, r -> new RoundVotes()).add(vote, honestWitness);
         if (round > current) {
             trimFutureRounds(vote.message().voter());
         }
@@ -54,11 +56,8 @@ final class HeightVotes {
 
     private void trimFutureRounds(PublicKey voter) {
         List<RoundVotes> later =
-                rounds.tailMap(current, false).values().stream()
-                        .filter(votes -> votes.hasVoteOf(voter))
-                        .toList();
-        later.subList(0, Math.max(0, later.size() - FUTURE_ROUNDS))
-                .forEach(votes -> votes.remove(voter));
+                rounds.tailMap(current, false).values().stream().filter(votes -> votes.hasVoteOf(voter)).toList();
+        later.subList(0, Math.max(0, later.size() - FUTURE_ROUNDS)).forEach(votes -> votes.remove(voter));
         rounds.values().removeIf(RoundVotes::isEmpty);
     }
 
@@ -98,13 +97,10 @@ final class HeightVotes {
         return since >= current
                 ? Optional.empty()
                 : firstQuorumForBlock(
-                        rounds.subMap(since, true, current, false).descendingMap().values(),
-                        VoteStep.PREVOTE,
-                        quorum);
+                        rounds.subMap(since, true, current, false).descendingMap().values(), VoteStep.PREVOTE, quorum);
     }
 
-    private static Optional<List<Vote>> firstQuorumForBlock(
-            Collection<RoundVotes> rounds, VoteStep phase, int quorum) {
+    private static Optional<List<Vote>> firstQuorumForBlock(Collection<RoundVotes> rounds, VoteStep phase, int quorum) {
         return rounds.stream()
                 .flatMap(votes ->
                         votes

@@ -73,10 +73,7 @@ final class KnownBlocks {
     /** Returns the block if it is present and was found valid. */
     Optional<Checked> checked(Hash hash) {
         return find(hash)
-                .flatMap(block ->
-                        validity(hash)
-                                .flatMap(KnownBlocks::utxo)
-                                .map(utxo -> new Checked(block, utxo)));
+                .flatMap(block -> validity(hash).flatMap(KnownBlocks::utxo).map(utxo -> new Checked(block, utxo)));
     }
 
     private static Optional<Hash> utxo(Validity validity) {
@@ -106,9 +103,7 @@ final class KnownBlocks {
             return check(hash);
         }
         wanted.add(hash);
-        return asked.add(hash)
-                ? Optional.of(new ConsensusEffect.RequestBlock(hash, voters))
-                : Optional.empty();
+        return asked.add(hash) ? Optional.of(new ConsensusEffect.RequestBlock(hash, voters)) : Optional.empty();
     }
 
     /** Allows missing blocks to be requested again. */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Sends a quorum's votes to the voters that have not acted on them. Senders and receivers rotate, so that a node's resend
- * traffic does not grow with the number of voters.
+ * Sends a quorum's votes to the voters that have not acted on them. Senders and receivers rotate, so that a node's
+ * resend traffic does not grow with the number of voters.
  */
 final class LaggingVoters {
     /** Votes per resend: enough for every voter of a small set. At least one voter gets all the votes that it needs. */

@@ -55,12 +55,7 @@ final class OwnMessages {
                         justification,
                         key(),
                         signer.sign(
-                                SignedBytes.proposal(
-                                        context.chainId(),
-                                        context.height(),
-                                        round,
-                                        block,
-                                        validRound)));
+                                SignedBytes.proposal(context.chainId(), context.height(), round, block, validRound)));
         proposals.add(proposal);
         unsaved = true;
         dropOldRounds();
@@ -115,9 +110,7 @@ final class OwnMessages {
 
     private void dropOldRounds() {
         int oldest =
-                IntStream.concat(
-                                proposals.stream().mapToInt(Proposal::round),
-                                votes.stream().mapToInt(Vote::round))
+                IntStream.concat(proposals.stream().mapToInt(Proposal::round), votes.stream().mapToInt(Vote::round))
                         .distinct()
                         .map(round -> -round)
                         .sorted()

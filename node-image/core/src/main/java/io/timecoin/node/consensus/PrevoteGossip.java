@@ -66,9 +66,7 @@ final class PrevoteGossip {
             return List.of();
         }
         // Include this node's own prevote, because the ordinary resend covers only two rounds.
-        return valid.proof().stream()
-                .<ConsensusEffect>map(vote -> new ConsensusEffect.Send(leader, vote))
-                .toList();
+        return valid.proof().stream().<ConsensusEffect>map(vote -> new ConsensusEffect.Send(leader, vote)).toList();
     }
 
     /** Voters take turns, but a few locked ones cannot leave it to others. */

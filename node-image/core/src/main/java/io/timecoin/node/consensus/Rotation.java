@@ -8,7 +8,9 @@ import io.timecoin.node.masternode.MemberSet;
  * it is slow would get n copies of n signatures.
  */
 public final class Rotation {
-    /** About this many voters act in one turn, so that some of them are honest and running. In a smaller set, all do. */
+    /**
+     * About this many voters act in one turn, so that some of them are honest and running. In a smaller set, all do.
+     */
     static final int VOTERS_PER_TURN = 8;
 
     private Rotation() {}

@@ -47,8 +47,7 @@ final class RoundVotes {
         }
 
         void index(Vote vote) {
-            byChoice.computeIfAbsent(vote.choice(), _ -> new TreeMap<>())
-                    .putIfAbsent(vote.voter(), vote);
+            byChoice.computeIfAbsent(vote.choice(), _ -> new TreeMap<>()).putIfAbsent(vote.voter(), vote);
         }
 
         void remove(PublicKey voter) {
@@ -124,9 +123,7 @@ final class RoundVotes {
         if (count(phase) < quorum) {
             return Optional.empty();
         }
-        return of(phase).byChoice.keySet().stream()
-                .filter(choice -> count(phase, choice) >= quorum)
-                .findFirst();
+        return of(phase).byChoice.keySet().stream().filter(choice -> count(phase, choice) >= quorum).findFirst();
     }
 
     private Tally of(VoteStep phase) {

@@ -120,8 +120,7 @@ final class Rounds {
             messages.inOrder().forEach(this::send);
             // No voter is expected to have voted in this round until the proposal is due.
             if (step != ConsensusStep.PROPOSE) {
-                lagging.sendVotes(messages.key(), entry, votes.votersSince(round).keySet())
-                        .forEach(out::add);
+                lagging.sendVotes(messages.key(), entry, votes.votersSince(round).keySet()).forEach(out::add);
             }
             gossip.resend(messages.key(), round, valid).forEach(out::add);
         });
@@ -159,7 +158,9 @@ final class Rounds {
         return !heard.test(context.leader(ofRound)) && !leads(ofRound);
     }
 
-    /** A round that failed because its leader is down says nothing about the network's delay, and doubles no timeout. */
+    /**
+     * A round that failed because its leader is down says nothing about the network's delay, and doubles no timeout.
+     */
     private int doublings(int ofRound) {
         int firstTurn = Math.min(ofRound, context.members().size());
         return ofRound - (int) IntStream.range(0, firstTurn).filter(this::hasSilentLeader).count();
@@ -198,8 +199,7 @@ final class Rounds {
     void arm(ConsensusTimeout.Kind kind, int ofRound) {
         out.add(
                 new ConsensusEffect.Arm(
-                        new ConsensusTimeout(context.height(), ofRound, kind),
-                        timeouts.of(kind, doublings(ofRound))));
+                        new ConsensusTimeout(context.height(), ofRound, kind), timeouts.of(kind, doublings(ofRound))));
     }
 
     private void armOnce(ConsensusTimeout.Kind kind) {
@@ -212,16 +212,15 @@ final class Rounds {
     private boolean followLaterRound() {
         int witnesses = context.members().honestWitness();
         OptionalInt later = votes.laterRoundOf(witnesses);
-        later.ifPresent(target ->
-                enterRound(
-                        target,
-                        votes.votersSince(target).values().stream().limit(witnesses).toList()));
+        later.ifPresent(
+                target -> enterRound(target, votes.votersSince(target).values().stream().limit(witnesses).toList()));
         return later.isPresent();
     }
 
     /**
-     * A quorum has precommitted nil, so the round cannot decide (consensus.md, Blocks). The price of not waiting for line 65: a
-     * faulty voter that locks one node just before its timeout fails the next round too, since the others learn it late.
+     * A quorum has precommitted nil, so the round cannot decide (consensus.md, Blocks). The price of not waiting for
+     * line 65: a faulty voter that locks one node just before its timeout fails the next round too, since the others
+     * learn it late.
      */
     private boolean leaveRoundOnNil() {
         RoundVotes now = votes.of(round);
@@ -306,9 +305,7 @@ final class Rounds {
      */
     private boolean mayPrevote(Hash block, OptionalInt validRound) {
         return locked.map(lock ->
-                        lock.block().equals(block)
-                                || (validRound.isPresent()
-                                        && lock.round() <= validRound.getAsInt()))
+                        lock.block().equals(block) || (validRound.isPresent() && lock.round() <= validRound.getAsInt()))
                 .orElse(true);
     }
 
@@ -323,16 +320,14 @@ final class Rounds {
 
     /** Line 36: a quorum prevotes a valid block in this round, seen for the first time. */
     private boolean precommitBlock() {
-        Optional<Hash> agreed =
-                votes.of(round).agreed(VoteStep.PREVOTE, quorum()).flatMap(VoteTarget::block);
+        Optional<Hash> agreed = votes.of(round).agreed(VoteStep.PREVOTE, quorum()).flatMap(VoteTarget::block);
         boolean seen = valid.filter(last -> last.round() == round).isPresent();
         if (agreed.isEmpty() || seen) {
             return false;
         }
         Hash hash = agreed.get();
         List<Vote> proof = votes.of(round).all(VoteStep.PREVOTE, VoteTarget.prevote(hash));
-        Optional<KnownBlocks.Checked> block =
-                obtain(hash, proof.stream().map(Vote::voter).toList());
+        Optional<KnownBlocks.Checked> block = obtain(hash, proof.stream().map(Vote::voter).toList());
         if (block.isEmpty() || step == ConsensusStep.PROPOSE) {
             return false;
         }
@@ -346,20 +341,18 @@ final class Rounds {
     }
 
     /**
-     * Lines 42 and 43 for a quorum that the next leader sees only after its round ({@link PrevoteGossip}). This is safe: the
-     * valid block chooses what is proposed, and changes no lock.
+     * Lines 42 and 43 for a quorum that the next leader sees only after its round ({@link PrevoteGossip}). This is
+     * safe: the valid block chooses what is proposed, and changes no lock.
      */
     private boolean adoptEarlierQuorum() {
-        Optional<List<Vote>> proof =
-                votes.lastPrevoteQuorum(valid.map(last -> last.round() + 1).orElse(0), quorum());
+        Optional<List<Vote>> proof = votes.lastPrevoteQuorum(valid.map(last -> last.round() + 1).orElse(0), quorum());
         if (proof.isEmpty() || !leads(round + 1)) {
             return false;
         }
         Vote prevote = proof.get().getFirst();
         Optional<ValidBlock> adopted =
                 obtain(prevote.block().orElseThrow(), gossip.sources(prevote.round()))
-                        .map(checked ->
-                                new ValidBlock(prevote.round(), checked.block(), proof.get()));
+                        .map(checked -> new ValidBlock(prevote.round(), checked.block(), proof.get()));
         valid = adopted.or(() -> valid);
         return adopted.isPresent();
     }
@@ -367,8 +360,7 @@ final class Rounds {
     /** Line 44. */
     private boolean precommitNil() {
         boolean nil =
-                step == ConsensusStep.PREVOTE
-                        && votes.of(round).count(VoteStep.PREVOTE, VoteTarget.NIL) >= quorum();
+                step == ConsensusStep.PREVOTE && votes.of(round).count(VoteStep.PREVOTE, VoteTarget.NIL) >= quorum();
         if (nil) {
             vote(VoteStep.PRECOMMIT, VoteTarget.NIL);
         }
@@ -389,9 +381,7 @@ final class Rounds {
                 };
         own.ifPresent(messages -> {
             Vote vote = messages.vote(round, phase, choice);
-            votes.add(Verified.trusted(vote))
-                    .map(ConsensusEffect.FoundEvidence::new)
-                    .ifPresent(out::add);
+            votes.add(Verified.trusted(vote)).map(ConsensusEffect.FoundEvidence::new).ifPresent(out::add);
             send(vote);
         });
     }

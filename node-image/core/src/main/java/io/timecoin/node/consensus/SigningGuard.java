@@ -22,8 +22,7 @@ final class SigningGuard {
             return switch (message) {
                 case Proposal proposal -> new Position(proposal.round(), ConsensusStep.PROPOSE);
                 case Vote vote -> of(vote.round(), vote.phase());
-                case CommitCertificate certificate ->
-                        new Position(certificate.round(), ConsensusStep.COMMIT);
+                case CommitCertificate certificate -> new Position(certificate.round(), ConsensusStep.COMMIT);
             };
         }
 
@@ -38,9 +37,7 @@ final class SigningGuard {
 
         @Override
         public int compareTo(Position other) {
-            return Comparator.comparingInt(Position::round)
-                    .thenComparing(Position::step)
-                    .compare(this, other);
+            return Comparator.comparingInt(Position::round).thenComparing(Position::step).compare(this, other);
         }
     }
 
@@ -58,8 +55,7 @@ final class SigningGuard {
      */
     void admit(Position next) {
         if (next.compareTo(last) <= 0) {
-            throw new IllegalStateException(
-                    "refused to sign " + next + ": this key has already signed " + last);
+            throw new IllegalStateException("refused to sign " + next + ": this key has already signed " + last);
         }
         last = next;
     }

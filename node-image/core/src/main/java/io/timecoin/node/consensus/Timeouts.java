@@ -8,8 +8,7 @@ import java.time.Duration;
  *
  * @param resend how often this node's messages are offered to peers again; each connection applies its own backoff
  */
-public record Timeouts(
-        Duration propose, Duration prevote, Duration precommit, Duration ceiling, Duration resend) {
+public record Timeouts(Duration propose, Duration prevote, Duration precommit, Duration ceiling, Duration resend) {
     /** The defaults of consensus.md, Blocks. */
     public static final Timeouts DEFAULT =
             new Timeouts(
@@ -52,8 +51,6 @@ public record Timeouts(
      */
     public Timeouts atInterval(Duration interval) {
         Duration share = interval.dividedBy(PROPOSE_DIVISOR);
-        return share.compareTo(propose) > 0
-                ? new Timeouts(share, prevote, precommit, ceiling, resend)
-                : this;
+        return share.compareTo(propose) > 0 ? new Timeouts(share, prevote, precommit, ceiling, resend) : this;
     }
 }

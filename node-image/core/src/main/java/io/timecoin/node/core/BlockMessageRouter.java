@@ -47,8 +47,7 @@ record BlockMessageRouter(
         resumeProposals();
         switch (message) {
             case ConsensusMessage.BlockProposal proposal ->
-                    receivedFromVoter(
-                            from, proposal, () -> route(from, proposal, proposal.block().height()));
+                    receivedFromVoter(from, proposal, () -> route(from, proposal, proposal.block().height()));
             case ConsensusMessage.BlockVote vote ->
                     receivedFromVoter(from, vote, () -> route(from, vote, vote.height()));
             case ConsensusMessage.BlockCommit commit -> receivedCertificate(from, commit);
@@ -56,7 +55,10 @@ record BlockMessageRouter(
         }
     }
 
-    /** A node that offers no chain ignores messages for committed heights: it must not reply with a certificate that a rewind dropped. */
+    /**
+     * A node that offers no chain ignores messages for committed heights: it must not reply with a certificate that a
+     * rewind dropped.
+     */
     private void route(ConnectionId from, ConsensusMessage message, long height) {
         if ((sync.offersChain() || height > chain.height()) && rewind.admits(from, message)) {
             consensus.received(from, message, height);
@@ -81,9 +83,7 @@ record BlockMessageRouter(
         if (isVoter(from)) {
             take.run();
         } else {
-            step.add(
-                    new NodeReport.MessageRefused(
-                            from, message.name() + " from a peer that is not a voter"));
+            step.add(new NodeReport.MessageRefused(from, message.name() + " from a peer that is not a voter"));
         }
     }
 
@@ -109,9 +109,7 @@ record BlockMessageRouter(
         switch (message) {
             case GetChainStatus() -> step.add(new NodeAction.Send(from, sync.chainStatus(true)));
             case ExtensionMessage.CompareHead(var head) ->
-                    step.add(
-                            new NodeAction.Send(
-                                    from, sync.chainStatus(!head.equals(chain.head().hash()))));
+                    step.add(new NodeAction.Send(from, sync.chainStatus(!head.equals(chain.head().hash()))));
             case ChainStatus status -> {
                 reported.add(from, status);
                 conflicting.check(from);
@@ -125,8 +123,7 @@ record BlockMessageRouter(
                             isDropped()
                                     ? Optional.of(new ExtensionMessage.CertifiedBlocks(List.of()))
                                     : responder.certifiedBlocks(start, end));
-            case ExtensionMessage.CertifiedBlocks(List<CertifiedBlockData> blocks) ->
-                    sync.received(from, blocks);
+            case ExtensionMessage.CertifiedBlocks(List<CertifiedBlockData> blocks) -> sync.received(from, blocks);
             case ExtensionMessage.CompactProposal proposal ->
                     receivedFromVoter(from, proposal, () -> proposals.add(from, proposal));
             case ExtensionMessage.GetBlockProposal(long height, var block) ->
@@ -134,13 +131,15 @@ record BlockMessageRouter(
         }
     }
 
-    /** Whether this node knows that its blocks are of a dropped branch. An empty answer then makes a peer forget an earlier status. */
+    /**
+     * Whether this node knows that its blocks are of a dropped branch. An empty answer then makes a peer forget an
+     * earlier status.
+     */
     boolean isDropped() {
         return sync.conflict().isPresent();
     }
 
-    private void proved(
-            ConnectionId from, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
+    private void proved(ConnectionId from, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
         certificate.ifPresent(commit -> conflicting.check(from, commit));
         if (conflicting.contains(from) || reported.isAcrossRewind(from)) {
             sync.disregard(from);

@@ -105,9 +105,7 @@ public final class GenesisDiscovery implements StateMachine {
             found = Optional.of(told);
             step.add(new NodeEffect.Restart());
         } else {
-            step.add(
-                    new NodeReport.MessageRefused(
-                            from, "the genesis has the hash " + hash + ", not " + wanted));
+            step.add(new NodeReport.MessageRefused(from, "the genesis has the hash " + hash + ", not " + wanted));
         }
     }
 }

@@ -53,24 +53,19 @@ record MessageRouter(
 
     void received(ConnectionId from, Message message) {
         switch (message) {
-            case ConsensusMessage.ConsensusQuery query ->
-                    step.add(new NodeAction.Send(from, responder.answer(query)));
-            case ConsensusMessage consensusMessage ->
-                    chainMessages.received(from, consensusMessage);
+            case ConsensusMessage.ConsensusQuery query -> step.add(new NodeAction.Send(from, responder.answer(query)));
+            case ConsensusMessage consensusMessage -> chainMessages.received(from, consensusMessage);
             case ExtensionMessage extension -> chainMessages.received(from, extension);
-            case BlockResponse(Block block) ->
-                    driver.received(block.height(), new ConsensusEvent.BlockFetched(block));
+            case BlockResponse(Block block) -> driver.received(block.height(), new ConsensusEvent.BlockFetched(block));
             case BlockMessage _ when chainMessages.isDropped() -> {}
-            case BlockMessage question ->
-                    answer(from, responder.answer(question, needsShortMessages(from)));
+            case BlockMessage question -> answer(from, responder.answer(question, needsShortMessages(from)));
             case MasternodeMessage.HeartbeatBroadcast heartbeat -> {
                 heartbeats.received(from, heartbeat);
                 if (peers.key(from).equals(Optional.of(heartbeat.masternodePubkey()))) {
                     heartbeat.slots().ifPresent(slots -> receivedSlotCount(from, slots));
                 }
             }
-            case MasternodeMessage.HeartbeatAttestation attestation ->
-                    heartbeats.received(from, attestation);
+            case MasternodeMessage.HeartbeatAttestation attestation -> heartbeats.received(from, attestation);
             case MasternodeMessage question -> answer(from, responder.answer(question));
             case TransactionBroadcast broadcast -> finality.received(from, broadcast);
             case FinalityMessage finalityMessage -> finality.received(from, finalityMessage);
@@ -88,9 +83,7 @@ record MessageRouter(
         if (notices.received(from, notice)) {
             peerEffects.perform(
                     peers.step(
-                            new PeerEvent.Announced(
-                                    from, NodeId.of(notice.author()), notice.address()),
-                            step.now()));
+                            new PeerEvent.Announced(from, NodeId.of(notice.author()), notice.address()), step.now()));
         }
     }
 
@@ -99,8 +92,7 @@ record MessageRouter(
         Optional<PublicKey> masternode = peers.key(from).filter(chain.members()::contains);
         if (masternode.isPresent() && slots.height() == chain.height()) {
             peers.updateHeight(from, slots.height());
-            driver.missedSlots()
-                    .countReported(masternode.get(), slots.missed(), chain.members().quorum());
+            driver.missedSlots().countReported(masternode.get(), slots.missed(), chain.members().quorum());
         }
     }
 

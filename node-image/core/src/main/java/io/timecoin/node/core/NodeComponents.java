@@ -37,8 +37,8 @@ import io.timecoin.node.wire.Message;
 import java.time.Duration;
 
 /**
- * Builds the components of a node, and connects those that call each other: the peer table, block sync, consensus, finality, heartbeats,
- * recovery, rewinds and coordinated shutdown. All of them add their effects to one step.
+ * Builds the components of a node, and connects those that call each other: the peer table, block sync, consensus,
+ * finality, heartbeats, recovery, rewinds and coordinated shutdown. All of them add their effects to one step.
  */
 final class NodeComponents {
     final LocalChain chain;
@@ -67,15 +67,9 @@ final class NodeComponents {
     private final ConsensusPeers consensusPeers;
     private final MessageRouter router;
 
-    NodeComponents(
-            NodeSettings settings,
-            SignatureVerifier signatures,
-            StoredChain found,
-            Step<NodeEffect> step) {
+    NodeComponents(NodeSettings settings, SignatureVerifier signatures, StoredChain found, Step<NodeEffect> step) {
         this.step = step;
-        peerEffects =
-                new PeerEffectHandler(
-                        step, this::peerReady, this::peerDisconnected, this::received);
+        peerEffects = new PeerEffectHandler(step, this::peerReady, this::peerDisconnected, this::received);
         chain = new LocalChain(settings, signatures, found, step);
         Duration interval = Duration.ofSeconds(settings.genesis().blockIntervalSeconds());
         VoterActivity activity = new VoterActivity();
@@ -102,9 +96,7 @@ final class NodeComponents {
                         activity,
                         this::keyState,
                         step);
-        notices =
-                new MemberNotices(
-                        settings.local().signer(), signatures, chain, peers, relay, presence, step);
+        notices = new MemberNotices(settings.local().signer(), signatures, chain, peers, relay, presence, step);
         heartbeats = new HeartbeatDriver(settings, signatures, chain, peers, relay, activity, step);
         seats =
                 new SeatMonitor(
@@ -118,25 +110,13 @@ final class NodeComponents {
                         heartbeats.standbys(),
                         step);
         rules = new RulesDriver(settings, chain, peers, seats, notices, step);
-        driver =
-                new ConsensusDriver(
-                        settings,
-                        chain,
-                        finality,
-                        rules,
-                        found,
-                        consensusPeers,
-                        activity,
-                        budget,
-                        step);
-        consensus =
-                new ConsensusRouter(own, signatures, chain, driver, consensusPeers, relay, step);
+        driver = new ConsensusDriver(settings, chain, finality, rules, found, consensusPeers, activity, budget, step);
+        consensus = new ConsensusRouter(own, signatures, chain, driver, consensusPeers, relay, step);
         peerHeights = new PeerHeights(peers, chain, step);
         QueryResponder responder = new QueryResponder(chain, finality);
 
         ReportedChains reported = new ReportedChains(own, chain, peers::key);
-        ConflictingVoters conflicting =
-                new ConflictingVoters(chain, peers::key, consensus, reported);
+        ConflictingVoters conflicting = new ConflictingVoters(chain, peers::key, consensus, reported);
         sync =
                 new SyncDriver(
                         settings,
@@ -154,15 +134,11 @@ final class NodeComponents {
         voters = new VoterConnections(own, chain, peers, peerEffects, sync, presence, activity);
         recovery = new RecoveryDriver(settings, signatures, chain, driver, finality, sync, step);
         rewind = new RewindDriver(own, chain, peers, reported, driver, sync, step);
-        ReadinessCheck readiness =
-                new ReadinessCheck(own, chain, peers, presence, driver, sync, finality);
+        ReadinessCheck readiness = new ReadinessCheck(own, chain, peers, presence, driver, sync, finality);
         shutdown = new ShutdownDriver(settings, chain, peers, readiness, activity, step);
         proposals =
                 new CompactProposalBuffer(
-                        finality.state().contents()::unconfirmed,
-                        finality::requestProposed,
-                        settings.slices(),
-                        step);
+                        finality.state().contents()::unconfirmed, finality::requestProposed, settings.slices(), step);
         chainMessages =
                 new BlockMessageRouter(
                         chain,

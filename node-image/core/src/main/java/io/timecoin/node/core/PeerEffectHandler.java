@@ -39,30 +39,23 @@ record PeerEffectHandler(
     void setMessageLimit(ConnectionId connection, PeerInfo peer, int bytes) {
         step.add(
                 new NodeAction.HandshakeDone(
-                        connection,
-                        bytes,
-                        peer.hasCapability(Capability.COMPACT) ? Encoding.CBOR : Encoding.JSON));
+                        connection, bytes, peer.hasCapability(Capability.COMPACT) ? Encoding.CBOR : Encoding.JSON));
     }
 
     private void perform(PeerEffect effect) {
         switch (effect) {
             case PeerEffect.Dial(var address) -> step.add(new NodeAction.Dial(address));
-            case PeerEffect.Send(ConnectionId to, Message message) ->
-                    step.add(new NodeAction.Send(to, message));
+            case PeerEffect.Send(ConnectionId to, Message message) -> step.add(new NodeAction.Send(to, message));
             case PeerEffect.Encrypt(ConnectionId connection, var last) ->
                     step.add(new NodeAction.Encrypt(connection, last));
             case PeerEffect.Close(ConnectionId connection, CloseReason reason, String detail) ->
                     step.add(new NodeAction.Close(connection, reason, detail));
             case PeerEffect.Arm(var timer, Duration delay) ->
                     step.add(new NodeEffect.Arm(new NodeTimer.Peers(timer), delay));
-            case PeerEffect.PeerReady(ConnectionId connection, PeerInfo peer) ->
-                    ready.accept(connection, peer);
-            case PeerEffect.PeerGone(ConnectionId connection, PeerInfo peer, _) ->
-                    gone.accept(connection, peer);
-            case PeerEffect.Deliver(ConnectionId from, Message message) ->
-                    received.accept(from, message);
-            case PeerEffect.SaveAddresses(var peers) ->
-                    step.add(new NodeAction.SaveAddresses(peers));
+            case PeerEffect.PeerReady(ConnectionId connection, PeerInfo peer) -> ready.accept(connection, peer);
+            case PeerEffect.PeerGone(ConnectionId connection, PeerInfo peer, _) -> gone.accept(connection, peer);
+            case PeerEffect.Deliver(ConnectionId from, Message message) -> received.accept(from, message);
+            case PeerEffect.SaveAddresses(var peers) -> step.add(new NodeAction.SaveAddresses(peers));
             case PeerReport report -> step.add(new NodeReport.Peers(report));
         }
     }

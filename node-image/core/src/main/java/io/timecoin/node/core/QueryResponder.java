@@ -66,16 +66,14 @@ final class QueryResponder {
      */
     Optional<Message> answer(BlockMessage message, boolean shortLines) {
         return switch (message) {
-            case BlockMessage.GetBlockHeight() ->
-                    Optional.of(new BlockHeightResponse(chain.height()));
+            case BlockMessage.GetBlockHeight() -> Optional.of(new BlockHeightResponse(chain.height()));
             case BlockMessage.GetBlocks(long start, long end) ->
                     Optional.of(new BlocksResponse(plain(range(start, end, shortLines))));
             case BlockMessage.GetBlockRange(long start, long end) ->
                     Optional.of(new BlockRangeResponse(plain(range(start, end, shortLines))));
             case BlockMessage.GetBlockHash(long height) ->
                     Optional.of(new BlockHashResponse(height, chain.hash(height)));
-            case BlockMessage.GetGenesisHash() ->
-                    Optional.of(new GenesisHashResponse(chain.chainId()));
+            case BlockMessage.GetGenesisHash() -> Optional.of(new GenesisHashResponse(chain.chainId()));
             case BlockMessage.BlockRequest(long height) ->
                     chain.block(height).map(found -> new BlockResponse(found.block()));
             case BlockHeightResponse _,
@@ -93,9 +91,7 @@ final class QueryResponder {
     ConsensusQueryResponse answer(ConsensusQuery query) {
         Optional<Hash> ours = chain.hash(query.height());
         return new ConsensusQueryResponse(
-                ours.filter(query.blockHash()::equals).isPresent(),
-                query.height(),
-                ours.orElse(Hash.ZERO));
+                ours.filter(query.blockHash()::equals).isPresent(), query.height(), ours.orElse(Hash.ZERO));
     }
 
     /** Returns the voters of the chain, or empty if the message is not a request. */
@@ -141,8 +137,7 @@ final class QueryResponder {
         return outpoints.stream()
                 .limit(PENDING_TRANSACTIONS)
                 .flatMap(outpoint ->
-                        finality.state().state(outpoint).stream()
-                                .map(state -> new OutPointState(outpoint, state)))
+                        finality.state().state(outpoint).stream().map(state -> new OutPointState(outpoint, state)))
                 .toList();
     }
 
@@ -151,8 +146,7 @@ final class QueryResponder {
      * rather than an empty one, so that the peer asks another node.
      */
     Optional<Message> certifiedBlocks(long start, long end) {
-        List<CertifiedBlockData> found =
-                range(start, end, false).stream().map(QueryResponder::data).toList();
+        List<CertifiedBlockData> found = range(start, end, false).stream().map(QueryResponder::data).toList();
         return found.isEmpty() ? Optional.empty() : Optional.of(new CertifiedBlocks(found));
     }
 
@@ -165,10 +159,7 @@ final class QueryResponder {
                 chain.members().members().stream()
                         .map(member ->
                                 new MasternodeInfo(
-                                        member.name(),
-                                        member.rewardAddress(),
-                                        member.tier(),
-                                        member.publicKey()))
+                                        member.name(), member.rewardAddress(), member.tier(), member.publicKey()))
                         .toList());
     }
 
@@ -188,8 +179,7 @@ final class QueryResponder {
     }
 
     /** In a large voter set, certificates are larger than their blocks. Peers with short lines never get them. */
-    static List<CertifiedBlock> asManyAsFit(
-            BlockSource blocks, long start, long last, boolean shortLines) {
+    static List<CertifiedBlock> asManyAsFit(BlockSource blocks, long start, long last, boolean shortLines) {
         List<CertifiedBlock> found = new ArrayList<>();
         long room = shortLines ? SHORT_ANSWER_BYTES : ANSWER_BYTES;
         for (long height = start; height <= last; height++) {

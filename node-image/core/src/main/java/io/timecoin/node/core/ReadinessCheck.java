@@ -77,9 +77,7 @@ final class ReadinessCheck {
                 .or(() -> abstaining(now))
                 .or(() -> notVoting(now))
                 .map(reason -> new Readiness(false, reason))
-                .orElseGet(() ->
-                        new Readiness(
-                                true, describeRole() + clockWarning(now) + approvalsWarning()));
+                .orElseGet(() -> new Readiness(true, describeRole() + clockWarning(now) + approvalsWarning()));
     }
 
     /** Returns whether the node approves payments, ignoring brief pauses to fetch a block or to let blocks catch up. */
@@ -118,8 +116,7 @@ final class ReadinessCheck {
             return Optional.empty();
         }
         MemberSet members = chain.members();
-        long witnesses =
-                members.members().stream().map(Member::nodeId).filter(reporters::contains).count();
+        long witnesses = members.members().stream().map(Member::nodeId).filter(reporters::contains).count();
         return witnesses >= members.honestWitness()
                 ? Optional.of(
                         "shares its key with another process, as "
@@ -133,9 +130,7 @@ final class ReadinessCheck {
         MemberSet members = chain.members();
         long connected = presence.connected();
         int needed = members.contains(own) ? members.quorum() - 1 : 1;
-        boolean hasEnough =
-                connected >= needed
-                        || (connected > 0 && connected + presence.relayed(now) >= needed);
+        boolean hasEnough = connected >= needed || (connected > 0 && connected + presence.relayed(now) >= needed);
         return hasEnough
                 ? Optional.empty()
                 : Optional.of(
@@ -181,11 +176,7 @@ final class ReadinessCheck {
                         ? "lacks blocks that it had before a resync, restore or import"
                         : "has no current signing record";
         return chain.members().contains(own) && through.isPresent()
-                ? Optional.of(
-                        cause
-                                + ", and signs again after height "
-                                + through.getAsLong()
-                                + wayOutOfStall(now))
+                ? Optional.of(cause + ", and signs again after height " + through.getAsLong() + wayOutOfStall(now))
                 : Optional.empty();
     }
 

@@ -94,9 +94,7 @@ final class RecoveryDriver {
     /** Certificates are not needed here: survivors ask each other for those of conflicting spends. */
     private void takeOver(RecoveryPlan plan) {
         driver.abstention().recovered();
-        finality.recovered(
-                new FinalityEvent.Recovered(
-                        plan.membership().number(), plan.payments(), List.of()));
+        finality.recovered(new FinalityEvent.Recovered(plan.membership().number(), plan.payments(), List.of()));
     }
 
     void requested(long ticket, RecoveryRequest request) {
@@ -116,20 +114,15 @@ final class RecoveryDriver {
 
     private RecoveryAnswer answer(RecoveryRequest request) {
         return switch (request) {
-            case RecoveryRequest.Preview(var survivors) ->
-                    withStatement(survivors, RecoveryAnswer.Previewed::new);
-            case RecoveryRequest.Declare(var survivors) ->
-                    withStatement(survivors, recovery::declare);
-            case RecoveryRequest.Sign(var record, boolean acceptLoss) ->
-                    recovery.sign(record, acceptLoss);
-            case RecoveryRequest.Complete(var record, var signed) ->
-                    complete(record.plan(genesis, signatures), signed);
+            case RecoveryRequest.Preview(var survivors) -> withStatement(survivors, RecoveryAnswer.Previewed::new);
+            case RecoveryRequest.Declare(var survivors) -> withStatement(survivors, recovery::declare);
+            case RecoveryRequest.Sign(var record, boolean acceptLoss) -> recovery.sign(record, acceptLoss);
+            case RecoveryRequest.Complete(var record, var signed) -> complete(record.plan(genesis, signatures), signed);
             case RecoveryRequest.Withdraw() -> recovery.withdraw();
         };
     }
 
-    private RecoveryAnswer withStatement(
-            SortedSet<NodeId> survivors, Function<Statement, RecoveryAnswer> use) {
+    private RecoveryAnswer withStatement(SortedSet<NodeId> survivors, Function<Statement, RecoveryAnswer> use) {
         if (!survivors.contains(NodeId.of(own))) {
             return refused("this node, %s, is not among the survivors".formatted(NodeId.of(own)));
         }
@@ -138,10 +131,7 @@ final class RecoveryDriver {
                 payments.lockedTransactions()
                         .map(payment ->
                                 new Statement.Locked(
-                                        payment,
-                                        payments.contents()
-                                                .certificate(payment.txid())
-                                                .isPresent()))
+                                        payment, payments.contents().certificate(payment.txid()).isPresent()))
                         .toList();
         return use.apply(
                 new Statement(
@@ -150,10 +140,7 @@ final class RecoveryDriver {
                         driver.abstention().isIntact(),
                         chain.block(chain.height()).orElseThrow().block().header(),
                         chain.membership(),
-                        driver.abstention()
-                                .record()
-                                .flatMap(ConsensusRecord::valid)
-                                .map(RecoveryDriver::prevoted),
+                        driver.abstention().record().flatMap(ConsensusRecord::valid).map(RecoveryDriver::prevoted),
                         recovery.signedRecord(),
                         payments.adoptedSet(),
                         locks));
@@ -163,9 +150,7 @@ final class RecoveryDriver {
         return new Statement.Prevoted(
                 valid.round(),
                 valid.block(),
-                valid.proof().stream()
-                        .map(vote -> new CommitSignature(vote.voter(), vote.signature()))
-                        .toList());
+                valid.proof().stream().map(vote -> new CommitSignature(vote.voter(), vote.signature())).toList());
     }
 
     private RecoveryAnswer complete(RecoveryPlan plan, List<RecoverySignature> signed) {
@@ -176,16 +161,13 @@ final class RecoveryDriver {
         }
         if (chain.height() < plan.headHeight()) {
             return new RecoveryAnswer.Refused(
-                    "this node is at height %d and must first sync to %d"
-                            .formatted(chain.height(), plan.headHeight()),
+                    "this node is at height %d and must first sync to %d".formatted(chain.height(), plan.headHeight()),
                     true);
         }
         for (CertifiedBlock block : blocks) {
-            Optional<String> fault =
-                    block.height() > chain.height() ? sync.append(block) : Optional.empty();
+            Optional<String> fault = block.height() > chain.height() ? sync.append(block) : Optional.empty();
             if (fault.isPresent()) {
-                return refused(
-                        "block %d cannot be committed: %s".formatted(block.height(), fault.get()));
+                return refused("block %d cannot be committed: %s".formatted(block.height(), fault.get()));
             }
         }
         return new RecoveryAnswer.Completed(id);

@@ -19,8 +19,9 @@ import io.timecoin.node.wire.ConsensusMessage;
 import java.util.Optional;
 
 /**
- * Takes a rewound node to its new branch (rewind.md, How a rewind works). The voters decide a rewind block by ordinary consensus. All rewinds share one
- * voting ID for that, so this class keeps the messages of an earlier rewind from the same backup out of it.
+ * Takes a rewound node to its new branch (rewind.md, How a rewind works). The voters decide a rewind block by ordinary
+ * consensus. All rewinds share one voting ID for that, so this class keeps the messages of an earlier rewind from the
+ * same backup out of it.
  */
 record RewindDriver(
         PublicKey own,
@@ -36,25 +37,19 @@ record RewindDriver(
             return !isOfAnotherRewind(message);
         }
         return switch (message) {
-            case ConsensusMessage.BlockProposal proposal ->
-                    reported.isOfThisRewind(proposal.block(), step.now());
+            case ConsensusMessage.BlockProposal proposal -> reported.isOfThisRewind(proposal.block(), step.now());
             case ConsensusMessage.BlockVote vote ->
                     isOf(peers.key(from), vote)
-                            || (vote.approve()
-                                    ? isOfThisRewind(vote.height(), vote.blockHash())
-                                    : needsRelay(vote));
-            case ConsensusMessage.BlockCommit commit ->
-                    isOfThisRewind(commit.height(), commit.blockHash());
-            case ConsensusMessage.ConsensusQuery _, ConsensusMessage.ConsensusQueryResponse _ ->
-                    true;
+                            || (vote.approve() ? isOfThisRewind(vote.height(), vote.blockHash()) : needsRelay(vote));
+            case ConsensusMessage.BlockCommit commit -> isOfThisRewind(commit.height(), commit.blockHash());
+            case ConsensusMessage.ConsensusQuery _, ConsensusMessage.ConsensusQueryResponse _ -> true;
         };
     }
 
     /** Consensus would halt on a second certificate for the rewind block's height. */
     private boolean isOfAnotherRewind(ConsensusMessage message) {
         return switch (message) {
-            case ConsensusMessage.BlockProposal proposal ->
-                    BlockTerms.rewindOf(proposal.block()).isPresent();
+            case ConsensusMessage.BlockProposal proposal -> BlockTerms.rewindOf(proposal.block()).isPresent();
             case ConsensusMessage.BlockCommit commit ->
                     commit.height() == chain.membership().branch().height()
                             && !commit.blockHash().equals(chain.head().hash());
@@ -66,15 +61,12 @@ record RewindDriver(
     }
 
     private boolean isOfThisRewind(long height, Hash hash) {
-        return driver.block(height, hash)
-                .filter(block -> reported.isOfThisRewind(block, step.now()))
-                .isPresent();
+        return driver.block(height, hash).filter(block -> reported.isOfThisRewind(block, step.now())).isPresent();
     }
 
     /** Nothing tells a replayed vote for nil from a new one. It can end a round early, and no more. */
     private boolean needsRelay(ConsensusMessage.BlockVote vote) {
-        return !isOf(Optional.of(own), vote)
-                && peers.ready().stream().noneMatch(peer -> isOf(peers.key(peer), vote));
+        return !isOf(Optional.of(own), vote) && peers.ready().stream().noneMatch(peer -> isOf(peers.key(peer), vote));
     }
 
     private static boolean isOf(Optional<PublicKey> key, ConsensusMessage.BlockVote vote) {
@@ -91,8 +83,9 @@ record RewindDriver(
     }
 
     /**
-     * Ends the rewind if the other voters continue without one. Otherwise it adopts the start of a voter that began earlier and passes it on,
-     * so that a block which a quorum has prevoted stays acceptable to all, whatever a faulty voter says later.
+     * Ends the rewind if the other voters continue without one. Otherwise it adopts the start of a voter that began
+     * earlier and passes it on, so that a block which a quorum has prevoted stays acceptable to all, whatever a faulty
+     * voter says later.
      */
     void recheck() {
         if (!chain.isRewinding()) {
@@ -119,11 +112,11 @@ record RewindDriver(
         }
     }
 
-    /** Peers cannot verify the votes of a branch that they do not know, so they would not notice it until they next ask. */
+    /**
+     * Peers cannot verify the votes of a branch that they do not know, so they would not notice it until they next ask.
+     */
     private void announce() {
-        NodeAction.Send.toAll(
-                        peers.ready(peer -> peer.hasCapability(Capability.CONSENSUS)),
-                        sync.chainStatus(true))
+        NodeAction.Send.toAll(peers.ready(peer -> peer.hasCapability(Capability.CONSENSUS)), sync.chainStatus(true))
                 .ifPresent(step::add);
     }
 }

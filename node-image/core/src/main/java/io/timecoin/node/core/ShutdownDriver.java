@@ -102,12 +102,8 @@ final class ShutdownDriver {
         peers.status(from)
                 .filter(status -> !status.peer().hasCapability(Capability.STOPPING))
                 .ifPresent(status -> {
-                    boolean keepsUp =
-                            told >= chain.height()
-                                    && hasElapsed(status.connectedSince(), STARTUP_PERIOD);
-                    status.peer()
-                            .publicKey()
-                            .ifPresent(key -> handle(new ShutdownEvent.Probed(key, keepsUp)));
+                    boolean keepsUp = told >= chain.height() && hasElapsed(status.connectedSince(), STARTUP_PERIOD);
+                    status.peer().publicKey().ifPresent(key -> handle(new ShutdownEvent.Probed(key, keepsUp)));
                 });
     }
 
@@ -120,7 +116,10 @@ final class ShutdownDriver {
                 .ifPresent(key -> handle(new ShutdownEvent.Disconnected(key)));
     }
 
-    /** Records whether the chain has grown, and whether a voter that was out of consensus is back, which any event can cause. */
+    /**
+     * Records whether the chain has grown, and whether a voter that was out of consensus is back, which any event can
+     * cause.
+     */
     void recheck() {
         boolean hasGrown = chain.height() != height;
         if (hasGrown) {
@@ -148,8 +147,7 @@ final class ShutdownDriver {
     }
 
     /** The connected voters of one set, by whether they support shutdown requests. */
-    private record ConnectedVoters(
-            MemberSet members, SortedSet<PublicKey> asked, SortedSet<PublicKey> unaware) {}
+    private record ConnectedVoters(MemberSet members, SortedSet<PublicKey> asked, SortedSet<PublicKey> unaware) {}
 
     private ConnectedVoters connectedVoters() {
         SortedSet<PublicKey> asked = new TreeSet<>();
@@ -164,27 +162,16 @@ final class ShutdownDriver {
 
     private PeerView peerView() {
         ConnectedVoters voters =
-                connected
-                        .filter(known -> known.members().equals(chain.members()))
-                        .orElseGet(this::connectedVoters);
+                connected.filter(known -> known.members().equals(chain.members())).orElseGet(this::connectedVoters);
         connected = Optional.of(voters);
-        Duration untilNextBlock =
-                Duration.between(step.now(), genesis.slotTime(chain.height() + 1));
-        boolean takesPart =
-                updateParticipation() && readiness.hasHeardQuorum() && canVoteIn(untilNextBlock);
-        return new PeerView(
-                chain.members(),
-                takesPart,
-                isNeeded(),
-                voters.asked(),
-                voters.unaware(),
-                untilNextBlock);
+        Duration untilNextBlock = Duration.between(step.now(), genesis.slotTime(chain.height() + 1));
+        boolean takesPart = updateParticipation() && readiness.hasHeardQuorum() && canVoteIn(untilNextBlock);
+        return new PeerView(chain.members(), takesPart, isNeeded(), voters.asked(), voters.unaware(), untilNextBlock);
     }
 
     /** A restarted node is ready before it has the next block's payments. A precommit shows that it has caught up. */
     private boolean canVoteIn(Duration time) {
-        return activity.lastSignedHeight(own) > startHeight
-                || time.compareTo(ShutdownCoordinator.BETWEEN_BLOCKS) >= 0;
+        return activity.lastSignedHeight(own) > startHeight || time.compareTo(ShutdownCoordinator.BETWEEN_BLOCKS) >= 0;
     }
 
     private boolean isNeeded() {
@@ -202,12 +189,10 @@ final class ShutdownDriver {
     private void perform(ShutdownEffect effect) {
         switch (effect) {
             case ShutdownEffect.Send(List<PublicKey> to, StopMessage message) -> send(to, message);
-            case ShutdownEffect.Probe(List<PublicKey> members) ->
-                    send(members, new GetChainStatus());
+            case ShutdownEffect.Probe(List<PublicKey> members) -> send(members, new GetChainStatus());
             case ShutdownEffect.Arm(ShutdownTimer timer, Duration after) ->
                     step.add(new NodeEffect.Arm(new NodeTimer.Shutdown(timer), after));
-            case ShutdownEffect.Wait(int lacking) ->
-                    step.add(new NodeReport.ShutdownDelayed(lacking));
+            case ShutdownEffect.Wait(int lacking) -> step.add(new NodeReport.ShutdownDelayed(lacking));
             case ShutdownEffect.Stop(var reason) -> {
                 step.add(new NodeReport.ShuttingDown(reason));
                 step.add(new NodeEffect.Stop(reason));
@@ -216,8 +201,7 @@ final class ShutdownDriver {
     }
 
     private void send(List<PublicKey> to, Message message) {
-        List<ConnectionId> connections =
-                to.stream().flatMap(key -> peers.connection(key).stream()).toList();
+        List<ConnectionId> connections = to.stream().flatMap(key -> peers.connection(key).stream()).toList();
         NodeAction.Send.toAll(connections, message).ifPresent(step::add);
     }
 }

@@ -63,12 +63,7 @@ final class StatusView {
         this.shutdown = shutdown;
     }
 
-    NodeStatus status(
-            Instant now,
-            boolean synced,
-            NodeStatus.Sync sync,
-            NodeStatus.Rules rules,
-            Seats seats) {
+    NodeStatus status(Instant now, boolean synced, NodeStatus.Sync sync, NodeStatus.Rules rules, Seats seats) {
         LocalNode local = settings.local();
         Instant startedAt = Instant.ofEpochMilli(local.startMillis());
         PeersSnapshot snapshot = peers.snapshot();
@@ -109,17 +104,14 @@ final class StatusView {
         }
         long height = chain.height() - chain.height() % CHECKPOINT_INTERVAL;
         if (checkpoint.isEmpty() || checkpoint.get().height() != height) {
-            checkpoint =
-                    chain.block(height).map(CertifiedBlock::certificate).map(StatusView::recent);
+            checkpoint = chain.block(height).map(CertifiedBlock::certificate).map(StatusView::recent);
         }
         return Optional.of(
                 JoinString.of(
                         settings.local().network(),
                         chain.chainId().toHex(),
                         checkpoint.map(NodeStatus.RecentBlock::height).orElse(chain.height()),
-                        checkpoint
-                                .map(NodeStatus.RecentBlock::hash)
-                                .orElse(chain.head().hash().toHex()),
+                        checkpoint.map(NodeStatus.RecentBlock::hash).orElse(chain.head().hash().toHex()),
                         addresses,
                         chain.recovery().reached().stream().map(RecoveryId::toString).toList()));
     }

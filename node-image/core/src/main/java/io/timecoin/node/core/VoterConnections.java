@@ -89,13 +89,10 @@ final class VoterConnections {
      */
     void setMessageLimit(ConnectionId connection, PeerInfo peer) {
         boolean isChosen =
-                peers.isConfigured(connection)
-                        || (peer.direction() == Direction.OUTBOUND && !chain.isVoter(own));
+                peers.isConfigured(connection) || (peer.direction() == Direction.OUTBOUND && !chain.isVoter(own));
         boolean servesBlocks = isVoter(peer) || (isChosen && !peer.isReference());
         peerEffects.setMessageLimit(
-                connection,
-                peer,
-                servesBlocks ? WireLimits.LINE_BYTES : WireLimits.UNTRUSTED_LINE_BYTES);
+                connection, peer, servesBlocks ? WireLimits.LINE_BYTES : WireLimits.UNTRUSTED_LINE_BYTES);
     }
 
     boolean isVoter(PeerInfo peer) {

@@ -59,17 +59,12 @@ public sealed interface Evidence {
     }
 
     /** Two proposals for one height and round. */
-    record TwoProposals(
-            PublicKey signer, long height, int round, SignedBlock first, SignedBlock second)
+    record TwoProposals(PublicKey signer, long height, int round, SignedBlock first, SignedBlock second)
             implements Evidence {
         /** Creates evidence without the blocks, which may be megabytes in size. */
         public static TwoProposals of(Proposal first, Proposal second) {
             return new TwoProposals(
-                    first.proposer(),
-                    first.height(),
-                    first.round(),
-                    SignedBlock.of(first),
-                    SignedBlock.of(second));
+                    first.proposer(), first.height(), first.round(), SignedBlock.of(first), SignedBlock.of(second));
         }
     }
 
@@ -91,8 +86,7 @@ public sealed interface Evidence {
     }
 
     /** Approvals, within one voter set, of two transactions that spend the same output. */
-    record TwoApprovals(
-            PublicKey signer, OutPoint output, ApprovedSpend first, ApprovedSpend second)
+    record TwoApprovals(PublicKey signer, OutPoint output, ApprovedSpend first, ApprovedSpend second)
             implements Evidence {}
 
     /**

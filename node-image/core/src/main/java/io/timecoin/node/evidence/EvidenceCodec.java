@@ -51,8 +51,7 @@ final class EvidenceCodec {
         Evidence evidence =
                 switch (kind) {
                     case VOTES -> votes(in, signer);
-                    case PROPOSALS ->
-                            new TwoProposals(signer, in.u64(), in.u32(), block(in), block(in));
+                    case PROPOSALS -> new TwoProposals(signer, in.u64(), in.u32(), block(in), block(in));
                     case APPROVALS -> new TwoApprovals(signer, in.outPoint(), spend(in), spend(in));
                 };
         in.end();
@@ -68,8 +67,7 @@ final class EvidenceCodec {
         long height = in.u64();
         int round = in.u32();
         VoteStep phase = name(in, VoteStep.class);
-        return new TwoVotes(
-                vote(in, height, round, phase, signer), vote(in, height, round, phase, signer));
+        return new TwoVotes(vote(in, height, round, phase, signer), vote(in, height, round, phase, signer));
     }
 
     private static <E extends Enum<E>> E name(BincodeReader in, Class<E> type) {
@@ -81,8 +79,7 @@ final class EvidenceCodec {
         }
     }
 
-    private static Vote vote(
-            BincodeReader in, long height, int round, VoteStep phase, PublicKey signer) {
+    private static Vote vote(BincodeReader in, long height, int round, VoteStep phase, PublicKey signer) {
         Optional<Hash> block = Optional.of(in.hash()).filter(hash -> !hash.equals(Hash.ZERO));
         return new Vote(height, round, phase, block, in.hash(), signer, in.signature());
     }
@@ -98,11 +95,7 @@ final class EvidenceCodec {
         Hash content = in.hash();
         boolean valid = in.bool();
         int round = in.u32();
-        return new SignedBlock(
-                block,
-                content,
-                valid ? OptionalInt.of(round) : OptionalInt.empty(),
-                in.signature());
+        return new SignedBlock(block, content, valid ? OptionalInt.of(round) : OptionalInt.empty(), in.signature());
     }
 
     private static void write(BincodeWriter out, ApprovedSpend spend) {
@@ -110,7 +103,6 @@ final class EvidenceCodec {
     }
 
     private static ApprovedSpend spend(BincodeReader in) {
-        return new ApprovedSpend(
-                Bincode.decodeTransaction(in.bytes()), FinalityCertificate.fromBytes(in.bytes()));
+        return new ApprovedSpend(Bincode.decodeTransaction(in.bytes()), FinalityCertificate.fromBytes(in.bytes()));
     }
 }

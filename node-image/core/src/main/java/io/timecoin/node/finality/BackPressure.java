@@ -44,9 +44,7 @@ final class BackPressure {
         } else if (refusingSince.isEmpty()) {
             refusingSince = Optional.of(now);
         }
-        isReported =
-                refusingSince.isPresent()
-                        && !now.isBefore(refusingSince.get().plus(REPORTED_AFTER));
+        isReported = refusingSince.isPresent() && !now.isBefore(refusingSince.get().plus(REPORTED_AFTER));
     }
 
     /** Returns when the approval of such a transaction last had to wait for a block. */
@@ -62,10 +60,7 @@ final class BackPressure {
                 ? Optional.of(
                         NodeStatus.Payments.BUSY
                                 + "its mempool holds %d payments of %d bytes, and a block carries %d"
-                                        .formatted(
-                                                size.transactions(),
-                                                size.bytes(),
-                                                chain.blockBytes()))
+                                        .formatted(size.transactions(), size.bytes(), chain.blockBytes()))
                 : Optional.empty();
     }
 }

@@ -30,9 +30,7 @@ final class FinalityNotifier {
     }
 
     void finalized(PendingTransaction pending) {
-        emit(
-                new FinalityNotice.Finalized(
-                        pending.transaction(), pending.votes(), chain.members().size()));
+        emit(new FinalityNotice.Finalized(pending.transaction(), pending.votes(), chain.members().size()));
         emitInputStates(pending);
         for (Utxo utxo : Utxo.createdBy(pending.transaction())) {
             emit(utxo.outpoint(), new UtxoState.Unspent(), pending.transaction());
@@ -41,9 +39,7 @@ final class FinalityNotifier {
 
     void confirmed(Transaction transaction, Block block) {
         emit(new FinalityNotice.Confirmed(transaction, block.height()));
-        UtxoState spent =
-                new UtxoState.Confirmed(
-                        transaction.txid(), block.height(), block.header().timestamp());
+        UtxoState spent = new UtxoState.Confirmed(transaction.txid(), block.height(), block.header().timestamp());
         emitInputStates(transaction, spent);
     }
 
@@ -52,11 +48,7 @@ final class FinalityNotifier {
         emit(new FinalityNotice.Dropped(pending.transaction(), reason));
         for (OutPoint outpoint : pending.transaction().spends()) {
             outputs.available(outpoint)
-                    .ifPresent(_ ->
-                            emit(
-                                    outpoint,
-                                    outputs.stateOfUnspent(outpoint),
-                                    pending.transaction()));
+                    .ifPresent(_ -> emit(outpoint, outputs.stateOfUnspent(outpoint), pending.transaction()));
         }
     }
 

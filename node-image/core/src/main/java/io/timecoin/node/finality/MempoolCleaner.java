@@ -28,7 +28,9 @@ final class MempoolCleaner {
     /** The time between two slices. Nothing waits for them, and payments need the CPU most right after a commit. */
     static final Duration PAUSE = Duration.ofMillis(10);
 
-    /** @param left its transactions that are still in the mempool, parents first */
+    /**
+     * @param left its transactions that are still in the mempool, parents first
+     */
     private record Removal(Block block, Deque<PendingTransaction> left) {}
 
     private final Mempool mempool;

@@ -57,8 +57,7 @@ public final class MempoolView implements KnownPayments {
         long bytes = 0;
         long fees = 0;
         for (PendingTransaction next : mempool.certified()) {
-            if (!next.isUnconfirmed()
-                    || (!longChains && mempool.isChainTooLong(next.transaction().spends()))) {
+            if (!next.isUnconfirmed() || (!longChains && mempool.isChainTooLong(next.transaction().spends()))) {
                 continue;
             }
             bytes += next.bytes();
@@ -93,9 +92,7 @@ public final class MempoolView implements KnownPayments {
 
     @Override
     public boolean isChecked(Hash txid) {
-        return mempool.find(txid)
-                .filter(pending -> !(pending.state() instanceof Waiting))
-                .isPresent();
+        return mempool.find(txid).filter(pending -> !(pending.state() instanceof Waiting)).isPresent();
     }
 
     @Override
@@ -105,9 +102,7 @@ public final class MempoolView implements KnownPayments {
 
     /** Returns a mempool transaction that no block contains. */
     public Optional<Transaction> unconfirmed(Hash txid) {
-        return mempool.find(txid)
-                .filter(PendingTransaction::isUnconfirmed)
-                .map(PendingTransaction::transaction);
+        return mempool.find(txid).filter(PendingTransaction::isUnconfirmed).map(PendingTransaction::transaction);
     }
 
     /** Returns the status of a mempool transaction. */
@@ -117,10 +112,7 @@ public final class MempoolView implements KnownPayments {
 
     /** Returns all mempool transactions in arrival order. */
     public List<PendingView> pending() {
-        return mempool.all().stream()
-                .filter(PendingTransaction::isUnconfirmed)
-                .map(this::view)
-                .toList();
+        return mempool.all().stream().filter(PendingTransaction::isUnconfirmed).map(this::view).toList();
     }
 
     /** Returns the stored certificate of a transaction, which may already be in a block. */

@@ -46,7 +46,9 @@ final class Rebroadcaster {
     /** Maximum bytes of transactions resent per round, so that votes do not queue behind them. */
     private static final long LIMIT_BYTES = TransactionRules.MAX_BYTES;
 
-    /** Transactions up to this size never wait for larger ones; a whole round of them is another {@link #LIMIT_BYTES}. */
+    /**
+     * Transactions up to this size never wait for larger ones; a whole round of them is another {@link #LIMIT_BYTES}.
+     */
     private static final long SMALL_BYTES = LIMIT_BYTES / LIMIT;
 
     /**
@@ -56,8 +58,8 @@ final class Rebroadcaster {
     private static final int MAX_CERTIFIED_PER_ROUND = 2_000;
 
     /**
-     * Maximum certificates sent per round. Each is about ten times the size of its transaction, every
-     * pending transaction may have one after a set change, and few of them resolve a conflict.
+     * Maximum certificates sent per round. Each is about ten times the size of its transaction, every pending
+     * transaction may have one after a set change, and few of them resolve a conflict.
      */
     private static final int MAX_CERTIFICATES_PER_ROUND = 16;
 
@@ -73,7 +75,10 @@ final class Rebroadcaster {
     /** The slot of the latest block. That of a chain that catches up is in the past, and makes nothing overdue. */
     private Instant slot = Instant.EPOCH;
 
-    /** The latest block would have taken a payment that was certified before this, if its leader had had the certificate. */
+    /**
+     * The latest block would have taken a payment that was certified before this, if its leader had had the
+     * certificate.
+     */
     private Instant takenUntil = Instant.EPOCH;
 
     private final FinalityChain chain;
@@ -83,11 +88,7 @@ final class Rebroadcaster {
     private final Step<FinalityEffect> step;
 
     Rebroadcaster(
-            FinalityChain chain,
-            Mempool mempool,
-            Orphans orphans,
-            BufferedStore store,
-            Step<FinalityEffect> step) {
+            FinalityChain chain, Mempool mempool, Orphans orphans, BufferedStore store, Step<FinalityEffect> step) {
         this.chain = chain;
         this.mempool = mempool;
         this.orphans = orphans;
@@ -101,9 +102,7 @@ final class Rebroadcaster {
      * @param lastPause returns when the approval of a transaction was last held back
      */
     List<PendingTransaction> expired(Function<PendingTransaction, Instant> lastPause) {
-        return mempool.uncertified().stream()
-                .filter(pending -> isExpired(pending, lastPause.apply(pending)))
-                .toList();
+        return mempool.uncertified().stream().filter(pending -> isExpired(pending, lastPause.apply(pending))).toList();
     }
 
     /**
@@ -116,15 +115,11 @@ final class Rebroadcaster {
     List<Hash> relay(Consumer<PendingTransaction> due) {
         int share = Math.clamp(MAX_CERTIFIED_PER_ROUND / chain.members().size(), 1, LIMIT);
         List<PendingTransaction> repeated = leastRecentlySent(mempool.certified(), share);
-        List<PendingTransaction> relayed =
-                withinLimit(leastRecentlySent(mempool.uncertified(), LIMIT));
+        List<PendingTransaction> relayed = withinLimit(leastRecentlySent(mempool.uncertified(), LIMIT));
         repeated.addAll(relayed);
         repeated.forEach(pending -> pending.sent(step.now()));
         List<Hash> approved =
-                repeated.stream()
-                        .filter(PendingTransaction::isApproved)
-                        .map(PendingTransaction::txid)
-                        .toList();
+                repeated.stream().filter(PendingTransaction::isApproved).map(PendingTransaction::txid).toList();
         for (PendingTransaction pending : relayed) {
             step.add(new FinalityEffect.Relay(pending.transaction()));
             due.accept(pending);
@@ -143,9 +138,7 @@ final class Rebroadcaster {
         for (Optional<PendingTransaction> payment : mempool.paymentsOf(block)) {
             bytes += payment.map(PendingTransaction::bytes).orElse(0L);
             Instant since =
-                    payment.flatMap(taken -> taken.state().proof())
-                            .map(PendingState.Proof::since)
-                            .orElse(newest);
+                    payment.flatMap(taken -> taken.state().proof()).map(PendingState.Proof::since).orElse(newest);
             newest = since.isAfter(newest) ? since : newest;
         }
         // Payments that queue behind a full block are known to all, and showing them would only add
@@ -155,18 +148,13 @@ final class Rebroadcaster {
     }
 
     /**
-     * Broadcasts the certificates that peers may lack, least recently sent first: those of ended sets, and those of payments that a block
-     * has passed over. A faulty voter may have completed a quorum for this node alone.
+     * Broadcasts the certificates that peers may lack, least recently sent first: those of ended sets, and those of
+     * payments that a block has passed over. A faulty voter may have completed a quorum for this node alone.
      */
     void broadcastCertificates() {
         withinLimit(
-                        Stream.concat(
-                                        mempool.uncertified().stream()
-                                                .filter(PendingTransaction::isFinal),
-                                        overdue())
-                                .filter(pending ->
-                                        pending.isUnconfirmed()
-                                                && isDue(pending.certificateSentAt()))
+                        Stream.concat(mempool.uncertified().stream().filter(PendingTransaction::isFinal), overdue())
+                                .filter(pending -> pending.isUnconfirmed() && isDue(pending.certificateSentAt()))
                                 .sorted(Comparator.comparing(PendingTransaction::certificateSentAt))
                                 .limit(MAX_CERTIFICATES_PER_ROUND)
                                 .toList())
@@ -203,14 +191,11 @@ final class Rebroadcaster {
     }
 
     /** Selects in one pass, and keeps the order of ties: sorting a full mempool would delay payments every round. */
-    private List<PendingTransaction> leastRecentlySent(
-            Collection<PendingTransaction> among, int limit) {
+    private List<PendingTransaction> leastRecentlySent(Collection<PendingTransaction> among, int limit) {
         List<PendingTransaction> selected = new ArrayList<>();
         Instant latest = Instant.MAX;
         for (PendingTransaction pending : among) {
-            if (pending.sentAt().isBefore(latest)
-                    && isDue(pending.sentAt())
-                    && !pending.isReturned()) {
+            if (pending.sentAt().isBefore(latest) && isDue(pending.sentAt()) && !pending.isReturned()) {
                 selected.add(pending);
                 if (selected.size() == 2 * limit) {
                     keepEarliest(selected, limit);

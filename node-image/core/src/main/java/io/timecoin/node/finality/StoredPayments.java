@@ -18,11 +18,7 @@ import java.util.List;
  * transactions, and lock reports still list them.
  */
 record StoredPayments(
-        FinalityChain chain,
-        BufferedStore store,
-        Mempool mempool,
-        AbandonedPayments abandoned,
-        DustAllowance dust) {
+        FinalityChain chain, BufferedStore store, Mempool mempool, AbandonedPayments abandoned, DustAllowance dust) {
     /** Returns the final payments and, as far as they fit, those that can still become final; parents first. */
     List<Transaction> load() {
         Selection live = new Selection();
@@ -49,15 +45,12 @@ record StoredPayments(
         overflowed.taken.clear();
         Selection ordered = new Selection();
         store.pending().filter(this::isFinal).forEach(ordered::addFinal);
-        store.pending()
-                .filter(transaction -> isRecent(transaction) && !isFinal(transaction))
-                .forEach(ordered::add);
+        store.pending().filter(transaction -> isRecent(transaction) && !isFinal(transaction)).forEach(ordered::add);
         return ordered.taken;
     }
 
     private boolean isFinal(Transaction transaction) {
-        return store.certificate(transaction.txid()).isPresent()
-                || store.awaitsReapproval(transaction);
+        return store.certificate(transaction.txid()).isPresent() || store.awaitsReapproval(transaction);
     }
 
     /**
@@ -65,11 +58,8 @@ record StoredPayments(
      * would expire payments merely because the node was down.
      */
     private boolean isRecent(Transaction transaction) {
-        Instant expiredBefore =
-                chain.nextSlot().minus(chain.blockInterval()).minus(Rebroadcaster.EXPIRES_AFTER);
-        return store.lockedAt(transaction)
-                .filter(lockedAt -> !lockedAt.isBefore(expiredBefore))
-                .isPresent();
+        Instant expiredBefore = chain.nextSlot().minus(chain.blockInterval()).minus(Rebroadcaster.EXPIRES_AFTER);
+        return store.lockedAt(transaction).filter(lockedAt -> !lockedAt.isBefore(expiredBefore)).isPresent();
     }
 
     /** Takes transactions until the mempool is full. */

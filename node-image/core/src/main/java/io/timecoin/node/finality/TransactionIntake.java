@@ -91,14 +91,10 @@ final class TransactionIntake {
         Hash txid = transaction.txid();
         doubles.check(transaction, txid);
         boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
-        Optional<FinalityCertificate> kept =
-                isOutsideBlocks ? store.pendingCertificate(txid) : store.certificate(txid);
+        Optional<FinalityCertificate> kept = isOutsideBlocks ? store.pendingCertificate(txid) : store.certificate(txid);
         boolean awaitsReapproval = source.isLocked() && store.awaitsReapproval(transaction);
         boolean isFinal =
-                source == PaymentSource.CERTIFICATE
-                        || kept.isPresent()
-                        || early.hasQuorum(txid)
-                        || awaitsReapproval;
+                source == PaymentSource.CERTIFICATE || kept.isPresent() || early.hasQuorum(txid) || awaitsReapproval;
         if (isFinal && !isOutsideBlocks && store.isInBlock(txid)) {
             early.take(txid);
             return new SubmissionOutcome.Accepted(txid, true);
@@ -106,8 +102,7 @@ final class TransactionIntake {
         if (isFinal) {
             dropConflicts(transaction, txid);
         }
-        if ((source == PaymentSource.CERTIFICATE || early.hasQuorum(txid))
-                && chain.standing() == Standing.CURRENT) {
+        if ((source == PaymentSource.CERTIFICATE || early.hasQuorum(txid)) && chain.standing() == Standing.CURRENT) {
             dropOverruled(transaction, txid);
         }
         PendingTransaction pending = new PendingTransaction(transaction, txid, step.now());
@@ -124,8 +119,7 @@ final class TransactionIntake {
         boolean hasEvicted = insert(pending, kept, isFinal);
         // Payments that cost nothing could evict each other without end, so these wait for a
         // rebroadcast.
-        boolean isChurn =
-                hasEvicted && (pending.priority() != Priority.ORDINARY || abandoned.contains(txid));
+        boolean isChurn = hasEvicted && (pending.priority() != Priority.ORDINARY || abandoned.contains(txid));
         if (source.isEntry() && !isChurn) {
             step.add(new FinalityEffect.Relay(transaction));
         }
@@ -145,8 +139,7 @@ final class TransactionIntake {
      */
     void applyEarlierCertificate(Hash txid) {
         mempool.find(txid)
-                .filter(pending ->
-                        !pending.isFinal() && !orphans.contains(pending) && !store.isInBlock(txid))
+                .filter(pending -> !pending.isFinal() && !orphans.contains(pending) && !store.isInBlock(txid))
                 .ifPresent(pending ->
                         store.pendingCertificate(txid)
                                 .ifPresent(kept -> {
@@ -176,8 +169,7 @@ final class TransactionIntake {
      *
      * @return whether others were evicted to make room
      */
-    private boolean insert(
-            PendingTransaction pending, Optional<FinalityCertificate> kept, boolean isFinal) {
+    private boolean insert(PendingTransaction pending, Optional<FinalityCertificate> kept, boolean isFinal) {
         Transaction transaction = pending.transaction();
         Hash txid = pending.txid();
         if (pending.state() instanceof Waiting && outputs.hasUnknownInput(transaction)) {
@@ -212,8 +204,7 @@ final class TransactionIntake {
     void dropConflicts(Transaction transaction, Hash txid) {
         mempool.conflicts(txid, transaction.spends()).stream()
                 .filter(conflicting -> !conflicting.isFinal())
-                .forEach(conflicting ->
-                        certifier.drop(conflicting, "a quorum has approved " + txid));
+                .forEach(conflicting -> certifier.drop(conflicting, "a quorum has approved " + txid));
     }
 
     /**
@@ -223,7 +214,6 @@ final class TransactionIntake {
     private void dropOverruled(Transaction transaction, Hash txid) {
         mempool.conflicts(txid, transaction.spends()).stream()
                 .filter(conflicting -> !conflicting.isCertified())
-                .forEach(conflicting ->
-                        certifier.drop(conflicting, "the current voters have approved " + txid));
+                .forEach(conflicting -> certifier.drop(conflicting, "the current voters have approved " + txid));
     }
 }

@@ -9,8 +9,8 @@
  *       certified it. It is <em>certified</em> only if the current set has, which a block requires.
  *   <li>A <em>set</em> is one numbered version of the list of voters. When it changes, the new voters <em>take
  *       over</em> the locks of the old ones, and have then <em>adopted</em> the new set.
- *   <li>A <em>conflicting</em> transaction spends an input of another. If such transactions split the voters,
- *       none becomes final, and their locks stay forever as <em>unresolved locks</em>.
+ *   <li>A <em>conflicting</em> transaction spends an input of another. If such transactions split the voters, none
+ *       becomes final, and their locks stay forever as <em>unresolved locks</em>.
  *   <li>A transaction is <em>decided</em> once a block contains it or spends one of its inputs.
  *   <li>A <em>repair</em> replaces a node's blocks and keeps its locks. A <em>rewind</em> continues the whole chain
  *       from a backup, on a new <em>branch</em>.

@@ -23,8 +23,7 @@ final class HeartbeatRecord {
 
     /** Whether a heartbeat is newer than the stored one. Sequence numbers are unsigned. */
     boolean isFollowedBy(Heartbeat heartbeat) {
-        return newest.isEmpty()
-                || Long.compareUnsigned(heartbeat.sequence(), newest.get().sequence()) > 0;
+        return newest.isEmpty() || Long.compareUnsigned(heartbeat.sequence(), newest.get().sequence()) > 0;
     }
 
     /** Stores a newer heartbeat, which has no witnesses yet. */

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Tracks the heartbeats of voters and their attestations (protocol.md, Heartbeats; membership.md). Each
- * voter signs a heartbeat every interval, witnesses attest it, and enough attestations verify it. The result is for
- * monitoring only: the voter set follows from blocks alone.
+ * Tracks the heartbeats of voters and their attestations (protocol.md, Heartbeats; membership.md). Each voter signs a
+ * heartbeat every interval, witnesses attest it, and enough attestations verify it. The result is for monitoring only:
+ * the voter set follows from blocks alone.
  *
  * <p>A heartbeat or attestation must come from its signer, so each message of a voter costs its peers one signature
  * check, and the messages of other nodes cost none.
@@ -59,8 +59,7 @@ public final class Heartbeats {
     private long sequence;
 
     /** Creates a tracker; {@code own} signs this node's heartbeats while it is a masternode. */
-    public Heartbeats(
-            Signer own, SignatureVerifier signatures, Duration blockInterval, MemberSet members) {
+    public Heartbeats(Signer own, SignatureVerifier signatures, Duration blockInterval, MemberSet members) {
         this.own = own;
         this.signatures = signatures;
         this.interval = intervalOf(blockInterval);
@@ -104,8 +103,7 @@ public final class Heartbeats {
      */
     public Optional<Heartbeat.Signed> tick(Instant now) {
         members.members().forEach(member -> record(member.publicKey()).tick(now));
-        Optional<Heartbeat.Signed> ofVoter =
-                members.find(own.publicKey()).map(member -> beat(member, now));
+        Optional<Heartbeat.Signed> ofVoter = members.find(own.publicKey()).map(member -> beat(member, now));
         ofVoter.map(Heartbeat.Signed::heartbeat).ifPresent(this::store);
         return ofVoter.or(() -> ownStandby.map(member -> beat(member, now)));
     }
@@ -113,8 +111,7 @@ public final class Heartbeats {
     /** The sequence increases across restarts without being stored: it is the time, or the last one plus 1. */
     private Heartbeat.Signed beat(Member member, Instant now) {
         sequence = Math.max(sequence + 1, now.getEpochSecond());
-        Heartbeat heartbeat =
-                new Heartbeat(member.name(), sequence, now.getEpochSecond(), own.publicKey());
+        Heartbeat heartbeat = new Heartbeat(member.name(), sequence, now.getEpochSecond(), own.publicKey());
         return new Heartbeat.Signed(heartbeat, own.sign(heartbeat.signedBytes()));
     }
 
@@ -125,8 +122,7 @@ public final class Heartbeats {
      *     others
      * @return this node's attestation, if it is a witness of the heartbeat
      */
-    public Optional<Attestation.Signed> received(
-            PublicKey sender, Heartbeat.Signed message, Instant now) {
+    public Optional<Attestation.Signed> received(PublicKey sender, Heartbeat.Signed message, Instant now) {
         Heartbeat heartbeat = message.heartbeat();
         boolean valid =
                 heartbeat.publicKey().equals(sender)
@@ -172,15 +168,10 @@ public final class Heartbeats {
 
     private Optional<Attestation.Signed> attest(Heartbeat heartbeat, Instant now) {
         return members.find(own.publicKey())
-                .filter(self ->
-                        isWitness(self.publicKey(), heartbeat.publicKey(), heartbeat.hash()))
+                .filter(self -> isWitness(self.publicKey(), heartbeat.publicKey(), heartbeat.hash()))
                 .map(self -> {
                     Attestation attestation =
-                            new Attestation(
-                                    heartbeat.hash(),
-                                    self.name(),
-                                    now.getEpochSecond(),
-                                    self.publicKey());
+                            new Attestation(heartbeat.hash(), self.name(), now.getEpochSecond(), self.publicKey());
                     HeartbeatRecord record = record(heartbeat.publicKey());
                     record.addWitness(self.publicKey());
                     record.verify(requiredWitnesses());
@@ -205,8 +196,7 @@ public final class Heartbeats {
         Optional<PublicKey> author = Optional.ofNullable(authors.get(attestation.heartbeat()));
         boolean known = author.filter(key -> record(key).hasWitness(sender)).isPresent();
         if (!known && signatures.verify(sender, attestation.signedBytes(), message.signature())) {
-            author.ifPresentOrElse(
-                    key -> witnessed(key, attestation), () -> bufferEarly(attestation));
+            author.ifPresentOrElse(key -> witnessed(key, attestation), () -> bufferEarly(attestation));
         }
     }
 
@@ -219,8 +209,7 @@ public final class Heartbeats {
 
     /** Buffers an early attestation. An honest witness sends at most one per voter in an interval. */
     private void bufferEarly(Attestation attestation) {
-        SortedMap<Hash, Attestation> waiting =
-                early.computeIfAbsent(attestation.publicKey(), _ -> new TreeMap<>());
+        SortedMap<Hash, Attestation> waiting = early.computeIfAbsent(attestation.publicKey(), _ -> new TreeMap<>());
         waiting.values().removeIf(other -> other.timestamp() + age() < attestation.timestamp());
         if (waiting.size() < members.size()) {
             waiting.put(attestation.heartbeat(), attestation);
@@ -277,8 +266,7 @@ public final class Heartbeats {
     /** Whether a voter's newest heartbeat has this hash, and too few witnesses besides this node. */
     public boolean lacksWitnesses(Hash heartbeat) {
         PublicKey author = authors.get(heartbeat);
-        return author != null
-                && record(author).witnessesBesides(own.publicKey()) < requiredWitnesses();
+        return author != null && record(author).witnessesBesides(own.publicKey()) < requiredWitnesses();
     }
 
     /** Whether the voter has a verified heartbeat that does not keep it active at this time. */
@@ -301,8 +289,6 @@ public final class Heartbeats {
 
     /** Returns the statistics of all voters, in the order of the voter set. */
     public List<HeartbeatView> view() {
-        return members.members().stream()
-                .map(member -> record(member.publicKey()).view(member, interval))
-                .toList();
+        return members.members().stream().map(member -> record(member.publicKey()).view(member, interval)).toList();
     }
 }

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Tracks the heartbeats of standbys, by which voters seat them or deregister absent ones (membership.md). A
- * standby signs one only while it is synced. It is not attested, so it costs a voter one signature check.
+ * Tracks the heartbeats of standbys, by which voters seat them or deregister absent ones (membership.md). A standby
+ * signs one only while it is synced. It is not attested, so it costs a voter one signature check.
  *
  * <p>Voters hear every standby. Other nodes hear only those that they are connected to. Nothing is stored.
  */
@@ -38,9 +38,7 @@ public final class StandbyHeartbeats {
 
     /** Creates a tracker for this heartbeat interval; {@code standbys} finds a current standby by its key. */
     public StandbyHeartbeats(
-            SignatureVerifier signatures,
-            Duration interval,
-            Function<PublicKey, Optional<Member>> standbys) {
+            SignatureVerifier signatures, Duration interval, Function<PublicKey, Optional<Member>> standbys) {
         this.signatures = signatures;
         // One lost heartbeat does not break a run; two do.
         this.longestGap = interval.multipliedBy(5).dividedBy(2);
@@ -51,8 +49,7 @@ public final class StandbyHeartbeats {
     public boolean received(Heartbeat.Signed message, Instant now) {
         Heartbeat heartbeat = message.heartbeat();
         PublicKey author = heartbeat.publicKey();
-        Optional<Heartbeat.Signed> newest =
-                Optional.ofNullable(heard.get(author)).map(Received::newest);
+        Optional<Heartbeat.Signed> newest = Optional.ofNullable(heard.get(author)).map(Received::newest);
         if (!heartbeat.isTimely(now)) {
             return false;
         }
@@ -60,14 +57,9 @@ public final class StandbyHeartbeats {
             return true;
         }
         boolean valid =
-                standbys.apply(author)
-                                .filter(standby -> standby.name().equals(heartbeat.address()))
-                                .isPresent()
+                standbys.apply(author).filter(standby -> standby.name().equals(heartbeat.address())).isPresent()
                         && newest.filter(last ->
-                                        Long.compareUnsigned(
-                                                        last.heartbeat().sequence(),
-                                                        heartbeat.sequence())
-                                                >= 0)
+                                        Long.compareUnsigned(last.heartbeat().sequence(), heartbeat.sequence()) >= 0)
                                 .isEmpty()
                         && signatures.verify(author, heartbeat.signedBytes(), message.signature());
         if (valid) {
@@ -89,8 +81,7 @@ public final class StandbyHeartbeats {
             return;
         }
         if (height >= head - LAG_BLOCKS) {
-            runs.put(
-                    standby, new Run(atHeadSince(standby, last.at()).orElse(last.at()), last.at()));
+            runs.put(standby, new Run(atHeadSince(standby, last.at()).orElse(last.at()), last.at()));
         }
     }
 

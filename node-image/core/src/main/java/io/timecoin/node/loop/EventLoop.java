@@ -19,10 +19,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the node's state machine on a single thread. Other threads queue events and queries in the inbox. Each tick handles queued entries
- * and due timers, writes their effects in one synced batch, and only then sends.
+ * Drives the node's state machine on a single thread. Other threads queue events and queries in the inbox. Each tick
+ * handles queued entries and due timers, writes their effects in one synced batch, and only then sends.
  *
- * <p>A process calls {@link #run}. The simulator, which cannot block, calls {@link #start} and then {@link #tick()} whenever there is work.
+ * <p>A process calls {@link #run}. The simulator, which cannot block, calls {@link #start} and then {@link #tick()}
+ * whenever there is work.
  */
 public final class EventLoop {
     /** Longest wait of an idle loop; nothing depends on this wake-up. */
@@ -71,8 +72,7 @@ public final class EventLoop {
      *
      * @throws TimeoutException if the loop did not run the query in time, or has stopped
      */
-    public <T> T query(Supplier<T> question, Duration atMost)
-            throws InterruptedException, TimeoutException {
+    public <T> T query(Supplier<T> question, Duration atMost) throws InterruptedException, TimeoutException {
         FutureTask<T> task = new FutureTask<>(question::get);
         inbox.add(task);
         try {
@@ -102,7 +102,8 @@ public final class EventLoop {
 
     /**
      * Runs the loop on the calling thread, which then owns the state machine, until {@link #stop} is called or the
-     * state must be rebuilt. If the store fails, its exception ends the loop, and no message that depends on the batch was sent.
+     * state must be rebuilt. If the store fails, its exception ends the loop, and no message that depends on the batch
+     * was sent.
      */
     public ExitReason run() throws InterruptedException {
         start();
@@ -134,7 +135,9 @@ public final class EventLoop {
         tick(inbox.poll());
     }
 
-    /** @param first null if a timer became due before any entry arrived */
+    /**
+     * @param first null if a timer became due before any entry arrived
+     */
     private void tick(Inbox.@Nullable Entry first) {
         List<NodeEffect> effects = new ArrayList<>();
         List<FutureTask<?>> questions = new ArrayList<>();
@@ -171,7 +174,9 @@ public final class EventLoop {
         }
     }
 
-    /** After a stall many timers are due at once. One that an earlier one has armed again must not end its new period. */
+    /**
+     * After a stall many timers are due at once. One that an earlier one has armed again must not end its new period.
+     */
     private void fire(NodeTimer timer, List<NodeEffect> effects) {
         if (!timers.isArmed(timer)) {
             step(new NodeEvent.TimerFired(timer), effects);
@@ -186,7 +191,10 @@ public final class EventLoop {
         return inbox.poll();
     }
 
-    /** Arms an event's timers and collects its effects. A commit performs them at once, so that a tick never accumulates blocks. */
+    /**
+     * Arms an event's timers and collects its effects. A commit performs them at once, so that a tick never accumulates
+     * blocks.
+     */
     private void step(NodeEvent event, List<NodeEffect> effects) {
         List<NodeEffect> following = machine.step(event, clock.now());
         boolean commits = false;

@@ -92,17 +92,15 @@ public final class Inbox {
     }
 
     /**
-     * Returns the events that are next in line, without removing them. It returns each at most once, and none while few are queued. Only the
-     * polling thread may call it.
+     * Returns the events that are next in line, without removing them. It returns each at most once, and none while few
+     * are queued. Only the polling thread may call it.
      */
     List<NodeEvent> lookAhead() {
         if (seenAhead > 0 || queue.size() < MIN_LOOK_AHEAD) {
             return List.of();
         }
         List<NodeEvent> events = new ArrayList<>();
-        for (Iterator<Queued> next = queue.iterator();
-                seenAhead < MAX_LOOK_AHEAD && next.hasNext();
-                seenAhead++) {
+        for (Iterator<Queued> next = queue.iterator(); seenAhead < MAX_LOOK_AHEAD && next.hasNext(); seenAhead++) {
             if (next.next().entry() instanceof Entry.Event(NodeEvent event, _)) {
                 events.add(event);
             }

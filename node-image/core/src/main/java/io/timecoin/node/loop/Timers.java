@@ -44,9 +44,7 @@ final class Timers<T> {
     OptionalLong nanosToNext(long nanoTime) {
         dropReplaced();
         Entry<T> next = queue.peek();
-        return next == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, next.deadline() - nanoTime));
+        return next == null ? OptionalLong.empty() : OptionalLong.of(Math.max(0, next.deadline() - nanoTime));
     }
 
     /** Removes and returns the timers that are due, earliest first. */

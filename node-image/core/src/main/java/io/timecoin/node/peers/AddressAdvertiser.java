@@ -74,11 +74,9 @@ final class AddressAdvertiser {
     private Stream<PeerAddress> withAdvertised(Stream<PeerAddress> known) {
         return Stream.concat(
                         advertised.stream()
-                                .filter(node ->
-                                        node.id().filter(context.targets()::isDown).isEmpty())
+                                .filter(node -> node.id().filter(context.targets()::isDown).isEmpty())
                                 .map(ConfiguredPeer::address),
-                        known.filter(address ->
-                                advertised.isEmpty() || !address.host().endsWith(".svc")))
+                        known.filter(address -> advertised.isEmpty() || !address.host().endsWith(".svc")))
                 .distinct();
     }
 

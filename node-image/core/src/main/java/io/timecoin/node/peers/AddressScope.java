@@ -39,11 +39,7 @@ enum AddressScope {
 
     /** Returns the addresses that have the widest scope, in their original order. */
     static List<PeerAddress> widest(List<PeerAddress> addresses) {
-        AddressScope best =
-                addresses.stream()
-                        .map(AddressScope::of)
-                        .max(Comparator.naturalOrder())
-                        .orElse(PUBLIC);
+        AddressScope best = addresses.stream().map(AddressScope::of).max(Comparator.naturalOrder()).orElse(PUBLIC);
         return addresses.stream().filter(address -> of(address) == best).toList();
     }
 }

@@ -53,17 +53,18 @@ final class DialSchedule {
     }
 
     /**
-     * Returns the delay before the next dial of a voter that is unreachable. In a small set there is no grace
-     * period, because the peer may be unable to dial this node.
+     * Returns the delay before the next dial of a voter that is unreachable. In a small set there is no grace period,
+     * because the peer may be unable to dial this node.
      */
     Duration delayWhileUnreachable(DialTarget voter, int voters) {
         Duration delay = jittered(unansweredPause(voters), voter.address(), voter.failures);
-        return voters <= FEW_VOTERS || dialsFirst(voter.id)
-                ? delay
-                : delay.plus(settings.directionGrace());
+        return voters <= FEW_VOTERS || dialsFirst(voter.id) ? delay : delay.plus(settings.directionGrace());
     }
 
-    /** Whether a voter that has refused this many dials, each after the pause of an unreachable one, may still be restarting. */
+    /**
+     * Whether a voter that has refused this many dials, each after the pause of an unreachable one, may still be
+     * restarting.
+     */
     static boolean mayBeRestarting(int refusals, int voters) {
         return unansweredPause(voters).multipliedBy(refusals).compareTo(LONGEST_RESTART) < 0;
     }
@@ -83,20 +84,12 @@ final class DialSchedule {
     }
 
     private long hash(PeerAddress address, int failures) {
-        Bytes seed =
-                Sha256.hash(
-                                local.bytes(),
-                                Bytes.utf8(address.toString()),
-                                LittleEndian.u32(failures))
-                        .bytes();
+        Bytes seed = Sha256.hash(local.bytes(), Bytes.utf8(address.toString()), LittleEndian.u32(failures)).bytes();
         return LittleEndian.readU64(seed, 0);
     }
 
     private Duration backoff(PeerAddress address, int failures) {
-        Duration doubled =
-                settings.backoff()
-                        .initial()
-                        .multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
+        Duration doubled = settings.backoff().initial().multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
         return jittered(doubled, address, failures);
     }
 
@@ -105,8 +98,7 @@ final class DialSchedule {
      * reconnect at the same moment. The jitter is derived from this node's id, the address and the failure count.
      */
     private Duration jittered(Duration delay, PeerAddress address, int failures) {
-        Duration capped =
-                delay.compareTo(settings.backoff().max()) < 0 ? delay : settings.backoff().max();
+        Duration capped = delay.compareTo(settings.backoff().max()) < 0 ? delay : settings.backoff().max();
         long step = Long.remainderUnsigned(hash(address, failures), JITTER_STEPS);
         long weight = JITTER_STEPS * 3L / 4 + step / 2;
         return capped.multipliedBy(weight).dividedBy(JITTER_STEPS);

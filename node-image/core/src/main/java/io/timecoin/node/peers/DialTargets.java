@@ -63,11 +63,9 @@ final class DialTargets {
 
     /** Returns the targets that a connection serves: the dialled one, and all others of its peer. */
     Stream<DialTarget> of(Session session) {
-        Predicate<DialTarget> dialled =
-                target -> session.isOutbound() && target.address().equals(session.remote);
+        Predicate<DialTarget> dialled = target -> session.isOutbound() && target.address().equals(session.remote);
         Optional<NodeId> node = session.nodeId();
-        return all().filter(target ->
-                dialled.test(target) || node.filter(target::belongsTo).isPresent());
+        return all().filter(target -> dialled.test(target) || node.filter(target::belongsTo).isPresent());
     }
 
     /** Returns the reason of the first configured peer that refused its last dial. */
@@ -99,8 +97,7 @@ final class DialTargets {
 
     /** Whether the node is not connected, and its connection or a dial has failed. */
     boolean isDown(NodeId node) {
-        return !connected.test(node)
-                && all().anyMatch(target -> target.isFailing && target.belongsTo(node));
+        return !connected.test(node) && all().anyMatch(target -> target.isFailing && target.belongsTo(node));
     }
 
     boolean hasConfigured() {
@@ -109,19 +106,12 @@ final class DialTargets {
 
     /** Returns the configured peer that a connection belongs to. */
     Optional<ConfiguredPeer> configured(Session session) {
-        return of(session)
-                .filter(target -> target.configured)
-                .map(target -> target.peer)
-                .findFirst();
+        return of(session).filter(target -> target.configured).map(target -> target.peer).findFirst();
     }
 
     /** Returns the matching configured addresses that are not failing, sorted. */
     List<PeerAddress> workingConfigured(Predicate<DialTarget> which) {
-        return configuredTargets()
-                .filter(target -> !target.isFailing)
-                .filter(which)
-                .map(DialTarget::address)
-                .toList();
+        return configuredTargets().filter(target -> !target.isFailing).filter(which).map(DialTarget::address).toList();
     }
 
     List<MissingPeer> missing() {

@@ -40,9 +40,7 @@ final class DialWindow {
     private int quickInARow;
 
     boolean hasRoom(Instant now) {
-        return running.values().stream()
-                        .filter(dial -> dial.connected() || dial.isYoungerThan(CONNECTING, now))
-                        .count()
+        return running.values().stream().filter(dial -> dial.connected() || dial.isYoungerThan(CONNECTING, now)).count()
                 < size;
     }
 

@@ -27,9 +27,9 @@ import java.util.function.Predicate;
  * Decides when to dial which address. A node that starts dials every configured peer. After a failure or a loss, the
  * node with the higher id waits a grace period longer than the other (protocol.md, Connections).
  *
- * <p>A {@link DialWindow} limits dials to configured addresses;
- * learned addresses are tried one at a time, outside the window. A voter whose host is unreachable is redialled without
- * backoff, at one address and within the window; in a large set, the lower id treats a restarting voter so too.
+ * <p>A {@link DialWindow} limits dials to configured addresses; learned addresses are tried one at a time, outside the
+ * window. A voter whose host is unreachable is redialled without backoff, at one address and within the window; in a
+ * large set, the lower id treats a restarting voter so too.
  */
 final class Dialer {
     /** The schedule that the next dial follows. */
@@ -108,26 +108,19 @@ final class Dialer {
                 scheduleRetry(target, Retry.BACKOFF);
             }
         }
-        before.keySet().stream()
-                .filter(address -> !targets.contains(address))
-                .forEach(flaps::remove);
+        before.keySet().stream().filter(address -> !targets.contains(address)).forEach(flaps::remove);
     }
 
     /** Queues the address when its dial timer fires. */
     void onDue(PeerAddress address) {
-        targets.find(address)
-                .filter(target -> target.state == State.WAITING)
-                .ifPresent(this::enqueue);
+        targets.find(address).filter(target -> target.state == State.WAITING).ifPresent(this::enqueue);
     }
 
     /** Dials as many queued addresses as the window has room for; called at the end of each step. */
     void dialQueued() {
         if (hasQueue && window.hasRoom(out.now())) {
             Iterator<DialTarget> queue =
-                    targets.all()
-                            .filter(target -> target.state == State.QUEUED)
-                            .sorted(dialOrder())
-                            .iterator();
+                    targets.all().filter(target -> target.state == State.QUEUED).sorted(dialOrder()).iterator();
             while (queue.hasNext() && window.hasRoom(out.now())) {
                 dialOrPostpone(queue.next());
             }
@@ -178,8 +171,7 @@ final class Dialer {
     /** Whether dials are waiting for room in the window, on this node or probably on its peers. */
     boolean isBusy(Instant now) {
         return isCongested(now)
-                || targets.all()
-                        .anyMatch(target -> target.state == State.QUEUED && target.unanswered == 0);
+                || targets.all().anyMatch(target -> target.state == State.QUEUED && target.unanswered == 0);
     }
 
     /** Whether a voter's handshake was slow recently, in a network large enough for queues to form. */
@@ -222,25 +214,20 @@ final class Dialer {
             return true;
         }
         Predicate<PeerAddressBook.Entry> qualifies = wanted.and(this::isWorthTrying);
-        Optional<PeerAddressBook.Entry> next =
-                untriedVoter(qualifies).or(() -> book.best(qualifies));
+        Optional<PeerAddressBook.Entry> next = untriedVoter(qualifies).or(() -> book.best(qualifies));
         next.ifPresent(this::tryOnce);
         return next.filter(entry -> entry.failures() == 0).isPresent();
     }
 
     /** Whether the address book has a matching candidate that has not failed yet. */
     boolean hasUntried(Predicate<PeerAddressBook.Entry> wanted) {
-        return book.best(wanted.and(this::isWorthTrying))
-                .filter(entry -> entry.failures() == 0)
-                .isPresent();
+        return book.best(wanted.and(this::isWorthTrying)).filter(entry -> entry.failures() == 0).isPresent();
     }
 
     /** Picks an untried voter. Each node starts with a different one, which spreads followers across voters. */
-    private Optional<PeerAddressBook.Entry> untriedVoter(
-            Predicate<PeerAddressBook.Entry> qualifies) {
+    private Optional<PeerAddressBook.Entry> untriedVoter(Predicate<PeerAddressBook.Entry> qualifies) {
         List<PeerAddressBook.Entry> voters =
-                book.all(entry ->
-                        entry.failures() == 0 && isMember(entry.id()) && qualifies.test(entry));
+                book.all(entry -> entry.failures() == 0 && isMember(entry.id()) && qualifies.test(entry));
         return voters.isEmpty()
                 ? Optional.empty()
                 : Optional.of(voters.get(Math.floorMod(local.id().hashCode(), voters.size())));
@@ -259,8 +246,7 @@ final class Dialer {
     }
 
     private DialTarget addLearned(PeerAddress address, Optional<NodeId> id) {
-        DialTarget target =
-                new DialTarget(new ConfiguredPeer(Optional.empty(), address, ""), false, 0);
+        DialTarget target = new DialTarget(new ConfiguredPeer(Optional.empty(), address, ""), false, 0);
         if (members.contains(local.id())) {
             // Only a voter needs this very peer, and so keeps dialling if it is unreachable.
             target.id = id.filter(members::contains);
@@ -272,17 +258,13 @@ final class Dialer {
     /** Called when a dial fails before its handshake, for example because nothing listens at the address. */
     void onNotConnected(PeerAddress address, String reason) {
         boolean awaitsDial = targets.find(address).filter(this::awaitsDial).isPresent();
-        onDialEnded(
-                address,
-                reason,
-                unlessStarting(address, awaitsDial ? Retry.UNREACHABLE : Retry.BACKOFF));
+        onDialEnded(address, reason, unlessStarting(address, awaitsDial ? Retry.UNREACHABLE : Retry.BACKOFF));
     }
 
     /** Until this node has met a voter, a dial that does not connect may have failed at this end. */
     private Retry unlessStarting(PeerAddress address, Retry usual) {
         return targets.find(address)
-                .filter(target ->
-                        target.wasDialledAlone && target.configured && isMember(target.id))
+                .filter(target -> target.wasDialledAlone && target.configured && isMember(target.id))
                 .filter(target -> target.failures < RETRIES_WHILE_STARTING)
                 .map(_ -> Retry.STARTING)
                 .orElse(usual);
@@ -335,9 +317,7 @@ final class Dialer {
                         target.lastReached = out.now();
                     });
         }
-        targets.of(session)
-                .filter(DialTarget::isPending)
-                .forEach(target -> target.state = State.CONNECTED);
+        targets.of(session).filter(DialTarget::isPending).forEach(target -> target.state = State.CONNECTED);
         targets.of(session)
                 .filter(target -> session.mayListenAt(target.address()))
                 .forEach(target -> target.isFailing = false);
@@ -369,8 +349,7 @@ final class Dialer {
                     flaps.onLost(target.address(), session, reason, out.now());
                 }
                 target.onFailure(reason);
-                target.failures =
-                        Math.max(target.failures + 1, flaps.drops(target.address(), out.now()));
+                target.failures = Math.max(target.failures + 1, flaps.drops(target.address(), out.now()));
                 scheduleRetry(target, isDeadPath ? Retry.UNREACHABLE : Retry.BACKOFF);
             }
         }
@@ -381,14 +360,12 @@ final class Dialer {
         session.announcedAddress()
                 .filter(address -> !targets.contains(address))
                 .filter(_ -> members.contains(local.id()) && isMember(session.nodeId()))
-                .ifPresent(
-                        address -> addLearned(address, session.nodeId()).state = State.CONNECTED);
+                .ifPresent(address -> addLearned(address, session.nodeId()).state = State.CONNECTED);
     }
 
     /** Returns the working configured addresses at which a node of this chain is expected or has been seen. */
     List<PeerAddress> configuredOfChain() {
-        return targets.workingConfigured(
-                target -> isMember(target.id) || book.servesChain(target.address()));
+        return targets.workingConfigured(target -> isMember(target.id) || book.servesChain(target.address()));
     }
 
     List<FlappingPeer> flapping(Instant now) {
@@ -409,9 +386,7 @@ final class Dialer {
     private void failed(DialTarget target, String reason, Retry retry) {
         target.onFailure(reason);
         target.failures++;
-        out.add(
-                new PeerReport.DialFailed(
-                        target.address(), target.peer.name(), target.failures, reason));
+        out.add(new PeerReport.DialFailed(target.address(), target.peer.name(), target.failures, reason));
         scheduleRetry(target, retry);
     }
 
@@ -425,9 +400,7 @@ final class Dialer {
         } else if (retry == Retry.STARTING) {
             target.unanswered++;
             waitFor(schedule.delayWhileStarting(target), target);
-        } else if (retry == Retry.UNREACHABLE
-                && isMember(target.id)
-                && targets.isBestAddress(target)) {
+        } else if (retry == Retry.UNREACHABLE && isMember(target.id) && targets.isBestAddress(target)) {
             target.unanswered++;
             waitFor(schedule.delayWhileUnreachable(target, members.size()), target);
         } else if (!target.configured) {
@@ -454,7 +427,6 @@ final class Dialer {
     }
 
     private boolean isSelf(ConfiguredPeer peer) {
-        return peer.id().equals(Optional.of(local.id()))
-                || local.listenAddress().equals(Optional.of(peer.address()));
+        return peer.id().equals(Optional.of(local.id())) || local.listenAddress().equals(Optional.of(peer.address()));
     }
 }

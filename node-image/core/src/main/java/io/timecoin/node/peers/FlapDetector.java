@@ -35,8 +35,7 @@ final class FlapDetector {
     /** A flap expires after this long without another; the peer has been redialled by then. */
     private static final Duration RETENTION = MAX_PENALTY.multipliedBy(2);
 
-    private record Flap(
-            String name, boolean reference, long peerStart, int drops, String reason, Instant at) {}
+    private record Flap(String name, boolean reference, long peerStart, int drops, String reason, Instant at) {}
 
     private final Map<PeerAddress, Flap> flaps = new BoundedMap<>(MAX_ADDRESSES);
 
@@ -47,20 +46,9 @@ final class FlapDetector {
             return;
         }
         int before =
-                find(address, now)
-                        .filter(flap -> flap.peerStart() == session.startMillis())
-                        .map(Flap::drops)
-                        .orElse(0);
+                find(address, now).filter(flap -> flap.peerStart() == session.startMillis()).map(Flap::drops).orElse(0);
         String name = session.peer.map(PeerInfo::name).orElse("");
-        flaps.put(
-                address,
-                new Flap(
-                        name,
-                        session.hello.isEmpty(),
-                        session.startMillis(),
-                        before + 1,
-                        reason,
-                        now));
+        flaps.put(address, new Flap(name, session.hello.isEmpty(), session.startMillis(), before + 1, reason, now));
     }
 
     void remove(PeerAddress address) {
@@ -100,8 +88,7 @@ final class FlapDetector {
     }
 
     private Optional<Flap> find(PeerAddress address, Instant now) {
-        return Optional.ofNullable(flaps.get(address))
-                .filter(flap -> now.isBefore(flap.at().plus(RETENTION)));
+        return Optional.ofNullable(flaps.get(address)).filter(flap -> now.isBefore(flap.at().plus(RETENTION)));
     }
 
     private static Duration penalty(int drops) {

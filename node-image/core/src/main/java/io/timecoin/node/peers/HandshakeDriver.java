@@ -27,9 +27,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Drives a connection's handshake, from the open socket to an authenticated peer (protocol.md, Handshake). The dialer is
- * the side that opened the connection, and the acceptor is the other. They exchange nonces, and each signs both to prove
- * that it holds its key. {@link HandshakeRules} builds and checks the messages; this class moves through the
+ * Drives a connection's handshake, from the open socket to an authenticated peer (protocol.md, Handshake). The dialer
+ * is the side that opened the connection, and the acceptor is the other. They exchange nonces, and each signs both to
+ * prove that it holds its key. {@link HandshakeRules} builds and checks the messages; this class moves through the
  * {@link Phase}s:
  *
  * <pre>
@@ -102,8 +102,7 @@ final class HandshakeDriver {
                 fail(session, refusal.get(), now);
                 return;
             }
-            inbound.evictionCandidate(sessions.all())
-                    .ifPresent(slowest -> fail(slowest, noRoom(), now));
+            inbound.evictionCandidate(sessions.all()).ifPresent(slowest -> fail(slowest, noRoom(), now));
         }
         sessions.add(session);
         armDeadline(session);
@@ -129,8 +128,7 @@ final class HandshakeDriver {
             case Ack ack when session.phase == Phase.AWAITING_ACK ->
                     Refusals.read(session.remote, ack)
                             .ifPresentOrElse(
-                                    refusal -> onRefusal(session, refusal, now),
-                                    () -> onAnswer(session, ack, now));
+                                    refusal -> onRefusal(session, refusal, now), () -> onAnswer(session, ack, now));
             case Ack ack when session.phase == Phase.AWAITING_PROOF -> onProof(session, ack, now);
             case Message other -> onOther(session, other, now);
         }
@@ -156,9 +154,7 @@ final class HandshakeDriver {
         } else {
             fail(
                     session,
-                    new Refused(
-                            CloseReason.HANDSHAKE_TIMEOUT,
-                            "no handshake within " + settings.handshakeTimeout()),
+                    new Refused(CloseReason.HANDSHAKE_TIMEOUT, "no handshake within " + settings.handshakeTimeout()),
                     now);
         }
     }
@@ -178,9 +174,7 @@ final class HandshakeDriver {
 
     /** Arms the timeout. It restarts before and after TLS setup, so that a slow node's work is not wasted. */
     private void armDeadline(Session session) {
-        out.add(
-                new PeerEffect.Arm(
-                        new PeerTimer.HandshakeDeadline(session.id), settings.handshakeTimeout()));
+        out.add(new PeerEffect.Arm(new PeerTimer.HandshakeDeadline(session.id), settings.handshakeTimeout()));
     }
 
     private void onHandshake(Session session, Handshake handshake, Instant now) {
@@ -188,14 +182,11 @@ final class HandshakeDriver {
             case Accepted(NodeHello hello) -> {
                 session.onHello(hello);
                 session.phase = Phase.AWAITING_PROOF;
-                out.add(
-                        new PeerEffect.Send(
-                                session.id, rules.answer(session.nonce, hello, session.link)));
+                out.add(new PeerEffect.Send(session.id, rules.answer(session.nonce, hello, session.link)));
             }
             case Encrypt() -> encrypt(session, Optional.of(rules.encryptAnswer()));
             case Reference() -> {
-                Optional<Refused> refusal =
-                        inbound.checkAfterHandshake(session, sessions.all(), now);
+                Optional<Refused> refusal = inbound.checkAfterHandshake(session, sessions.all(), now);
                 if (refusal.isPresent()) {
                     fail(session, refusal.get(), now);
                 } else {
@@ -212,8 +203,7 @@ final class HandshakeDriver {
                 }
                 // A dialer that is banned or over a limit is not told the reason.
                 Refusals.explain(handshake, refused)
-                        .filter(_ ->
-                                inbound.checkAfterHandshake(session, sessions.all(), now).isEmpty())
+                        .filter(_ -> inbound.checkAfterHandshake(session, sessions.all(), now).isEmpty())
                         .ifPresent(ack -> out.add(new PeerEffect.Send(session.id, ack)));
                 fail(session, refused, now);
             }
@@ -226,10 +216,7 @@ final class HandshakeDriver {
      */
     private void onRefusal(Session session, PeerReport.RefusedByPeer refusal, Instant now) {
         out.add(refusal);
-        fail(
-                session,
-                new Refused(CloseReason.REFUSED_BY_PEER, "refused with " + refusal.reason()),
-                now);
+        fail(session, new Refused(CloseReason.REFUSED_BY_PEER, "refused with " + refusal.reason()), now);
         dialer.onRefusal(refusal);
     }
 
@@ -242,9 +229,7 @@ final class HandshakeDriver {
                 if (needless.isPresent()) {
                     fail(session, needless.get(), now);
                 } else {
-                    out.add(
-                            new PeerEffect.Send(
-                                    session.id, rules.proof(session.nonce, hello, session.link)));
+                    out.add(new PeerEffect.Send(session.id, rules.proof(session.nonce, hello, session.link)));
                     readyPeers.add(session, now);
                 }
             }
@@ -257,8 +242,7 @@ final class HandshakeDriver {
     private void onProof(Session session, Ack ack, Instant now) {
         rules.checkProof(ack, session.hello.orElseThrow(), session.nonce, session.link)
                 .or(() -> inbound.checkAfterHandshake(session, sessions.all(), now))
-                .ifPresentOrElse(
-                        refused -> fail(session, refused, now), () -> readyPeers.add(session, now));
+                .ifPresentOrElse(refused -> fail(session, refused, now), () -> readyPeers.add(session, now));
     }
 
     private void encrypt(Session session, Optional<Message> lastInTheClear) {
@@ -275,9 +259,7 @@ final class HandshakeDriver {
         }
         fail(
                 session,
-                new Refused(
-                        CloseReason.MESSAGE_BEFORE_HANDSHAKE,
-                        message.name() + " before the end of the handshake"),
+                new Refused(CloseReason.MESSAGE_BEFORE_HANDSHAKE, message.name() + " before the end of the handshake"),
                 now);
     }
 
@@ -303,30 +285,20 @@ final class HandshakeDriver {
         book.onContact(session.remote, Optional.of(peer.id()), now);
         return Optional.of(
                 isConnected
-                        ? new Refused(
-                                CloseReason.DUPLICATE,
-                                "the peer at this learned address is connected already")
-                        : new Refused(
-                                CloseReason.NO_SLOT,
-                                "this node has enough peers and needs only voters"));
+                        ? new Refused(CloseReason.DUPLICATE, "the peer at this learned address is connected already")
+                        : new Refused(CloseReason.NO_SLOT, "this node has enough peers and needs only voters"));
     }
 
     private void recordFailure(Session session, Refused why, Instant now) {
         counts.closed(why.reason());
         if (why.reason().isRefusal()) {
             counts.refused();
-            out.add(
-                    new PeerReport.ConnectionRefused(
-                            session.id, session.remote, why.reason(), why.detail()));
+            out.add(new PeerReport.ConnectionRefused(session.id, session.remote, why.reason(), why.detail()));
         } else {
             counts.failed(isUnknownPeer(session));
             out.add(
                     new PeerReport.HandshakeFailed(
-                            session.id,
-                            session.direction,
-                            session.remote,
-                            why.reason(),
-                            why.detail()));
+                            session.id, session.direction, session.remote, why.reason(), why.detail()));
         }
         if (why.reason().isFault()) {
             inbound.onFault(session, now);
@@ -351,7 +323,6 @@ final class HandshakeDriver {
     }
 
     private static Refused noRoom() {
-        return new Refused(
-                CloseReason.NO_SLOT, "all slots were taken before the handshake completed");
+        return new Refused(CloseReason.NO_SLOT, "all slots were taken before the handshake completed");
     }
 }

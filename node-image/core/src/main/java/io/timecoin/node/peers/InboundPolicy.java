@@ -51,21 +51,15 @@ final class InboundPolicy {
     /** Returns the rejection of a new connection that may not start its handshake. */
     Optional<Refused> checkNewConnection(Session opened, Collection<Session> others, Instant now) {
         String host = opened.remote.host();
-        int limit =
-                isBanned(host, now)
-                        ? MAX_HANDSHAKES_WHILE_BANNED
-                        : settings.slots().unprovenPerAddress();
-        long unproven =
-                count(others, session -> !session.isHandshakeComplete() && isOf(host, session));
+        int limit = isBanned(host, now) ? MAX_HANDSHAKES_WHILE_BANNED : settings.slots().unprovenPerAddress();
+        long unproven = count(others, session -> !session.isHandshakeComplete() && isOf(host, session));
         if (unproven < limit) {
             return Optional.empty();
         }
         return Optional.of(
                 isBanned(host, now)
                         ? banned(host)
-                        : new Refused(
-                                CloseReason.NO_SLOT,
-                                unproven + " handshakes in progress from " + host));
+                        : new Refused(CloseReason.NO_SLOT, unproven + " handshakes in progress from " + host));
     }
 
     /** Returns the oldest inbound connection still in its handshake, to evict it if all slots are taken. */
@@ -79,8 +73,7 @@ final class InboundPolicy {
     }
 
     /** Returns the rejection of a peer that has completed its handshake but may not stay connected. */
-    Optional<Refused> checkAfterHandshake(
-            Session proven, Collection<Session> sessions, Instant now) {
+    Optional<Refused> checkAfterHandshake(Session proven, Collection<Session> sessions, Instant now) {
         if (proven.isOutbound() || isMember(proven)) {
             return Optional.empty();
         }
@@ -92,13 +85,10 @@ final class InboundPolicy {
                 session -> session != proven && session.isHandshakeComplete() && !isMember(session);
         if (count(sessions, isUnknownPeer.and(session -> isOf(host, session)))
                 >= settings.slots().unknownPeersPerAddress()) {
-            return Optional.of(
-                    new Refused(CloseReason.NO_SLOT, "too many connections from " + host));
+            return Optional.of(new Refused(CloseReason.NO_SLOT, "too many connections from " + host));
         }
         if (count(sessions, isUnknownPeer) >= nonVoterSlots()) {
-            return Optional.of(
-                    new Refused(
-                            CloseReason.NO_SLOT, "the remaining slots are kept for masternodes"));
+            return Optional.of(new Refused(CloseReason.NO_SLOT, "the remaining slots are kept for masternodes"));
         }
         return Optional.empty();
     }

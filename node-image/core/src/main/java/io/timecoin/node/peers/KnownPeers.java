@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  * handshakes. Other nodes have a quota of their own, so they cannot displace a voter.
  */
 final class KnownPeers {
-    /** A voter may have moved, or may announce an address that does not work from here, so only a dial replaces a verified one. */
+    /**
+     * A voter may have moved, or may announce an address that does not work from here, so only a dial replaces a
+     * verified one.
+     */
     private record Addresses(Optional<PeerAddress> verified, Optional<PeerAddress> announced) {
         static final Addresses NONE = new Addresses(Optional.empty(), Optional.empty());
 
@@ -58,9 +61,7 @@ final class KnownPeers {
             // The file does not say whether a node's only address was verified, so it counts as
             // such.
             addresses.merge(
-                    peer.id(),
-                    Addresses.verified(peer.address()),
-                    (first, _) -> first.withAnnounced(peer.address()));
+                    peer.id(), Addresses.verified(peer.address()), (first, _) -> first.withAnnounced(peer.address()));
         }
     }
 
@@ -69,9 +70,7 @@ final class KnownPeers {
         if (session.isOutbound()) {
             session.nodeId().ifPresent(id -> update(id, Addresses.verified(address)));
         } else {
-            session.nodeId()
-                    .filter(members::contains)
-                    .ifPresent(id -> update(id, of(id).withAnnounced(address)));
+            session.nodeId().filter(members::contains).ifPresent(id -> update(id, of(id).withAnnounced(address)));
         }
     }
 
@@ -90,12 +89,10 @@ final class KnownPeers {
     }
 
     private void save() {
-        List<NodeId> others =
-                addresses.keySet().stream().filter(id -> !members.contains(id)).toList();
+        List<NodeId> others = addresses.keySet().stream().filter(id -> !members.contains(id)).toList();
         others.reversed().stream().skip(KnownPeer.MAX_NON_VOTERS).forEach(addresses::remove);
         List<KnownPeer> peers = new ArrayList<>();
-        addresses.forEach(
-                (id, known) -> known.toList().forEach(at -> peers.add(new KnownPeer(id, at))));
+        addresses.forEach((id, known) -> known.toList().forEach(at -> peers.add(new KnownPeer(id, at))));
         out.add(new PeerEffect.SaveAddresses(List.copyOf(peers)));
     }
 }

@@ -22,14 +22,11 @@ final class PeerAddressBook {
      * @param lastContact time of the last handshake with that peer
      * @param failures number of failed dials since then
      */
-    record Entry(
-            PeerAddress address, Optional<NodeId> id, Optional<Instant> lastContact, int failures) {
+    record Entry(PeerAddress address, Optional<NodeId> id, Optional<Instant> lastContact, int failures) {
         /** Orders by fewest failures, then most recent contact, then address. */
         static final Comparator<Entry> BEST_FIRST =
                 Comparator.comparingInt(Entry::failures)
-                        .thenComparing(
-                                entry -> entry.lastContact().orElse(Instant.MIN),
-                                Comparator.reverseOrder())
+                        .thenComparing(entry -> entry.lastContact().orElse(Instant.MIN), Comparator.reverseOrder())
                         .thenComparing(Entry::address);
     }
 
@@ -53,9 +50,7 @@ final class PeerAddressBook {
 
     /** Records a node's signed address, replacing its other addresses and resetting the failure count. */
     void onAnnounced(PeerAddress address, NodeId member) {
-        entries.values()
-                .removeIf(entry ->
-                        entry.id().equals(Optional.of(member)) && !entry.address().equals(address));
+        entries.values().removeIf(entry -> entry.id().equals(Optional.of(member)) && !entry.address().equals(address));
         onSaved(address, member);
     }
 
@@ -69,12 +64,7 @@ final class PeerAddressBook {
         // Claiming another node's address must not hide it: a dial reveals who is really there.
         boolean disputed = before.filter(entry -> !entry.id().equals(id)).isPresent();
         entries.put(
-                address,
-                new Entry(
-                        address,
-                        disputed ? Optional.empty() : id,
-                        before.flatMap(Entry::lastContact),
-                        0));
+                address, new Entry(address, disputed ? Optional.empty() : id, before.flatMap(Entry::lastContact), 0));
     }
 
     /** Records a completed handshake with a peer that can be dialled at this address. */
@@ -88,9 +78,7 @@ final class PeerAddressBook {
     /** Records a failed dial. */
     void onFailure(PeerAddress address) {
         entries.computeIfPresent(
-                address,
-                (key, entry) ->
-                        new Entry(key, entry.id(), entry.lastContact(), entry.failures() + 1));
+                address, (key, entry) -> new Entry(key, entry.id(), entry.lastContact(), entry.failures() + 1));
     }
 
     /** Returns the matching entry to try first. */

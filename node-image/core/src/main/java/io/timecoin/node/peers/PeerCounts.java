@@ -49,13 +49,6 @@ final class PeerCounts {
 
     PeerCounters counters() {
         return new PeerCounters(
-                begun,
-                completed,
-                failed,
-                failedWithUnknownPeers,
-                refused,
-                duplicates,
-                connectionsLost,
-                closed);
+                begun, completed, failed, failedWithUnknownPeers, refused, duplicates, connectionsLost, closed);
     }
 }

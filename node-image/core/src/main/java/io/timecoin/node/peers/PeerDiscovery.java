@@ -34,12 +34,7 @@ final class PeerDiscovery {
     private boolean isQuick;
     private int asked;
 
-    PeerDiscovery(
-            LocalNode local,
-            PeerSettings settings,
-            Sessions sessions,
-            Dialer dialer,
-            Step<PeerEffect> out) {
+    PeerDiscovery(LocalNode local, PeerSettings settings, Sessions sessions, Dialer dialer, Step<PeerEffect> out) {
         this.own = local.id();
         this.settings = settings;
         this.sessions = sessions;
@@ -80,13 +75,12 @@ final class PeerDiscovery {
 
     /**
      * Whether to request addresses from a peer that has just connected. Each answer lists all voters, so only the first
-     * peers are asked. A dialled non-voter may be the only way to a missing voter: unlike a voter, it relays no notices.
+     * peers are asked. A dialled non-voter may be the only way to a missing voter: unlike a voter, it relays no
+     * notices.
      */
     boolean isWorthAsking(Session peer) {
         return sessions.ready().size() <= settings.candidates().wantedPeers()
-                || (peer.isOutbound()
-                        && !members.contains(peer.nodeId().orElseThrow())
-                        && lacksMember());
+                || (peer.isOutbound() && !members.contains(peer.nodeId().orElseThrow()) && lacksMember());
     }
 
     /** Tries the next address. */
@@ -114,10 +108,7 @@ final class PeerDiscovery {
 
     private boolean lacksMember() {
         long connected = members.stream().filter(sessions::connected).count();
-        return connected
-                < (members.contains(own)
-                        ? members.size() - 1
-                        : Math.min(wantedVoters, members.size()));
+        return connected < (members.contains(own) ? members.size() - 1 : Math.min(wantedVoters, members.size()));
     }
 
     /** Requests addresses from peers in round-robin order, because they take time to learn of a new node. */
@@ -136,9 +127,7 @@ final class PeerDiscovery {
 
     private void arm(boolean quick) {
         isQuick = quick;
-        out.add(
-                new PeerEffect.Arm(
-                        new PeerTimer.CandidatesDue(), quick ? UNTRIED_DIAL_INTERVAL : interval()));
+        out.add(new PeerEffect.Arm(new PeerTimer.CandidatesDue(), quick ? UNTRIED_DIAL_INTERVAL : interval()));
     }
 
     /** Returns the search interval. While a voter is missing, it is capped at the configured peers' maximum backoff. */

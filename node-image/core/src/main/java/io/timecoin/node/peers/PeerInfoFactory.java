@@ -36,7 +36,10 @@ final class PeerInfoFactory {
                 hello.map(NodeHello::capabilities).orElse(List.of()));
     }
 
-    /** Returns the peer's dial address: the dialled one, else the configured one unless it fails, else the announced one. */
+    /**
+     * Returns the peer's dial address: the dialled one, else the configured one unless it fails, else the announced
+     * one.
+     */
     Optional<PeerAddress> dialAddress(Session session) {
         if (session.isOutbound()) {
             return Optional.of(session.remote);

@@ -37,8 +37,7 @@ final class PeerMessageHandler {
     void broadcastAddresses() {
         context.sessions().ready().stream()
                 .filter(peer -> peer.hello.isPresent())
-                .forEach(peer ->
-                        context.out().add(new PeerEffect.Send(peer.id, addressesFor(peer))));
+                .forEach(peer -> context.out().add(new PeerEffect.Send(peer.id, addressesFor(peer))));
     }
 
     /** Handles a message on an inbound or outbound connection. */
@@ -46,24 +45,16 @@ final class PeerMessageHandler {
         onTraffic(session);
         switch (message) {
             case Ping(long nonce, long timestamp) ->
-                    context.out()
-                            .add(
-                                    new PeerEffect.Send(
-                                            session.id, new Pong(nonce, now.getEpochSecond())));
+                    context.out().add(new PeerEffect.Send(session.id, new Pong(nonce, now.getEpochSecond())));
             case Pong(long nonce, long timestamp) -> session.liveness.onPong(nonce, timestamp, now);
-            case GetPeers() ->
-                    context.out().add(new PeerEffect.Send(session.id, addressesFor(session)));
+            case GetPeers() -> context.out().add(new PeerEffect.Send(session.id, addressesFor(session)));
             case PeersResponse(List<String> peers) -> onPeers(peers);
             case Ack ack when DuplicateKeyReports.isNotice(ack) ->
-                    session.nodeId()
-                            .ifPresent(peer -> context.duplicateKeys().reportedBy(peer, now));
+                    session.nodeId().ifPresent(peer -> context.duplicateKeys().reportedBy(peer, now));
             // A second handshake is ignored (protocol.md, Reference nodes); the others are unused.
             case Handshake _, Ack _, Version _ -> {}
             case Message other ->
-                    context.out()
-                            .add(
-                                    new PeerEffect.Deliver(
-                                            readyPeers.activeConnection(session), other));
+                    context.out().add(new PeerEffect.Deliver(readyPeers.activeConnection(session), other));
         }
     }
 
@@ -112,7 +103,6 @@ final class PeerMessageHandler {
     }
 
     private PeersResponse addressesFor(Session peer) {
-        return new PeersResponse(
-                addresses.sharedWith(peer).stream().map(PeerAddress::toString).toList());
+        return new PeersResponse(addresses.sharedWith(peer).stream().map(PeerAddress::toString).toList());
     }
 }

@@ -46,11 +46,7 @@ public final class PeerTable {
     private final AddressAdvertiser addresses;
 
     /** Creates an empty table; the configured peer list arrives as an event. */
-    public PeerTable(
-            PeerSettings settings,
-            LocalNode local,
-            SignatureVerifier verifier,
-            Collection<NodeId> members) {
+    public PeerTable(PeerSettings settings, LocalNode local, SignatureVerifier verifier, Collection<NodeId> members) {
         this.context = PeerContext.create(settings, local);
         this.sessions = context.sessions();
         this.readyPeers = new ReadyPeers(context);
@@ -74,8 +70,7 @@ public final class PeerTable {
         switch (event) {
             case PeerEvent.ConnectionOpened opened -> handshakes.open(opened, now);
             case PeerEvent.ConnectionEncrypted(ConnectionId id, Bytes binding) ->
-                    sessions.find(id)
-                            .ifPresent(session -> handshakes.onEncrypted(session, binding));
+                    sessions.find(id).ifPresent(session -> handshakes.onEncrypted(session, binding));
             case PeerEvent.MessageReceived(ConnectionId id, Message message) ->
                     sessions.find(id).ifPresent(session -> onMessage(session, message, now));
             case PeerEvent.LineRefused(ConnectionId id, LineFault fault, String detail) ->
@@ -97,11 +92,9 @@ public final class PeerTable {
                 context.dialer().configure(peers);
                 context.discovery().begin();
             }
-            case PeerEvent.AddressesLoaded(List<KnownPeer> saved) ->
-                    context.known().restore(saved, context.book());
+            case PeerEvent.AddressesLoaded(List<KnownPeer> saved) -> context.known().restore(saved, context.book());
             case PeerEvent.Announced(ConnectionId from, NodeId member, String address) ->
-                    sessions.find(from)
-                            .ifPresent(session -> addresses.onAnnounced(session, member, address));
+                    sessions.find(from).ifPresent(session -> addresses.onAnnounced(session, member, address));
             case PeerEvent.Advertised(List<ConfiguredPeer> advertised) -> {
                 addresses.advertise(advertised);
                 messages.broadcastAddresses();
@@ -251,8 +244,7 @@ public final class PeerTable {
                             .ifPresent(session -> handshakes.onDeadline(session, now));
             case PeerTimer.PingDue(ConnectionId id) ->
                     sessions.find(id).ifPresent(session -> readyPeers.onPingDue(session, now));
-            case PeerTimer.StableAfter(ConnectionId id) ->
-                    sessions.find(id).ifPresent(context.dialer()::onStable);
+            case PeerTimer.StableAfter(ConnectionId id) -> sessions.find(id).ifPresent(context.dialer()::onStable);
             case PeerTimer.RetirementDeadline(ConnectionId id) ->
                     sessions.find(id).ifPresent(readyPeers::onRetirementDeadline);
             case PeerTimer.DialDue(PeerAddress address) -> context.dialer().onDue(address);

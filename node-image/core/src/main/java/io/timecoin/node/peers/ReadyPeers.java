@@ -33,8 +33,7 @@ final class ReadyPeers {
         this.sessions = context.sessions();
         this.out = context.out();
         this.names = new PeerInfoFactory(context.targets());
-        this.pings =
-                new Cadence(context.local().startMillis(), context.settings().pings().interval());
+        this.pings = new Cadence(context.local().startMillis(), context.settings().pings().interval());
     }
 
     /** Adds a connection whose handshake has just completed. */
@@ -49,23 +48,19 @@ final class ReadyPeers {
                     context.book().onContact(address, session.nodeId(), now);
                     context.known().onContact(session, address);
                 });
-        out.add(
-                new PeerEffect.Arm(
-                        new PeerTimer.StableAfter(session.id), FlapDetector.STABLE_AFTER));
+        out.add(new PeerEffect.Arm(new PeerTimer.StableAfter(session.id), FlapDetector.STABLE_AFTER));
         context.counts().completed();
         context.dialer().onHandshakeCompleted(session);
         out.add(new PeerReport.HandshakeCompleted(session.id, peer, session.age(now)));
         session.nodeId()
                 .flatMap(sessions::current)
-                .ifPresentOrElse(
-                        older -> resolve(older, session, now), () -> activate(session, now));
+                .ifPresentOrElse(older -> resolve(older, session, now), () -> activate(session, now));
     }
 
     /** Remembers the addresses of connected peers that have just become voters. */
     void onMembersChanged() {
         for (Session session : sessions.ready()) {
-            names.dialAddress(session)
-                    .ifPresent(address -> context.known().onContact(session, address));
+            names.dialAddress(session).ifPresent(address -> context.known().onContact(session, address));
         }
     }
 
@@ -129,9 +124,7 @@ final class ReadyPeers {
     }
 
     private void ping(Session session, Instant now) {
-        out.add(
-                new PeerEffect.Send(
-                        session.id, new Ping(session.liveness.ping(now), now.getEpochSecond())));
+        out.add(new PeerEffect.Send(session.id, new Ping(session.liveness.ping(now), now.getEpochSecond())));
         armPing(session);
     }
 
@@ -162,17 +155,14 @@ final class ReadyPeers {
     private void endDuplicate(Verdict verdict) {
         Session ended = verdict.ended();
         context.counts().duplicate();
-        out.add(
-                new PeerReport.DuplicateResolved(
-                        verdict.kept().peer.orElseThrow(), verdict.kept().id, ended.id));
+        out.add(new PeerReport.DuplicateResolved(verdict.kept().peer.orElseThrow(), verdict.kept().id, ended.id));
         if (verdict.closeHere()) {
             discard(ended, CloseReason.DUPLICATE);
         } else {
             ended.phase = Phase.RETIRED;
             out.add(
                     new PeerEffect.Arm(
-                            new PeerTimer.RetirementDeadline(ended.id),
-                            context.settings().handshakeTimeout()));
+                            new PeerTimer.RetirementDeadline(ended.id), context.settings().handshakeTimeout()));
         }
     }
 
@@ -197,9 +187,7 @@ final class ReadyPeers {
     private void discard(Session session, CloseReason reason) {
         sessions.remove(session);
         context.counts().closed(reason);
-        out.add(
-                new PeerEffect.Close(
-                        session.id, reason, "another connection to this peer is kept"));
+        out.add(new PeerEffect.Close(session.id, reason, "another connection to this peer is kept"));
     }
 
     private void handleDisconnect(Session session, CloseReason reason, String detail, Instant now) {

@@ -52,12 +52,7 @@ final class Session {
     int badLines;
     private Optional<PeerAddress> announced = Optional.empty();
 
-    Session(
-            ConnectionId id,
-            Direction direction,
-            PeerAddress remote,
-            Bytes nonce,
-            Instant openedAt) {
+    Session(ConnectionId id, Direction direction, PeerAddress remote, Bytes nonce, Instant openedAt) {
         this.id = id;
         this.direction = direction;
         this.remote = remote;
@@ -107,8 +102,7 @@ final class Session {
 
     /** The core resolves no names, so a name may stand for any IP address. */
     private static boolean mayLeadTo(PeerAddress address, PeerAddress announced) {
-        return address.equals(announced)
-                || (address.port() == announced.port() && !isIp(address) && isIp(announced));
+        return address.equals(announced) || (address.port() == announced.port() && !isIp(address) && isIp(announced));
     }
 
     private static boolean isIp(PeerAddress address) {

@@ -73,9 +73,7 @@ final class Sessions {
 
     /** Returns the outbound connection that uses this nonce. */
     Optional<Session> dialledWith(Bytes nonce) {
-        return all.values().stream()
-                .filter(session -> session.isOutbound() && session.nonce.equals(nonce))
-                .findFirst();
+        return all.values().stream().filter(session -> session.isOutbound() && session.nonce.equals(nonce)).findFirst();
     }
 
     /** Returns all connections in the order they were opened. */
@@ -96,8 +94,6 @@ final class Sessions {
 
     /** Returns the ready connections by node ID, followed by those of reference nodes. */
     Stream<Session> readyByNodeId() {
-        return Stream.concat(
-                current.values().stream(),
-                ready().stream().filter(session -> session.hello.isEmpty()));
+        return Stream.concat(current.values().stream(), ready().stream().filter(session -> session.hello.isEmpty()));
     }
 }

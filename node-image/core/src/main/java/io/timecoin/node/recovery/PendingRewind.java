@@ -37,7 +37,6 @@ public record PendingRewind(long head, Optional<Instant> since) {
                 in ->
                         new PendingRewind(
                                 in.u64(),
-                                in.list(Long.BYTES, () -> Instant.ofEpochMilli(in.u64())).stream()
-                                        .findFirst()));
+                                in.list(Long.BYTES, () -> Instant.ofEpochMilli(in.u64())).stream().findFirst()));
     }
 }

@@ -23,8 +23,7 @@ public sealed interface RecoveryRequest {
     record Sign(RecoveryRecord record, boolean acceptLoss) implements RecoveryRequest {}
 
     /** Commits the blocks of an accepted record that all survivors have signed. It may be repeated. */
-    record Complete(RecoveryRecord record, List<RecoverySignature> signatures)
-            implements RecoveryRequest {
+    record Complete(RecoveryRecord record, List<RecoverySignature> signatures) implements RecoveryRequest {
         public Complete {
             signatures = List.copyOf(signatures);
         }

@@ -18,13 +18,10 @@ import java.util.Optional;
  * @param completed the recoveries whose blocks it has committed, oldest first
  */
 public record RecoveryState(
-        Optional<SignedStatement> statement,
-        Optional<RecoveryRecord> signed,
-        List<RecoveryId> completed) {
+        Optional<SignedStatement> statement, Optional<RecoveryRecord> signed, List<RecoveryId> completed) {
 
     /** The state of a node that has seen no recovery. */
-    public static final RecoveryState NONE =
-            new RecoveryState(Optional.empty(), Optional.empty(), List.of());
+    public static final RecoveryState NONE = new RecoveryState(Optional.empty(), Optional.empty(), List.of());
 
     private static final int VERSION = 1;
 
@@ -43,9 +40,7 @@ public record RecoveryState(
     /** Returns the stored form. */
     public Bytes toBytes() {
         BincodeWriter out = new BincodeWriter().u32(VERSION);
-        int position =
-                signed.flatMap(record -> statement.map(record.statements()::indexOf))
-                        .orElse(NOT_IN_RECORD);
+        int position = signed.flatMap(record -> statement.map(record.statements()::indexOf)).orElse(NOT_IN_RECORD);
         return out.list(signed.stream().toList(), record -> out.bytes(record.toBytes()))
                 .u32(position)
                 .list(
@@ -67,12 +62,10 @@ public record RecoveryState(
             throw in.malformed("version " + version + ", this node reads version " + VERSION);
         }
         Optional<RecoveryRecord> signed =
-                in.list(Long.BYTES, () -> RecoveryRecord.fromBytes(in.bytes())).stream()
-                        .findFirst();
+                in.list(Long.BYTES, () -> RecoveryRecord.fromBytes(in.bytes())).stream().findFirst();
         int position = in.u32();
         Optional<SignedStatement> apart =
-                in.list(Long.BYTES, () -> SignedStatement.fromBytes(in.bytes())).stream()
-                        .findFirst();
+                in.list(Long.BYTES, () -> SignedStatement.fromBytes(in.bytes())).stream().findFirst();
         List<SignedStatement> enclosed = signed.map(RecoveryRecord::statements).orElse(List.of());
         if (position < NOT_IN_RECORD || position >= enclosed.size()) {
             throw in.malformed("the record has no statement " + position);

@@ -71,9 +71,7 @@ public final class RecoveryTracker {
 
     private boolean fitsChain(RecoveryId id) {
         return id.height() > chain.height()
-                || chain.block(id.height())
-                        .map(block -> id.names(chainId, block.certificate()))
-                        .orElse(true);
+                || chain.block(id.height()).map(block -> id.names(chainId, block.certificate())).orElse(true);
     }
 
     /** Returns this node's statement, signed record and completed recoveries. */
@@ -81,7 +79,9 @@ public final class RecoveryTracker {
         return state;
     }
 
-    /** Replaces the records that the owner accepts. After a reset, they also replace those that this node had completed. */
+    /**
+     * Replaces the records that the owner accepts. After a reset, they also replace those that this node had completed.
+     */
     public void configure(List<RecoveryId> ids) {
         configured = List.copyOf(ids);
         if (!ids.isEmpty()) {
@@ -127,12 +127,8 @@ public final class RecoveryTracker {
         if (configured.isEmpty() && state.isNone()) {
             return Optional.empty();
         }
-        Optional<RecoveryId> signed =
-                signedBlocks().isEmpty() ? Optional.empty() : signedPlan.map(RecoveryPlan::id);
-        return required().stream()
-                .filter(id -> id.height() > chain.height())
-                .findFirst()
-                .or(() -> signed);
+        Optional<RecoveryId> signed = signedBlocks().isEmpty() ? Optional.empty() : signedPlan.map(RecoveryPlan::id);
+        return required().stream().filter(id -> id.height() > chain.height()).findFirst().or(() -> signed);
     }
 
     /** Returns why this node neither votes nor approves, as a clause whose subject is the node. */
@@ -141,8 +137,7 @@ public final class RecoveryTracker {
                 .map(id -> "waits for the blocks of recovery " + id)
                 .or(() ->
                         state.statement()
-                                .map(_ ->
-                                        "has stopped voting for a recovery; continue it with timenet recover"));
+                                .map(_ -> "has stopped voting for a recovery; continue it with timenet recover"));
     }
 
     /** The required recovery, if any, that has another block at the height of this certificate. */
@@ -154,9 +149,7 @@ public final class RecoveryTracker {
     }
 
     private boolean isKeptByLaterRecord(CommitCertificate certificate) {
-        return accepted()
-                .anyMatch(
-                        id -> id.height() > certificate.height() && id.names(chainId, certificate));
+        return accepted().anyMatch(id -> id.height() > certificate.height() && id.names(chainId, certificate));
     }
 
     /** A required recovery that this node's own chain contradicts. */
@@ -179,8 +172,7 @@ public final class RecoveryTracker {
                 blocks.stream()
                         .anyMatch(block ->
                                 chain.block(block.height())
-                                        .filter(committed ->
-                                                !committed.block().hash().equals(block.hash()))
+                                        .filter(committed -> !committed.block().hash().equals(block.hash()))
                                         .isPresent());
         return superseded ? List.of() : above(blocks);
     }
@@ -245,8 +237,7 @@ public final class RecoveryTracker {
         Optional<SignedStatement> newest = state.statement().filter(record.statements()::contains);
         if (newest.isEmpty()) {
             return Optional.of(
-                    refused(
-                            "the record does not hold this node's newest statement; collect the statements again"));
+                    refused("the record does not hold this node's newest statement; collect the statements again"));
         }
         return repeated || mayReplaceSigned(newest.get().statement())
                 ? Optional.empty()
@@ -278,9 +269,7 @@ public final class RecoveryTracker {
                             true));
         }
         Hash head = chain.block(chain.height()).orElseThrow().block().hash();
-        boolean attaches =
-                plan.blocks().stream()
-                        .anyMatch(block -> block.header().previousHash().equals(head));
+        boolean attaches = plan.blocks().stream().anyMatch(block -> block.header().previousHash().equals(head));
         boolean sameMasternodes =
                 record.statements().stream()
                         .map(SignedStatement::statement)
@@ -301,8 +290,7 @@ public final class RecoveryTracker {
                         .flatMap(block -> chain.block(block.height()).stream())
                         .map(block -> block.certificate().utxo())
                         .toList();
-        return chain.digestsAfter(above(blocks))
-                .map(rest -> Stream.concat(committed.stream(), rest.stream()).toList());
+        return chain.digestsAfter(above(blocks)).map(rest -> Stream.concat(committed.stream(), rest.stream()).toList());
     }
 
     private RecoverySignature.Precommit precommit(Block block, Hash utxo) {
@@ -335,12 +323,9 @@ public final class RecoveryTracker {
 
     private Completion complete(RecoveryId id) {
         Optional<RecoveryPlan> survived = signedPlan.filter(plan -> plan.id().equals(id));
-        List<RecoveryId> completed =
-                Stream.concat(state.completed().stream(), Stream.of(id)).toList();
+        List<RecoveryId> completed = Stream.concat(state.completed().stream(), Stream.of(id)).toList();
         boolean declaredLater =
-                state.statement()
-                        .filter(newest -> newest.statement().height() >= id.height())
-                        .isPresent();
+                state.statement().filter(newest -> newest.statement().height() >= id.height()).isPresent();
         if (declaredLater || !signedBlocks().isEmpty()) {
             change(new RecoveryState(state.statement(), state.signed(), completed));
         } else {

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * The voters that have told this node that the chain was rewound, and that its own blocks are on the dropped branch
- * (rewind.md, How a rewind works). They are stored, so that the node still distrusts its old certificates after a restart.
+ * (rewind.md, How a rewind works). They are stored, so that the node still distrusts its old certificates after a
+ * restart.
  *
  * @param voters empty unless they are enough to include an honest one
  */
@@ -32,7 +33,6 @@ public record RewindWitnesses(List<PublicKey> voters) {
      * @throws IllegalArgumentException for anything else
      */
     public static RewindWitnesses fromBytes(Bytes image) {
-        return BincodeReader.readAll(
-                image, in -> new RewindWitnesses(in.list(PublicKey.LENGTH, in::publicKey)));
+        return BincodeReader.readAll(image, in -> new RewindWitnesses(in.list(PublicKey.LENGTH, in::publicKey)));
     }
 }

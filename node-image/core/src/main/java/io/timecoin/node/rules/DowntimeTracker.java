@@ -28,10 +28,7 @@ public final class DowntimeTracker {
 
     /** Restores the tracker from the last result of {@link #takeUnsaved} before the process started. */
     public DowntimeTracker(
-            RuleSettings settings,
-            Duration blockInterval,
-            Map<PublicKey, Duration> stored,
-            Instant startedAt) {
+            RuleSettings settings, Duration blockInterval, Map<PublicKey, Duration> stored, Instant startedAt) {
         this.awayAfter = settings.awayAfter();
         this.longestGap = blockInterval.plus(blockInterval.dividedBy(2));
         this.silences = new TreeMap<>(stored);
@@ -66,9 +63,7 @@ public final class DowntimeTracker {
     /** A stored silence may have ended unnoticed, so it counts only once this process has seen it continue. */
     public Duration silence(PublicKey key) {
         Duration silence = silences.getOrDefault(key, Duration.ZERO);
-        return watched.compareTo(awayAfter) < 0 && watched.compareTo(silence) < 0
-                ? watched
-                : silence;
+        return watched.compareTo(awayAfter) < 0 && watched.compareTo(silence) < 0 ? watched : silence;
     }
 
     /** Returns the long silences if it is time to persist them and they differ from the stored ones. */

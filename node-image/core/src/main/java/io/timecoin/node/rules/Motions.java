@@ -50,8 +50,7 @@ public record Motions(
      * @param silent how long no vote from it was received, according to {@link DowntimeTracker}
      * @param unsigned the slot time spanned by the newest blocks without its signature; it grows quickly after a halt
      */
-    public record Voter(
-            Member member, int agreed, boolean live, Duration silent, Duration unsigned) {}
+    public record Voter(Member member, int agreed, boolean live, Duration silent, Duration unsigned) {}
 
     /**
      * This node's view of a standby.
@@ -60,8 +59,7 @@ public record Motions(
      * @param atHead how long it has been at the head without a break; empty if it is not there now
      * @param absent how long no heartbeat from it was received, according to {@link DowntimeTracker}
      */
-    public record Standby(
-            Member member, boolean listed, Optional<Duration> atHead, Duration absent) {}
+    public record Standby(Member member, boolean listed, Optional<Duration> atHead, Duration absent) {}
 
     /** Returns all changes that this voter would propose, the most urgent first. A block carries one change. */
     public Stream<BlockTerms> proposals() {
@@ -114,18 +112,15 @@ public record Motions(
     }
 
     /**
-     * Returns why this voter supports no change of the voters at all, if it does not, as text that follows "waits for". A voter that cannot
-     * report its locks would stop the next set's payments.
+     * Returns why this voter supports no change of the voters at all, if it does not, as text that follows "waits for".
+     * A voter that cannot report its locks would stop the next set's payments.
      */
     public Optional<String> freeze() {
         return canReportLocks()
                 ? Optional.empty()
                 : Optional.of(
                         "fewer locks: a voter holds %d locked payments, and above %d no seat changes, because a lock report carries %d"
-                                .formatted(
-                                        lockedPayments,
-                                        MAX_LOCKED_PAYMENTS,
-                                        LockReport.MAX_REPORTED));
+                                .formatted(lockedPayments, MAX_LOCKED_PAYMENTS, LockReport.MAX_REPORTED));
     }
 
     private boolean canReportLocks() {
@@ -154,12 +149,7 @@ public record Motions(
         return Stream.of(
                         voterMotions(Kind.UNSEAT, this::isAway),
                         standbyMotions(Kind.SEAT, standby -> obstacle(standby).isEmpty()),
-                        voterMotions(
-                                Kind.DEPART,
-                                voter ->
-                                        membership
-                                                .departing()
-                                                .contains(voter.member().publicKey())),
+                        voterMotions(Kind.DEPART, voter -> membership.departing().contains(voter.member().publicKey())),
                         standbyMotions(Kind.ABSENT, standby -> isAbsent(standby.absent())))
                 .flatMap(Function.identity());
     }
@@ -170,25 +160,19 @@ public record Motions(
                 .filter(voter ->
                         tookOver
                                 && canReportLocks()
-                                && seesLiveQuorum(
-                                        live() - (voter.live() ? 1 : 0), voters.size() - 1))
+                                && seesLiveQuorum(live() - (voter.live() ? 1 : 0), voters.size() - 1))
                 .map(voter -> new Motion(kind, voter.member().publicKey()));
     }
 
     private Stream<Motion> standbyMotions(Kind kind, Predicate<Standby> due) {
-        return standbys.stream()
-                .filter(due)
-                .map(standby -> new Motion(kind, standby.member().publicKey()));
+        return standbys.stream().filter(due).map(standby -> new Motion(kind, standby.member().publicKey()));
     }
 
     /** Applies under rule set 2. Empty while changes are queued: the voter might be back before its turn. */
     private Stream<Motion> absentVoters() {
         return voters.stream()
                 .filter(voter ->
-                        membership.waiting().isEmpty()
-                                && canReportLocks()
-                                && isAway(voter)
-                                && isAbsent(voter.silent()))
+                        membership.waiting().isEmpty() && canReportLocks() && isAway(voter) && isAbsent(voter.silent()))
                 .map(voter -> new Motion(Kind.ABSENT, voter.member().publicKey()));
     }
 

@@ -12,8 +12,7 @@ import java.time.Instant;
  * @param absentAfter a standby that is absent this long is deregistered; under rule set 2, a voter
  * @param waitsUntil the deadline after which an activation does not wait for lagging voters
  */
-public record RuleSettings(
-        Duration agreeAfter, Duration awayAfter, Duration absentAfter, Instant waitsUntil) {
+public record RuleSettings(Duration agreeAfter, Duration awayAfter, Duration absentAfter, Instant waitsUntil) {
     /** Longer than an upgrade or a reboot takes. */
     private static final Duration AWAY_AFTER = Duration.ofHours(1);
 

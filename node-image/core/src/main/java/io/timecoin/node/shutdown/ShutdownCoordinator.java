@@ -49,7 +49,10 @@ public final class ShutdownCoordinator {
     /** How long the next in line waits, so that the other voters have the goodbye before its request. */
     private static final Duration HANDOVER_DELAY = Duration.ofMillis(50);
 
-    /** The first in line has few competitors, so its jitter is that of this many voters for each request that has failed. */
+    /**
+     * The first in line has few competitors, so its jitter is that of this many voters for each request that has
+     * failed.
+     */
     private static final int COMPETITORS_PER_REQUEST = 4;
 
     /** The retry jitter per voter, so that concurrent requests do not collide repeatedly. */
@@ -95,11 +98,9 @@ public final class ShutdownCoordinator {
 
     private void handle(ShutdownEvent event, PeerView peerView) {
         switch (event) {
-            case ShutdownEvent.Started() ->
-                    arm(new ShutdownTimer.EarlierGrantsExpired(), GRANT_TTL);
+            case ShutdownEvent.Started() -> arm(new ShutdownTimer.EarlierGrantsExpired(), GRANT_TTL);
             case ShutdownEvent.Requested(Duration grace) -> onShutdownRequested(grace, peerView);
-            case ShutdownEvent.Received(PublicKey from, StopMessage message) ->
-                    received(from, message, peerView);
+            case ShutdownEvent.Received(PublicKey from, StopMessage message) -> received(from, message, peerView);
             case ShutdownEvent.Probed(PublicKey member, boolean keepsUp) ->
                     received(member, new StopAnswer(asked, false, keepsUp, List.of()), peerView);
             case ShutdownEvent.Disconnected(PublicKey peer) -> {
@@ -147,9 +148,7 @@ public final class ShutdownCoordinator {
         boolean ownYes = tryGrant(own, asked);
         int needed = needed(peerView);
         request = Optional.of(new ShutdownRequest(asked, needed, peerView, ownYes, step.now()));
-        send(
-                peerView,
-                new AskToStop(asked, needed, ownWait.map(PendingShutdown::lacking).orElse(0)));
+        send(peerView, new AskToStop(asked, needed, ownWait.map(PendingShutdown::lacking).orElse(0)));
         if (!peerView.unaware().isEmpty()) {
             step.add(new ShutdownEffect.Probe(List.copyOf(peerView.unaware())));
         }
@@ -190,16 +189,15 @@ public final class ShutdownCoordinator {
 
     /**
      * Returns a retry delay that differs for each masternode and request, and grows with its place in line. Only one
-     * request can succeed at a time, and each costs three messages for every voter. A request that expired may
-     * have met overloaded voters, so even the first in line does not hurry after it.
+     * request can succeed at a time, and each costs three messages for every voter. A request that expired may have met
+     * overloaded voters, so even the first in line does not hurry after it.
      */
     private Duration retryDelay(ShutdownRequest refused, int members) {
         long number = refused.number();
         Bytes seed = Sha256.hash(own.bytes(), LittleEndian.u64(number)).bytes();
         long part = Long.remainderUnsigned(LittleEndian.readU64(seed, 0), JITTER_STEPS);
         boolean hasFewCompetitors = placeInLine() == 0 && !refused.isExpired();
-        long competitors =
-                hasFewCompetitors ? Math.min(members, COMPETITORS_PER_REQUEST * number) : members;
+        long competitors = hasFewCompetitors ? Math.min(members, COMPETITORS_PER_REQUEST * number) : members;
         return MIN_RETRY_DELAY.plus(
                 JITTER_PER_VOTER
                         .multipliedBy(competitors)
@@ -213,17 +211,15 @@ public final class ShutdownCoordinator {
     }
 
     /**
-     * Removes a masternode from the line, and retries soon if this node is now the first. A faulty one that leaves again
-     * and again can neither cause a flood of requests nor postpone the next.
+     * Removes a masternode from the line, and retries soon if this node is now the first. A faulty one that leaves
+     * again and again can neither cause a flood of requests nor postpone the next.
      */
     private void leftLine(PublicKey member) {
         boolean wasAhead = waiting.remove(member) != null && member.compareTo(own) < 0;
         boolean awaitsTurn = ownWait.isPresent() && request.isEmpty() && !hasTurn;
         if (wasAhead && placeInLine() == 0 && awaitsTurn) {
             hasTurn = true;
-            arm(
-                    new ShutdownTimer.Retry(),
-                    handedOver.add(member) ? HANDOVER_DELAY : MIN_RETRY_DELAY);
+            arm(new ShutdownTimer.Retry(), handedOver.add(member) ? HANDOVER_DELAY : MIN_RETRY_DELAY);
         }
     }
 
@@ -243,8 +239,7 @@ public final class ShutdownCoordinator {
                 waiting.merge(
                         from,
                         new PendingShutdown(from, step.now(), ask.lacking()),
-                        (before, after) ->
-                                new PendingShutdown(from, before.since(), after.lacking()));
+                        (before, after) -> new PendingShutdown(from, before.since(), after.lacking()));
                 step.add(new ShutdownEffect.Send(List.of(from), answer(from, ask, peerView)));
             }
             case StopAnswer answer -> {
@@ -263,8 +258,7 @@ public final class ShutdownCoordinator {
     }
 
     private StopAnswer answer(PublicKey from, AskToStop ask, PeerView peerView) {
-        List<PublicKey> gone =
-                grant.gone().stream().filter(member -> !member.equals(from)).toList();
+        List<PublicKey> gone = grant.gone().stream().filter(member -> !member.equals(from)).toList();
         long others =
                 Stream.concat(peerView.asked().stream(), peerView.unaware().stream())
                         .filter(member -> !member.equals(from) && !gone.contains(member))

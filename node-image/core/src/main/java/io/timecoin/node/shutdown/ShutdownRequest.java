@@ -68,10 +68,12 @@ final class ShutdownRequest {
         staying.removeAll(gone);
     }
 
-    /** A stalled node handles its queued answers before the timer that ends the request, so the age is checked here. Answers about another voter set are void too. */
+    /**
+     * A stalled node handles its queued answers before the timer that ends the request, so the age is checked here.
+     * Answers about another voter set are void too.
+     */
     Outcome outcome(Instant now, MemberSet current) {
-        if (!Cooldown.isRunning(sentAt, ShutdownCoordinator.REQUEST_TIMEOUT, now)
-                || !members.equals(current)) {
+        if (!Cooldown.isRunning(sentAt, ShutdownCoordinator.REQUEST_TIMEOUT, now) || !members.equals(current)) {
             expire();
         }
         if (isExpired) {
@@ -80,8 +82,7 @@ final class ShutdownRequest {
         if (staying.size() >= needed && isMajority(agreed)) {
             return Outcome.GRANTED;
         }
-        boolean canStill =
-                staying.size() + open.size() >= needed && isMajority(agreed + open.size());
+        boolean canStill = staying.size() + open.size() >= needed && isMajority(agreed + open.size());
         return canStill ? Outcome.OPEN : Outcome.REFUSED;
     }
 

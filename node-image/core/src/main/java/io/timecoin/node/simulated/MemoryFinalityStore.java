@@ -19,7 +19,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** An in-memory {@link FinalityStore} for simulations and tests, which {@code StoreContract} holds to the real one. It starts empty. */
+/**
+ * An in-memory {@link FinalityStore} for simulations and tests, which {@code StoreContract} holds to the real one. It
+ * starts empty.
+ */
 public final class MemoryFinalityStore implements FinalityStore {
     /** The free space of a small disk. Writes do not reduce it. */
     private static final long FREE_BYTES = 10_000_000_000L;
@@ -54,9 +57,7 @@ public final class MemoryFinalityStore implements FinalityStore {
 
     public void saveReported(ReportedPayment payment) {
         reported.put(payment.txid(), payment);
-        reportedByParent
-                .computeIfAbsent(payment.awaited(), _ -> new TreeSet<>())
-                .add(payment.txid());
+        reportedByParent.computeIfAbsent(payment.awaited(), _ -> new TreeSet<>()).add(payment.txid());
     }
 
     public void deleteReported(Hash txid, Hash awaited) {
@@ -100,8 +101,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         for (Transaction transaction : block.transactions()) {
             pending.remove(transaction.txid());
             for (OutPoint outpoint : transaction.spends()) {
-                Optional.ofNullable(locks.remove(outpoint))
-                        .ifPresent(lock -> pending.remove(lock.txid()));
+                Optional.ofNullable(locks.remove(outpoint)).ifPresent(lock -> pending.remove(lock.txid()));
             }
         }
     }
@@ -125,30 +125,31 @@ public final class MemoryFinalityStore implements FinalityStore {
             for (Transaction transaction : block.transactions()) {
                 certificates.remove(transaction.txid());
                 transaction.spends().forEach(spent::remove);
-                Stream.concat(
-                                Stream.of(transaction.txid()),
-                                transaction.spends().stream().map(OutPoint::txid))
+                Stream.concat(Stream.of(transaction.txid()), transaction.spends().stream().map(OutPoint::txid))
                         .filter(staysKnown.negate())
                         .forEach(inBlocks::remove);
             }
         }
     }
 
-    /** Erases everything except the locks, their payments, the reported ones and the abstention, and sets the certificates aside. */
+    /**
+     * Erases everything except the locks, their payments, the reported ones and the abstention, and sets the
+     * certificates aside.
+     */
     public void keepOnlySigningState(long height, Hash head) {
         RepairedStore reached = new RepairedStore(height, head, adopted, true);
-        repaired =
-                Optional.of(repaired.map(earlier -> earlier.followedBy(reached)).orElse(reached));
-        pending.keySet()
-                .forEach(txid ->
-                        certificate(txid).ifPresent(found -> beforeRepair.put(txid, found)));
+        repaired = Optional.of(repaired.map(earlier -> earlier.followedBy(reached)).orElse(reached));
+        pending.keySet().forEach(txid -> certificate(txid).ifPresent(found -> beforeRepair.put(txid, found)));
         clearBlocks();
         certificates.clear();
         adoptedBeforeRepair = Math.max(adoptedBeforeRepair, adopted);
         adopted = 0;
     }
 
-    /** After {@link #keepOnlySigningState}, adds a voter set that needed no lock handover, as the first of a branch does. */
+    /**
+     * After {@link #keepOnlySigningState}, adds a voter set that needed no lock handover, as the first of a branch
+     * does.
+     */
     public void countAsAdoptedBeforeRepair(long set) {
         adoptedBeforeRepair = Math.max(adoptedBeforeRepair, set);
     }

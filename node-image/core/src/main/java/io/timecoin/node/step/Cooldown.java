@@ -7,7 +7,9 @@ import java.time.Instant;
 public final class Cooldown {
     private Cooldown() {}
 
-    /** Whether a wait of this length is still running. A clock that was set back ends it, or it could last for hours. */
+    /**
+     * Whether a wait of this length is still running. A clock that was set back ends it, or it could last for hours.
+     */
     public static boolean isRunning(Instant start, Duration length, Instant now) {
         return !now.isBefore(start) && now.isBefore(start.plus(length));
     }

@@ -23,11 +23,7 @@ public final class Backfill {
      * @param below hash of the block below that height
      * @param fault validates a block and its certificate in isolation, and returns the error, if any
      */
-    public Backfill(
-            SyncSettings settings,
-            long lowest,
-            Hash below,
-            Function<CertifiedBlock, Optional<String>> fault) {
+    public Backfill(SyncSettings settings, long lowest, Hash below, Function<CertifiedBlock, Optional<String>> fault) {
         this.settings = settings;
         this.lowest = lowest;
         this.below = below;
@@ -50,11 +46,7 @@ public final class Backfill {
         Optional<String> refusal =
                 block.block().hash().equals(below)
                         ? fault.apply(block)
-                        : Optional.of(
-                                "block "
-                                        + block.height()
-                                        + " is not the parent of block "
-                                        + lowest);
+                        : Optional.of("block " + block.height() + " is not the parent of block " + lowest);
         if (refusal.isEmpty()) {
             lowest--;
             below = block.block().header().previousHash();

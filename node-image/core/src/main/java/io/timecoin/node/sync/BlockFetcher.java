@@ -43,8 +43,7 @@ final class BlockFetcher {
             return false;
         }
         BlockRange range = peers.requestOf(peer).orElseThrow();
-        List<CertifiedBlock> wanted =
-                blocks.stream().filter(block -> range.contains(block.height())).toList();
+        List<CertifiedBlock> wanted = blocks.stream().filter(block -> range.contains(block.height())).toList();
         if (!range.beginsWith(wanted)) {
             // It may be answering a request that timed out, or one on a retired duplicate
             // connection.
@@ -69,26 +68,18 @@ final class BlockFetcher {
 
     private static String faultOfAnswer(BlockRange range, List<CertifiedBlock> wanted) {
         return "%s of the blocks %d to %d"
-                .formatted(
-                        wanted.isEmpty() ? "sent none" : "skipped some",
-                        range.start(),
-                        range.end());
+                .formatted(wanted.isEmpty() ? "sent none" : "skipped some", range.start(), range.end());
     }
 
     void expired(RequestExpired timer, List<SyncEffect> effects) {
-        if (peers.requestOf(timer.peer())
-                .filter(range -> range.start() == timer.startHeight())
-                .isPresent()) {
+        if (peers.requestOf(timer.peer()).filter(range -> range.start() == timer.startHeight()).isPresent()) {
             peers.update(timer.peer(), SyncPeer::timedOut);
             effects.add(new RequestStatus(timer.peer()));
         }
     }
 
     /** Passes on buffered blocks for as long as the next height is there. The consumer returns why it rejects one. */
-    void deliver(
-            LongSupplier next,
-            Function<CertifiedBlock, Optional<String>> consumer,
-            List<SyncEffect> effects) {
+    void deliver(LongSupplier next, Function<CertifiedBlock, Optional<String>> consumer, List<SyncEffect> effects) {
         while (buffer.contains(next.getAsLong())) {
             Fetched fetched = buffer.take(next.getAsLong());
             consumer.apply(fetched.block())
@@ -106,12 +97,7 @@ final class BlockFetcher {
 
     /** Requests the blocks between the head and the target. The next block is exempt from the byte budget. */
     void requestNew(long head, long target, List<SyncEffect> effects) {
-        long last =
-                Math.min(
-                        target,
-                        head
-                                + (long) SyncSettings.REQUESTS_AHEAD
-                                        * SyncSettings.BLOCKS_PER_REQUEST);
+        long last = Math.min(target, head + (long) SyncSettings.REQUESTS_AHEAD * SyncSettings.BLOCKS_PER_REQUEST);
         long next = nextMissing(head + 1);
         while (next <= last && (next == head + 1 || hasRoom())) {
             BlockRange range = new BlockRange(next, Math.min(last, endOfGap(next)));
@@ -130,13 +116,9 @@ final class BlockFetcher {
         long next = head + 1;
         List<ConnectionId> asked = peers.ids(peer -> peer.isInFlight(next));
         Optional<ConnectionId> claimant =
-                peers.idle(peer -> peer.chain().claims(next))
-                        .filter(peer -> hasFewerFaults(peer, asked));
+                peers.idle(peer -> peer.chain().claims(next)).filter(peer -> hasFewerFaults(peer, asked));
         if (claimant.isPresent()) {
-            request(
-                    claimant.get(),
-                    new BlockRange(next, head + SyncSettings.BLOCKS_PER_REQUEST),
-                    effects);
+            request(claimant.get(), new BlockRange(next, head + SyncSettings.BLOCKS_PER_REQUEST), effects);
             effects.add(new RequestStatus(claimant.get()));
         }
     }
@@ -149,14 +131,8 @@ final class BlockFetcher {
         }
         peers.idle(peer -> peer.chain().has(top))
                 .ifPresent(peer -> {
-                    long lowest =
-                            Math.max(
-                                    missing.start(),
-                                    peers.find(peer).orElseThrow().chain().lowest());
-                    request(
-                            peer,
-                            new BlockRange(Math.max(lowest, top - blocksPerAnswer + 1), top),
-                            effects);
+                    long lowest = Math.max(missing.start(), peers.find(peer).orElseThrow().chain().lowest());
+                    request(peer, new BlockRange(Math.max(lowest, top - blocksPerAnswer + 1), top), effects);
                 });
     }
 
@@ -170,15 +146,13 @@ final class BlockFetcher {
         if (asked.isEmpty() || buffer.contains(next)) {
             return;
         }
-        SyncPeer.Request open =
-                peers.find(asked.getFirst()).flatMap(SyncPeer::request).orElseThrow();
+        SyncPeer.Request open = peers.find(asked.getFirst()).flatMap(SyncPeer::request).orElseThrow();
         BlockRange rest = new BlockRange(next, open.range().end());
         Optional<ConnectionId> other = idlePeerWith(rest);
         if (other.isEmpty()) {
             return;
         }
-        boolean stalls =
-                asked.size() == 1 && answers - open.askedAfter() >= SyncSettings.STALLING_THRESHOLD;
+        boolean stalls = asked.size() == 1 && answers - open.askedAfter() >= SyncSettings.STALLING_THRESHOLD;
         if (stalls) {
             peers.update(asked.getFirst(), SyncPeer::demoted);
         }
@@ -195,10 +169,7 @@ final class BlockFetcher {
     private void request(ConnectionId peer, BlockRange range, List<SyncEffect> effects) {
         peers.update(peer, known -> known.withRequest(range, answers));
         effects.add(new RequestBlocks(peer, range.start(), range.end()));
-        effects.add(
-                new Arm(
-                        new RequestExpired(peer, range.start()),
-                        settings.requestTimeout(peers.faultsOf(peer))));
+        effects.add(new Arm(new RequestExpired(peer, range.start()), settings.requestTimeout(peers.faultsOf(peer))));
     }
 
     private long nextMissing(long height) {
@@ -211,8 +182,7 @@ final class BlockFetcher {
 
     private long endOfGap(long start) {
         long end = start;
-        while (end - start + 1 < SyncSettings.BLOCKS_PER_REQUEST
-                && !isBufferedOrInFlight(end + 1)) {
+        while (end - start + 1 < SyncSettings.BLOCKS_PER_REQUEST && !isBufferedOrInFlight(end + 1)) {
             end++;
         }
         return end;

@@ -13,7 +13,6 @@ record BlockRange(long start, long end) {
     /** Whether these are one or more blocks from the start on, in order and without a gap. */
     boolean beginsWith(List<CertifiedBlock> blocks) {
         return !blocks.isEmpty()
-                && IntStream.range(0, blocks.size())
-                        .allMatch(i -> blocks.get(i).height() == start + i);
+                && IntStream.range(0, blocks.size()).allMatch(i -> blocks.get(i).height() == start + i);
     }
 }

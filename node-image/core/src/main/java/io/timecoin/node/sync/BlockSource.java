@@ -30,7 +30,9 @@ public interface BlockSource {
         return List.of();
     }
 
-    /** Returns those of the {@link #membershipChanges} whose blocks are not stored. Releases before 1.5.0 pruned them. */
+    /**
+     * Returns those of the {@link #membershipChanges} whose blocks are not stored. Releases before 1.5.0 pruned them.
+     */
     default List<Long> lostChanges() {
         return List.of();
     }

@@ -32,13 +32,13 @@ import java.util.function.UnaryOperator;
  * a voter that lost its disk would otherwise mistake a stalled sync for the end of the chain.
  *
  * <p>A voter that has heard from a quorum takes its target height from voters only. Otherwise anybody could stop it
- * from voting by replaying a certificate from a branch that a rewind has dropped. That does not apply while a repair has
- * left it below its own votes: it cannot vote there, and only a full node may still have those blocks.
+ * from voting by replaying a certificate from a branch that a rewind has dropped. That does not apply while a repair
+ * has left it below its own votes: it cannot vote there, and only a full node may still have those blocks.
  *
- * <p>The voter set changes, so this node may know none of the signers of a peer's head. Unless a peer that is as reliable
- * is sending the next block, it downloads one range at a time on such an unverified claim. Those blocks carry their own
- * certificates and introduce the later voters. A claim is never a target, so a false one cannot stop a node from
- * voting.
+ * <p>The voter set changes, so this node may know none of the signers of a peer's head. Unless a peer that is as
+ * reliable is sending the next block, it downloads one range at a time on such an unverified claim. Those blocks carry
+ * their own certificates and introduce the later voters. A claim is never a target, so a false one cannot stop a node
+ * from voting.
  *
  * <p>No peer can make the node wait for good: see {@link #stillLacksBlocks}.
  *
@@ -155,7 +155,10 @@ public final class BlockSync {
         return updatePeerChain(peer, chain -> chain.proved(height));
     }
 
-    /** Records a height whose certificate a node that awaits a recovery cannot check. After the recovery, the peer must prove it. */
+    /**
+     * Records a height whose certificate a node that awaits a recovery cannot check. After the recovery, the peer must
+     * prove it.
+     */
     public List<SyncEffect> shown(ConnectionId peer, long height) {
         unproved.merge(peer, height, Math::max);
         challenged.remove(peer);
@@ -163,8 +166,8 @@ public final class BlockSync {
     }
 
     /**
-     * Records a certificate of a later branch. It may be that of a rehearsal with the same keys, so a distant one is only a claim
-     * while a quorum of this node's voters is no further than it.
+     * Records a certificate of a later branch. It may be that of a rehearsal with the same keys, so a distant one is
+     * only a claim while a quorum of this node's voters is no further than it.
      */
     public List<SyncEffect> provedOnLaterBranch(ConnectionId peer, long height) {
         return height > head + 1 && followsVoters() && hasQuorumAtHead()
@@ -213,8 +216,7 @@ public final class BlockSync {
 
     /** While all peers have pruned the next old block, asks one of them per height: it may have backfilled since. */
     private void pollForOldBlocks(List<SyncEffect> effects) {
-        if (backfill.missing(head).isPresent()
-                && peers.chains().noneMatch(chain -> chain.has(backfill.next()))) {
+        if (backfill.missing(head).isPresent() && peers.chains().noneMatch(chain -> chain.has(backfill.next()))) {
             List<ConnectionId> all = peers.ids(_ -> true);
             if (!all.isEmpty()) {
                 effects.add(new RequestStatus(all.get(Math.floorMod(head, all.size()))));
@@ -244,12 +246,14 @@ public final class BlockSync {
     /**
      * Handles a {@link SyncSettings#requestTimeout} throughout which the node {@linkplain #lacksBlocks lacked blocks}.
      *
-     * <p>If no block has come, it asks the peers that are not known to have the next one. It casts no votes meanwhile, so nothing else
-     * would tell it that they have got further. It also stops waiting for a single block: see {@link #mayDecideNext}.
+     * <p>If no block has come, it asks the peers that are not known to have the next one. It casts no votes meanwhile,
+     * so nothing else would tell it that they have got further. It also stops waiting for a single block: see {@link
+     * #mayDecideNext}.
      *
-     * <p>Once a quorum of its voters is no further than it, a voter forgets the certificates of other voter sets and branches. Unlike
-     * those of its own set, they do not show that any honest node has the blocks. Any node asks for the proof of a height that was only
-     * {@linkplain #shown shown}, and forgets the height if a timeout later it has none.
+     * <p>Once a quorum of its voters is no further than it, a voter forgets the certificates of other voter sets and
+     * branches. Unlike those of its own set, they do not show that any honest node has the blocks. Any node asks for
+     * the proof of a height that was only {@linkplain #shown shown}, and forgets the height if a timeout later it has
+     * none.
      *
      * @param headBefore the head when the timeout began
      */
@@ -263,8 +267,7 @@ public final class BlockSync {
         asked.addAll(challengeUnproved());
         if (head == headBefore) {
             stalledAt = head;
-            asked.addAll(
-                    peers.ids(peer -> !peer.chain().answered() || !peer.chain().has(head + 1)));
+            asked.addAll(peers.ids(peer -> !peer.chain().answered() || !peer.chain().has(head + 1)));
         }
         List<SyncEffect> effects = new ArrayList<>();
         asked.forEach(peer -> effects.add(new RequestStatus(peer)));
@@ -288,8 +291,9 @@ public final class BlockSync {
     }
 
     /**
-     * Whether the node may take part in the height above its head. A certificate for just that height delays it by one timeout: faulty
-     * voters may be the only ones to have it, and the honest ones must then decide the block again. The download continues.
+     * Whether the node may take part in the height above its head. A certificate for just that height delays it by one
+     * timeout: faulty voters may be the only ones to have it, and the honest ones must then decide the block again. The
+     * download continues.
      */
     public boolean mayDecideNext() {
         return !asking && (!isBehind() || (stalledAt == head && hasCaughtUp()));
@@ -302,18 +306,14 @@ public final class BlockSync {
 
     /** Requests the chain height of each peer that has not reported it. */
     public List<SyncEffect> requestMissingStatuses() {
-        return peers.ids(peer -> !peer.chain().answered()).stream()
-                .<SyncEffect>map(RequestStatus::new)
-                .toList();
+        return peers.ids(peer -> !peer.chain().answered()).stream().<SyncEffect>map(RequestStatus::new).toList();
     }
 
     /** Requests one peer's chain height, and another's the next time. Voters know best, if any is connected. */
     public List<SyncEffect> requestNextStatus() {
         List<ConnectionId> voters = peers.ids(SyncPeer::member);
         List<ConnectionId> all = voters.isEmpty() ? peers.ids(_ -> true) : voters;
-        return all.isEmpty()
-                ? List.of()
-                : List.of(new RequestStatus(all.get(Math.floorMod(polls++, all.size()))));
+        return all.isEmpty() ? List.of() : List.of(new RequestStatus(all.get(Math.floorMod(polls++, all.size()))));
     }
 
     /** Whether a request for blocks above the head is in flight to this peer. */
@@ -333,9 +333,7 @@ public final class BlockSync {
 
     /** Like {@link #hasQuorumResponded}, without the voters that are above this node's head. */
     public boolean hasQuorumAtHead() {
-        return peers.chainsOfMembers().filter(chain -> chain.isAtOrBelow(head)).count()
-                        + (ownMember ? 1 : 0)
-                >= quorum;
+        return peers.chainsOfMembers().filter(chain -> chain.isAtOrBelow(head)).count() + (ownMember ? 1 : 0) >= quorum;
     }
 
     /** Whether any peer has reported its height. */
@@ -388,8 +386,7 @@ public final class BlockSync {
         fetcher.deliver(() -> head + 1, this::append, effects);
         fetcher.dropUpTo(head);
 
-        List<PeerChain> targets =
-                (followsVoters() ? peers.chainsOfMembers() : peers.chains()).toList();
+        List<PeerChain> targets = (followsVoters() ? peers.chainsOfMembers() : peers.chains()).toList();
         proven = targets.stream().mapToLong(PeerChain::proven).max().orElse(0);
         committed = targets.stream().mapToLong(PeerChain::committed).max().orElse(0);
         fetcher.requestNew(head, target(), effects);

@@ -14,14 +14,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Fetches the blocks that changed the membership and that the store has lost, whatever the node's retention is. A backup
- * proves its voters with them. They are verified from the genesis upwards, as a restore does.
+ * Fetches the blocks that changed the membership and that the store has lost, whatever the node's retention is. A
+ * backup proves its voters with them. They are verified from the genesis upwards, as a restore does.
  *
- * <p>A pruned peer may have such a block without saying so, and a peer that lacks it sends no answer. So every peer is asked
- * in turn, and none is blamed: even a block that fails the proof may only show that this store's list of changes has a gap.
+ * <p>A pruned peer may have such a block without saying so, and a peer that lacks it sends no answer. So every peer is
+ * asked in turn, and none is blamed: even a block that fails the proof may only show that this store's list of changes
+ * has a gap.
  */
 public final class MembershipBackfill {
-    /** Pause after all peers have been asked in vain. They may fetch the block meanwhile; a new peer is asked at once. */
+    /**
+     * Pause after all peers have been asked in vain. They may fetch the block meanwhile; a new peer is asked at once.
+     */
     static final Duration RETRY_AFTER = Duration.ofMinutes(10);
 
     private final SyncSettings settings;
@@ -109,10 +112,7 @@ public final class MembershipBackfill {
      * @param other the range that the node awaits from this peer otherwise
      */
     boolean received(
-            ConnectionId peer,
-            Optional<BlockRange> other,
-            List<CertifiedBlock> blocks,
-            List<SyncEffect> effects) {
+            ConnectionId peer, Optional<BlockRange> other, List<CertifiedBlock> blocks, List<SyncEffect> effects) {
         if (blocks.size() != 1 || !lost.contains(blocks.getFirst().height())) {
             return false;
         }

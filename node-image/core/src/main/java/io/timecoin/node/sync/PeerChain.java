@@ -10,8 +10,7 @@ package io.timecoin.node.sync;
  * @param committed a height that some honest node has, derived from a proof sent before the peer timed out
  * @param verified the highest height that it has proved under this node's present voter set and branch
  */
-record PeerChain(
-        boolean answered, long lowest, long proven, long claimed, long committed, long verified) {
+record PeerChain(boolean answered, long lowest, long proven, long claimed, long committed, long verified) {
     static final PeerChain UNKNOWN = new PeerChain(false, 1, 0, 0, 0, 0);
 
     /** Whether the peer can serve the block at this height. */
@@ -33,13 +32,7 @@ record PeerChain(
     }
 
     PeerChain proved(long height) {
-        return new PeerChain(
-                true,
-                lowest,
-                Math.max(height, proven),
-                claimed,
-                committed,
-                Math.max(height, verified));
+        return new PeerChain(true, lowest, Math.max(height, proven), claimed, committed, Math.max(height, verified));
     }
 
     /** The same, for a certificate of a branch that this node has not reached. */
@@ -60,12 +53,7 @@ record PeerChain(
     /** Forgets such certificates, so that the peer must report its height again. */
     PeerChain onlyVerified() {
         return new PeerChain(
-                false,
-                lowest,
-                Math.min(proven, verified),
-                claimed,
-                Math.min(committed, verified - 1),
-                verified);
+                false, lowest, Math.min(proven, verified), claimed, Math.min(committed, verified - 1), verified);
     }
 
     /**

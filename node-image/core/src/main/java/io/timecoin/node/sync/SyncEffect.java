@@ -10,8 +10,7 @@ public sealed interface SyncEffect {
     record RequestStatus(ConnectionId peer) implements SyncEffect {}
 
     /** Request an inclusive range of blocks from this peer. */
-    record RequestBlocks(ConnectionId peer, long startHeight, long endHeight)
-            implements SyncEffect {}
+    record RequestBlocks(ConnectionId peer, long startHeight, long endHeight) implements SyncEffect {}
 
     /** Schedule this timer after the delay, replacing an equal timer. */
     record Arm(SyncTimer timer, Duration delay) implements SyncEffect {}

@@ -11,16 +11,12 @@ import java.util.Optional;
  * @param request the request in flight, if any
  */
 record SyncPeer(
-        NodeId node,
-        boolean member,
-        PeerChain chain,
-        int faults,
-        boolean mayAnswerLate,
-        Optional<Request> request) {
+        NodeId node, boolean member, PeerChain chain, int faults, boolean mayAnswerLate, Optional<Request> request) {
     /**
      * A request for blocks.
      *
-     * @param proven whether the peer had proved the first block when it was asked. Otherwise the range may reach far beyond the chain
+     * @param proven whether the peer had proved the first block when it was asked. Otherwise the range may reach far
+     *     beyond the chain
      * @param askedAfter number of responses received from all peers before it was sent
      */
     record Request(BlockRange range, boolean proven, long askedAfter) {}
@@ -30,8 +26,7 @@ record SyncPeer(
     }
 
     SyncPeer reconnected(boolean isMember) {
-        return new SyncPeer(
-                node, isMember, PeerChain.UNKNOWN, faults, mayAnswerLate, Optional.empty());
+        return new SyncPeer(node, isMember, PeerChain.UNKNOWN, faults, mayAnswerLate, Optional.empty());
     }
 
     SyncPeer with(PeerChain next) {
@@ -53,13 +48,7 @@ record SyncPeer(
 
     /** Gives up the request in flight, if any. */
     SyncPeer abandoned() {
-        return new SyncPeer(
-                node,
-                member,
-                chain,
-                faults,
-                mayAnswerLate || request.isPresent(),
-                Optional.empty());
+        return new SyncPeer(node, member, chain, faults, mayAnswerLate || request.isPresent(), Optional.empty());
     }
 
     /** Lowers the peer's priority but keeps its request, which a slow peer may still answer. */
@@ -80,7 +69,10 @@ record SyncPeer(
         return request.filter(sent -> sent.range().contains(height)).isPresent();
     }
 
-    /** Whether the node relies on this peer for the block. Requests on mere claims do not count, or any peer could delay blocks. */
+    /**
+     * Whether the node relies on this peer for the block. Requests on mere claims do not count, or any peer could delay
+     * blocks.
+     */
     boolean isAssigned(long height) {
         return isInFlight(height) && request.orElseThrow().proven();
     }

@@ -26,11 +26,13 @@ final class SyncPeers {
 
     void add(ConnectionId id, NodeId node, boolean member) {
         SyncPeer before = disconnected.get(node);
-        peers.put(
-                id, before == null ? SyncPeer.connected(node, member) : before.reconnected(member));
+        peers.put(id, before == null ? SyncPeer.connected(node, member) : before.reconnected(member));
     }
 
-    /** Removes the peer and returns whether it was known. Leaving a request open again is a fault, or reconnecting would evade every timeout. */
+    /**
+     * Removes the peer and returns whether it was known. Leaving a request open again is a fault, or reconnecting would
+     * evade every timeout.
+     */
     boolean remove(ConnectionId id) {
         SyncPeer gone = peers.remove(id);
         if (gone == null) {
@@ -64,10 +66,7 @@ final class SyncPeers {
     }
 
     List<ConnectionId> ids(Predicate<SyncPeer> which) {
-        return peers.entrySet().stream()
-                .filter(entry -> which.test(entry.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
+        return peers.entrySet().stream().filter(entry -> which.test(entry.getValue())).map(Map.Entry::getKey).toList();
     }
 
     Stream<PeerChain> chains() {
@@ -103,9 +102,7 @@ final class SyncPeers {
 
     /** Counts the voters that have reported their height. */
     long answeredMembers() {
-        return peers.values().stream()
-                .filter(peer -> peer.member() && peer.chain().answered())
-                .count();
+        return peers.values().stream().filter(peer -> peer.member() && peer.chain().answered()).count();
     }
 
     Optional<BlockRange> requestOf(ConnectionId id) {

@@ -38,12 +38,7 @@ public record SyncSettings(
     /** Retains all blocks and has no trusted checkpoint. */
     public static final SyncSettings DEFAULT =
             new SyncSettings(
-                    Duration.ofSeconds(2),
-                    Duration.ofSeconds(5),
-                    Optional.empty(),
-                    Long.MAX_VALUE,
-                    List.of(),
-                    false);
+                    Duration.ofSeconds(2), Duration.ofSeconds(5), Optional.empty(), Long.MAX_VALUE, List.of(), false);
 
     /**
      * Returns the request timeout for a peer with this many faults. It doubles with each fault, because on a slow link
@@ -64,12 +59,10 @@ public record SyncSettings(
     }
 
     public SyncSettings withRecoveries(List<RecoveryId> accepted) {
-        return new SyncSettings(
-                askAtMost, requestTimeout, trusted, keptBlocks, List.copyOf(accepted), mirror);
+        return new SyncSettings(askAtMost, requestTimeout, trusted, keptBlocks, List.copyOf(accepted), mirror);
     }
 
     public SyncSettings withMirror(boolean isMirror) {
-        return new SyncSettings(
-                askAtMost, requestTimeout, trusted, keptBlocks, recoveries, isMirror);
+        return new SyncSettings(askAtMost, requestTimeout, trusted, keptBlocks, recoveries, isMirror);
     }
 }

@@ -33,11 +33,7 @@ public sealed interface ConnectionMessage extends Message {
      *     connection, the channel binding
      * @param refusal only for a dialer with {@link Capability#REFUSALS}; others could take the message for success
      */
-    record Ack(
-            String messageType,
-            Optional<NodeHello> node,
-            Optional<Signature> signature,
-            Optional<Refusal> refusal)
+    record Ack(String messageType, Optional<NodeHello> node, Optional<Signature> signature, Optional<Refusal> refusal)
             implements ConnectionMessage {
         public Ack(String messageType, Optional<NodeHello> node, Optional<Signature> signature) {
             this(messageType, node, signature, Optional.empty());

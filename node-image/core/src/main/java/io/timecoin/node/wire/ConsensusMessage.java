@@ -22,8 +22,7 @@ public sealed interface ConsensusMessage extends Message {
      *
      * @param theirHash 32 zero bytes if the sender has no block at that height
      */
-    record ConsensusQueryResponse(boolean agrees, long height, Hash theirHash)
-            implements ConsensusMessage {}
+    record ConsensusQueryResponse(boolean agrees, long height, Hash theirHash) implements ConsensusMessage {}
 
     /**
      * A leader's proposed block for a height.
@@ -31,11 +30,7 @@ public sealed interface ConsensusMessage extends Message {
      * @param signature any length in protocol v1; 64 bytes in an extended proposal
      */
     record BlockProposal(
-            Block block,
-            String proposer,
-            Bytes signature,
-            long round,
-            Optional<ProposalExtension> extension)
+            Block block, String proposer, Bytes signature, long round, Optional<ProposalExtension> extension)
             implements ConsensusMessage {}
 
     /**
@@ -54,10 +49,7 @@ public sealed interface ConsensusMessage extends Message {
 
     /** The certificate of a block: the precommits that decided its height. */
     record BlockCommit(
-            Hash blockHash,
-            long height,
-            List<CommitSignature> signatures,
-            Optional<CommitExtension> extension)
+            Hash blockHash, long height, List<CommitSignature> signatures, Optional<CommitExtension> extension)
             implements ConsensusMessage {
         public BlockCommit {
             signatures = List.copyOf(signatures);

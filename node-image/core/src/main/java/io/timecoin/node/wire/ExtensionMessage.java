@@ -17,8 +17,8 @@ public sealed interface ExtensionMessage extends Message {
     record GetChainStatus() implements ExtensionMessage {}
 
     /**
-     * Like {@link GetChainStatus}, but a peer with the same head leaves out the certificate, which holds a signature of each voter.
-     * Only for peers with {@link Capability#HEADS}.
+     * Like {@link GetChainStatus}, but a peer with the same head leaves out the certificate, which holds a signature of
+     * each voter. Only for peers with {@link Capability#HEADS}.
      */
     record CompareHead(Hash headHash) implements ExtensionMessage {}
 
@@ -28,7 +28,8 @@ public sealed interface ExtensionMessage extends Message {
      * @param certificate proof of that head; empty at height 0, and for a peer that has named it in {@link CompareHead}
      * @param lowestHeight the lowest block above genesis that the sender still has; empty if it has all blocks
      * @param branch the branch of that head; empty if the chain was never rewound
-     * @param rewindingSince when the sender began to wait for a rewind block, in milliseconds since 1970; empty if it waits for none
+     * @param rewindingSince when the sender began to wait for a rewind block, in milliseconds since 1970; empty if it
+     *     waits for none
      */
     record ChainStatus(
             long height,
@@ -39,11 +40,7 @@ public sealed interface ExtensionMessage extends Message {
             Optional<Long> rewindingSince)
             implements ExtensionMessage {
         /** Creates the status of a chain that was never rewound. */
-        public ChainStatus(
-                long height,
-                Hash headHash,
-                Optional<BlockCommit> certificate,
-                Optional<Long> lowestHeight) {
+        public ChainStatus(long height, Hash headHash, Optional<BlockCommit> certificate, Optional<Long> lowestHeight) {
             this(height, headHash, certificate, lowestHeight, Optional.empty(), Optional.empty());
         }
     }
@@ -75,8 +72,7 @@ public sealed interface ExtensionMessage extends Message {
      * @param outline the proposal with only the coinbase in its block; the signature covers the whole block
      * @param txids the transactions after the coinbase, in order
      */
-    record CompactProposal(ConsensusMessage.BlockProposal outline, List<Hash> txids)
-            implements ExtensionMessage {
+    record CompactProposal(ConsensusMessage.BlockProposal outline, List<Hash> txids) implements ExtensionMessage {
         public CompactProposal {
             txids = List.copyOf(txids);
         }
@@ -85,16 +81,13 @@ public sealed interface ExtensionMessage extends Message {
         public static CompactProposal of(ConsensusMessage.BlockProposal whole) {
             List<Transaction> all = whole.block().transactions();
             return new CompactProposal(
-                    withTransactions(whole, all.subList(0, 1)),
-                    all.stream().skip(1).map(Transaction::txid).toList());
+                    withTransactions(whole, all.subList(0, 1)), all.stream().skip(1).map(Transaction::txid).toList());
         }
 
         /** Rebuilds the full proposal from the transactions that {@link #txids} lists. */
         public ConsensusMessage.BlockProposal expand(List<Transaction> payments) {
             return withTransactions(
-                    outline,
-                    Stream.concat(outline.block().transactions().stream(), payments.stream())
-                            .toList());
+                    outline, Stream.concat(outline.block().transactions().stream(), payments.stream()).toList());
         }
 
         private static ConsensusMessage.BlockProposal withTransactions(

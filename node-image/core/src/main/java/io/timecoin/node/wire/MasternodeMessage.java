@@ -10,8 +10,7 @@ import java.util.Optional;
 /** Messages about masternodes and their heartbeats. */
 public sealed interface MasternodeMessage extends Message {
     /** A masternode as protocol v1 describes it to others. */
-    record MasternodeInfo(
-            String address, String rewardAddress, MasternodeTier tier, PublicKey publicKey) {}
+    record MasternodeInfo(String address, String rewardAddress, MasternodeTier tier, PublicKey publicKey) {}
 
     record GetMasternodes() implements MasternodeMessage {}
 
@@ -21,8 +20,7 @@ public sealed interface MasternodeMessage extends Message {
         }
     }
 
-    record MasternodeAnnouncement(
-            String address, String rewardAddress, MasternodeTier tier, PublicKey publicKey)
+    record MasternodeAnnouncement(String address, String rewardAddress, MasternodeTier tier, PublicKey publicKey)
             implements MasternodeMessage {}
 
     /**

@@ -17,20 +17,14 @@ import io.timecoin.node.crypto.Signer;
  * @param address {@code host:port} at which the author is reachable, or empty
  * @param rules the highest rule set that the author signals
  */
-public record MemberNotice(
-        PublicKey author, long number, String address, int rules, Signature signature)
+public record MemberNotice(PublicKey author, long number, String address, int rules, Signature signature)
         implements Message {
     private static final Bytes DOMAIN = Bytes.utf8("TIME member notice/1\n");
 
     /** Creates and signs a notice for this chain. */
-    public static MemberNotice sign(
-            Hash chainId, long number, String address, int rules, Signer author) {
+    public static MemberNotice sign(Hash chainId, long number, String address, int rules, Signer author) {
         return new MemberNotice(
-                author.publicKey(),
-                number,
-                address,
-                rules,
-                author.sign(signedBytes(chainId, number, address, rules)));
+                author.publicKey(), number, address, rules, author.sign(signedBytes(chainId, number, address, rules)));
     }
 
     /** Whether the author's signature is valid for this chain. */
@@ -40,11 +34,7 @@ public record MemberNotice(
 
     private static Bytes signedBytes(Hash chainId, long number, String address, int rules) {
         return Sha256.hash(
-                        DOMAIN,
-                        chainId.bytes(),
-                        LittleEndian.u64(number),
-                        LittleEndian.u32(rules),
-                        Bytes.utf8(address))
+                        DOMAIN, chainId.bytes(), LittleEndian.u64(number), LittleEndian.u32(rules), Bytes.utf8(address))
                 .bytes();
     }
 }

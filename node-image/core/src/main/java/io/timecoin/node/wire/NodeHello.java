@@ -33,8 +33,7 @@ public record NodeHello(
     public NodeHello {
         capabilities = List.copyOf(capabilities);
         if (nonce.length() != NONCE_LENGTH) {
-            throw new IllegalArgumentException(
-                    "a nonce must have " + NONCE_LENGTH + " bytes, not " + nonce.length());
+            throw new IllegalArgumentException("a nonce must have " + NONCE_LENGTH + " bytes, not " + nonce.length());
         }
     }
 

@@ -24,8 +24,7 @@ public sealed interface StopMessage extends Message {
      * @param stays whether the sender is signing blocks and sees enough other signers without the requester
      * @param gone masternodes that have just stopped, and may have answered earlier that they stay
      */
-    record StopAnswer(long number, boolean agrees, boolean stays, List<PublicKey> gone)
-            implements StopMessage {
+    record StopAnswer(long number, boolean agrees, boolean stays, List<PublicKey> gone) implements StopMessage {
         public StopAnswer {
             gone = List.copyOf(gone);
         }

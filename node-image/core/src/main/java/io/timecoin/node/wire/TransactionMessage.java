@@ -16,8 +16,7 @@ public sealed interface TransactionMessage extends Message {
      *
      * @param voter address of the masternode that votes
      */
-    record TransactionVote(
-            Hash txid, String voter, boolean approve, long timestamp, Signature signature)
+    record TransactionVote(Hash txid, String voter, boolean approve, long timestamp, Signature signature)
             implements TransactionMessage {}
 
     record TransactionFinalized(Hash txid, int votes) implements TransactionMessage {}
@@ -26,8 +25,7 @@ public sealed interface TransactionMessage extends Message {
 
     record GetPendingTransactions() implements TransactionMessage {}
 
-    record PendingTransactionsResponse(List<Transaction> transactions)
-            implements TransactionMessage {
+    record PendingTransactionsResponse(List<Transaction> transactions) implements TransactionMessage {
         public PendingTransactionsResponse {
             transactions = List.copyOf(transactions);
         }

@@ -26,11 +26,9 @@ public sealed interface UtxoMessage extends Message {
 
     record UTXOStateUpdate(OutPoint outpoint, UtxoState state) implements UtxoMessage {}
 
-    record UTXOStateNotification(OutPoint outpoint, UtxoState newState, long timestamp)
-            implements UtxoMessage {}
+    record UTXOStateNotification(OutPoint outpoint, UtxoState newState, long timestamp) implements UtxoMessage {}
 
-    record Subscribe(String id, List<String> addresses, List<OutPoint> outpoints)
-            implements UtxoMessage {
+    record Subscribe(String id, List<String> addresses, List<OutPoint> outpoints) implements UtxoMessage {
         public Subscribe {
             addresses = List.copyOf(addresses);
             outpoints = List.copyOf(outpoints);

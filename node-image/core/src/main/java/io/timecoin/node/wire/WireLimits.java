@@ -8,9 +8,7 @@ public final class WireLimits {
     /** Bytes per line before the handshake completes; an extended handshake has about 1,000. */
     public static final int HANDSHAKE_LINE_BYTES = 4 * 1024;
 
-    /**
-     * Bytes of any line: a block of 4 MB takes up to 4.7 times its binary size as decimal arrays.
-     */
+    /** Bytes of any line: a block of 4 MB takes up to 4.7 times its binary size as decimal arrays. */
     public static final int LINE_BYTES = 20 * 1024 * 1024;
 
     /**
@@ -88,8 +86,7 @@ public final class WireLimits {
     public static int lineBytes(Message message) {
         return switch (message) {
             case ConnectionMessage _ -> SHORT_LINE_BYTES;
-            case MasternodeMessage _, StopMessage _, PassOn _, MemberNotice _ ->
-                    MASTERNODES_LINE_BYTES;
+            case MasternodeMessage _, StopMessage _, PassOn _, MemberNotice _ -> MASTERNODES_LINE_BYTES;
             case BlockMessage _,
                     ConsensusMessage _,
                     ExtensionMessage _,

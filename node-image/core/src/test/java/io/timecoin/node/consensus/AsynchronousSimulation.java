@@ -57,8 +57,7 @@ final class AsynchronousSimulation implements World {
     private final boolean digesting;
     private Hash digest = Hash.ZERO;
 
-    AsynchronousSimulation(
-            long seed, int size, int faults, int heights, Defect defect, boolean digesting) {
+    AsynchronousSimulation(long seed, int size, int faults, int heights, Defect defect, boolean digesting) {
         this.digesting = digesting;
         random = new SplittableRandom(seed);
         habits = Habits.any(random);
@@ -100,9 +99,7 @@ final class AsynchronousSimulation implements World {
     /** Runs at most this many turns, and returns the digest of all effects. */
     Hash run(int turns) {
         honest.forEach(SimulatedMember::start);
-        for (int turn = 0;
-                turn < turns && !honest.stream().allMatch(SimulatedMember::isDone);
-                turn++) {
+        for (int turn = 0; turn < turns && !honest.stream().allMatch(SimulatedMember::isDone); turn++) {
             turn();
         }
         return digest;
@@ -126,9 +123,7 @@ final class AsynchronousSimulation implements World {
     private void answerNow() {
         if (!answers.isEmpty()) {
             Answer answer = take(answers);
-            boolean current =
-                    answer.member.starts() == answer.start
-                            && answer.member.height() == answer.height;
+            boolean current = answer.member.starts() == answer.start && answer.member.height() == answer.height;
             if (current && answer.member.isUp()) {
                 answer.member.step(answer.event);
             }

@@ -36,8 +36,7 @@ final class ByzantineMember {
     private int favourite;
     private int invented;
 
-    ByzantineMember(
-            int index, TestNetwork network, Invariants invariants, SplittableRandom random) {
+    ByzantineMember(int index, TestNetwork network, Invariants invariants, SplittableRandom random) {
         this.index = index;
         this.network = network;
         this.invariants = invariants;
@@ -96,16 +95,10 @@ final class ByzantineMember {
 
     /** Two receivers that get the same false proposal may decide it. */
     private Optional<Proposal> own(HeightContext context, int round) {
-        return latest.filter(
-                proposal -> proposal.height() == context.height() && proposal.round() == round);
+        return latest.filter(proposal -> proposal.height() == context.height() && proposal.round() == round);
     }
 
-    private static Packet said(
-            HeightContext context,
-            int round,
-            VoteStep phase,
-            Optional<Block> block,
-            Signer signer) {
+    private static Packet said(HeightContext context, int round, VoteStep phase, Optional<Block> block, Signer signer) {
         return new Packet.Said(
                 switch (phase) {
                     case PREVOTE -> TestNetwork.prevote(context, round, block, signer);
@@ -154,9 +147,7 @@ final class ByzantineMember {
         Block fresh = TestNetwork.block(context, "invented " + invented);
         Optional<Hash> decided = invariants.decidedAt(context.height());
         List<Block> others =
-                blocks(context).stream()
-                        .filter(block -> !decided.equals(Optional.of(block.hash())))
-                        .toList();
+                blocks(context).stream().filter(block -> !decided.equals(Optional.of(block.hash()))).toList();
         return switch (random.nextInt(5)) {
             case 0 -> TestNetwork.invalidBlock(context, "invalid " + invented);
             case 1, 2 -> fresh;
@@ -164,7 +155,9 @@ final class ByzantineMember {
         };
     }
 
-    /** Returns the prevotes of others for the block and its own, which may form a quorum that no other member has seen. */
+    /**
+     * Returns the prevotes of others for the block and its own, which may form a quorum that no other member has seen.
+     */
     private List<Vote> stolenProof(HeightContext context, int round, Hash block, Signer signer) {
         List<Vote> proof =
                 new ArrayList<>(
@@ -178,9 +171,7 @@ final class ByzantineMember {
                                 .filter(vote -> !vote.voter().equals(signer.publicKey()))
                                 .distinct()
                                 .toList());
-        proof.add(
-                TestNetwork.vote(
-                        context, round, VoteStep.PREVOTE, VoteTarget.prevote(block), signer));
+        proof.add(TestNetwork.vote(context, round, VoteStep.PREVOTE, VoteTarget.prevote(block), signer));
         return proof;
     }
 
@@ -197,8 +188,6 @@ final class ByzantineMember {
     }
 
     private <T> Optional<T> any(List<T> items) {
-        return items.isEmpty()
-                ? Optional.empty()
-                : Optional.of(items.get(random.nextInt(items.size())));
+        return items.isEmpty() ? Optional.empty() : Optional.of(items.get(random.nextInt(items.size())));
     }
 }

@@ -32,13 +32,10 @@ class ConsensusBoundsTest {
         Signer liar = network.signers.getFirst();
 
         for (int round = 1; round <= 1_000; round++) {
-            votes.add(
-                    Verified.trusted(TestNetwork.prevote(context, round, Optional.empty(), liar)));
+            votes.add(Verified.trusted(TestNetwork.prevote(context, round, Optional.empty(), liar)));
         }
 
-        assertThat(
-                        IntStream.rangeClosed(0, 1_000)
-                                .filter(r -> votes.of(r).count(VoteStep.PREVOTE) > 0))
+        assertThat(IntStream.rangeClosed(0, 1_000).filter(r -> votes.of(r).count(VoteStep.PREVOTE) > 0))
                 .containsExactly(999, 1_000);
     }
 
@@ -46,9 +43,7 @@ class ConsensusBoundsTest {
     void roundsLongPastAreForgottenAndNotTakenAgain() {
         HeightVotes votes = new HeightVotes(2);
         Verified<Vote> old =
-                Verified.trusted(
-                        TestNetwork.prevote(
-                                context, 0, Optional.empty(), network.signers.getFirst()));
+                Verified.trusted(TestNetwork.prevote(context, 0, Optional.empty(), network.signers.getFirst()));
         votes.add(old);
 
         votes.enter(HeightVotes.PAST_ROUNDS + 1);
@@ -75,8 +70,7 @@ class ConsensusBoundsTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> own.vote(3, VoteStep.PREVOTE, VoteTarget.NIL))
                 .withMessageContaining("already signed");
-        assertThatIllegalStateException()
-                .isThrownBy(() -> own.vote(2, VoteStep.PRECOMMIT, VoteTarget.NIL));
+        assertThatIllegalStateException().isThrownBy(() -> own.vote(2, VoteStep.PRECOMMIT, VoteTarget.NIL));
     }
 
     @Test
@@ -89,8 +83,7 @@ class ConsensusBoundsTest {
         assertThat(timeouts.of(Kind.PRECOMMIT, 6)).isEqualTo(Duration.ofSeconds(9));
         assertThat(timeouts.of(Kind.PRECOMMIT, Integer.MAX_VALUE))
                 .isEqualTo(Duration.ofSeconds(Integer.MAX_VALUE + 3L));
-        assertThat(timeouts.atInterval(Duration.ofMinutes(10)).of(Kind.PROPOSE, 0))
-                .isEqualTo(Duration.ofSeconds(8));
+        assertThat(timeouts.atInterval(Duration.ofMinutes(10)).of(Kind.PROPOSE, 0)).isEqualTo(Duration.ofSeconds(8));
         assertThat(timeouts.of(Kind.RESEND, 9)).isEqualTo(Duration.ofMillis(500));
     }
 
@@ -115,10 +108,8 @@ class ConsensusBoundsTest {
                         List.of(),
                         signed));
 
-        assertThatIllegalStateException()
-                .isThrownBy(() -> own.vote(3, VoteStep.PRECOMMIT, VoteTarget.NIL));
-        assertThatIllegalStateException()
-                .isThrownBy(() -> own.propose(3, block, OptionalInt.empty(), List.of()));
+        assertThatIllegalStateException().isThrownBy(() -> own.vote(3, VoteStep.PRECOMMIT, VoteTarget.NIL));
+        assertThatIllegalStateException().isThrownBy(() -> own.propose(3, block, OptionalInt.empty(), List.of()));
     }
 
     @Test
@@ -141,9 +132,7 @@ class ConsensusBoundsTest {
         Signer liar = network.signers.getLast();
         votes.add(Verified.trusted(TestNetwork.vote(context, 1, phase, VoteTarget.NIL, honest)));
         for (int round = 1; round <= 3; round++) {
-            votes.add(
-                    Verified.trusted(
-                            TestNetwork.vote(context, round, phase, VoteTarget.NIL, liar)));
+            votes.add(Verified.trusted(TestNetwork.vote(context, round, phase, VoteTarget.NIL, liar)));
         }
 
         votes.add(Verified.trusted(TestNetwork.vote(context, 4, phase, VoteTarget.NIL, honest)));
@@ -152,7 +141,6 @@ class ConsensusBoundsTest {
     }
 
     private Verified<Proposal> proposal(int round) {
-        return Verified.trusted(
-                network.proposal(context, round, TestNetwork.block(context, "block " + round)));
+        return Verified.trusted(network.proposal(context, round, TestNetwork.block(context, "block " + round)));
     }
 }

@@ -35,16 +35,9 @@ class ConsensusRecordTest {
                     prevotes.subList(0, 2),
                     List.of(
                             TestNetwork.proposal(
-                                    context,
-                                    3,
-                                    block,
-                                    OptionalInt.of(2),
-                                    prevotes,
-                                    network.signers.getFirst()),
+                                    context, 3, block, OptionalInt.of(2), prevotes, network.signers.getFirst()),
                             network.proposal(context, 2, block)),
-                    List.of(
-                            TestNetwork.precommit(
-                                    context, 2, Optional.empty(), network.signers.getFirst())));
+                    List.of(TestNetwork.precommit(context, 2, Optional.empty(), network.signers.getFirst())));
 
     @Test
     void showsThatTheBlockBelowAnUndecidedHeightWasCommitted() {
@@ -65,10 +58,8 @@ class ConsensusRecordTest {
                         List.of(),
                         List.of());
 
-        assertThat(ConsensusRecord.fromBytes(full.toBytes()))
-                .isEqualTo(new ReadResult.Restored(full));
-        assertThat(ConsensusRecord.fromBytes(empty.toBytes()))
-                .isEqualTo(new ReadResult.Restored(empty));
+        assertThat(ConsensusRecord.fromBytes(full.toBytes())).isEqualTo(new ReadResult.Restored(full));
+        assertThat(ConsensusRecord.fromBytes(empty.toBytes())).isEqualTo(new ReadResult.Restored(empty));
     }
 
     @Test
@@ -78,8 +69,7 @@ class ConsensusRecordTest {
             byte[] damaged = bytes.clone();
             damaged[i] ^= 1;
 
-            assertThat(ConsensusRecord.fromBytes(Bytes.of(damaged)))
-                    .isInstanceOf(ReadResult.Corrupt.class);
+            assertThat(ConsensusRecord.fromBytes(Bytes.of(damaged))).isInstanceOf(ReadResult.Corrupt.class);
         }
     }
 
@@ -93,23 +83,18 @@ class ConsensusRecordTest {
             Bytes sealed = withChecksum(Bytes.of(content));
             Bytes cut = withChecksum(Bytes.of(Arrays.copyOf(bytes, i)));
 
-            assertThat(ConsensusRecord.fromBytes(sealed))
-                    .isNotEqualTo(new ReadResult.Restored(full));
+            assertThat(ConsensusRecord.fromBytes(sealed)).isNotEqualTo(new ReadResult.Restored(full));
             assertThat(ConsensusRecord.fromBytes(cut))
                     .isInstanceOfSatisfying(
                             ReadResult.Corrupt.class,
-                            corrupt ->
-                                    assertThat(corrupt.sentence())
-                                            .startsWith("the consensus record is damaged"));
+                            corrupt -> assertThat(corrupt.sentence()).startsWith("the consensus record is damaged"));
         }
     }
 
     @Test
     void aRecordShorterThanItsChecksumIsRefusedInWords() {
         assertThat(ConsensusRecord.fromBytes(Bytes.EMPTY))
-                .isEqualTo(
-                        new ReadResult.Corrupt(
-                                "the consensus record is damaged: it is shorter than its checksum"));
+                .isEqualTo(new ReadResult.Corrupt("the consensus record is damaged: it is shorter than its checksum"));
     }
 
     private static Bytes withChecksum(Bytes content) {

@@ -24,11 +24,7 @@ class ConsensusSimulationTest {
     @ValueSource(ints = {1, 3, 4, 6, 7, 9, 10})
     void decidesOneBlockPerHeightWhateverArrivesInWhateverOrder(int size) {
         Seeds.forEach(
-                15,
-                seed ->
-                        new AsynchronousSimulation(
-                                        seed, size, faultyOf(size), 2, Defect.NONE, false)
-                                .run(TURNS));
+                15, seed -> new AsynchronousSimulation(seed, size, faultyOf(size), 2, Defect.NONE, false).run(TURNS));
     }
 
     @ParameterizedTest
@@ -53,14 +49,7 @@ class ConsensusSimulationTest {
                 seed ->
                         new TimedSimulation(
                                         seed,
-                                        new Conditions(
-                                                size,
-                                                faulty,
-                                                dead,
-                                                3,
-                                                Duration.ofSeconds(15),
-                                                20,
-                                                30),
+                                        new Conditions(size, faulty, dead, 3, Duration.ofSeconds(15), 20, 30),
                                         Defect.NONE,
                                         false)
                                 .run(BOUND));
@@ -91,9 +80,7 @@ class ConsensusSimulationTest {
 
             assertThat(second.digest()).isEqualTo(first.digest());
             assertThat(new AsynchronousSimulation(seed, 4, 1, 1, Defect.NONE, true).run(TURNS))
-                    .isEqualTo(
-                            new AsynchronousSimulation(seed, 4, 1, 1, Defect.NONE, true)
-                                    .run(TURNS));
+                    .isEqualTo(new AsynchronousSimulation(seed, 4, 1, 1, Defect.NONE, true).run(TURNS));
         }
     }
 

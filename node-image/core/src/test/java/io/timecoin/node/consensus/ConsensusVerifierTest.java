@@ -45,29 +45,14 @@ class ConsensusVerifierTest {
     void aVoteOfAnotherHeightOrNetworkOrOutsiderIsRefused() {
         HeightContext above = network.context(2, block.hash());
         HeightContext elsewhere =
-                new HeightContext(
-                        Sha256.hash(Bytes.utf8("another chain")),
-                        1,
-                        context.previousHash(),
-                        network.members);
+                new HeightContext(Sha256.hash(Bytes.utf8("another chain")), 1, context.previousHash(), network.members);
         Signer outsider = network.signatures.signer("outsider");
 
-        assertThat(
-                        refusal(
-                                verifier.verify(
-                                        TestNetwork.prevote(above, 0, Optional.empty(), member))))
+        assertThat(refusal(verifier.verify(TestNetwork.prevote(above, 0, Optional.empty(), member))))
                 .contains(Refusal.OTHER_HEIGHT);
-        assertThat(
-                        refusal(
-                                verifier.verify(
-                                        TestNetwork.prevote(
-                                                elsewhere, 0, Optional.empty(), member))))
+        assertThat(refusal(verifier.verify(TestNetwork.prevote(elsewhere, 0, Optional.empty(), member))))
                 .contains(Refusal.BAD_SIGNATURE);
-        assertThat(
-                        refusal(
-                                verifier.verify(
-                                        TestNetwork.prevote(
-                                                context, 0, Optional.empty(), outsider))))
+        assertThat(refusal(verifier.verify(TestNetwork.prevote(context, 0, Optional.empty(), outsider))))
                 .contains(Refusal.NOT_A_MEMBER);
     }
 
@@ -84,9 +69,7 @@ class ConsensusVerifierTest {
                                 altered(0, VoteStep.PRECOMMIT, Optional.of(other.hash()), utxo),
                                 altered(0, VoteStep.PRECOMMIT, hash, TestNetwork.utxo(other)),
                                 altered(0, VoteStep.PRECOMMIT, Optional.empty(), Hash.ZERO)))
-                .allSatisfy(wrong ->
-                        assertThat(refusal(verifier.verify(wrong)))
-                                .contains(Refusal.BAD_SIGNATURE));
+                .allSatisfy(wrong -> assertThat(refusal(verifier.verify(wrong))).contains(Refusal.BAD_SIGNATURE));
     }
 
     @Test
@@ -101,16 +84,14 @@ class ConsensusVerifierTest {
                                 signed(0, VoteStep.PRECOMMIT, nilWithState),
                                 signed(0, VoteStep.PREVOTE, nilAsBlock),
                                 signed(-1, VoteStep.PREVOTE, VoteTarget.NIL)))
-                .allSatisfy(wrong ->
-                        assertThat(refusal(verifier.verify(wrong))).contains(Refusal.MALFORMED));
+                .allSatisfy(wrong -> assertThat(refusal(verifier.verify(wrong))).contains(Refusal.MALFORMED));
     }
 
     @Test
     void onlyTheLeaderOfTheRoundProposes() {
         Signer second = network.leader(context, 1);
 
-        assertThat(verifier.verify(network.proposal(context, 0, block)))
-                .isInstanceOf(Verification.Ok.class);
+        assertThat(verifier.verify(network.proposal(context, 0, block))).isInstanceOf(Verification.Ok.class);
         assertThat(refusal(verifier.verify(proposal(0, OptionalInt.empty(), List.of(), second))))
                 .contains(Refusal.NOT_THE_LEADER);
     }
@@ -120,15 +101,13 @@ class ConsensusVerifierTest {
         HeightContext fork = network.context(1, block.hash());
         Block elsewhere = TestNetwork.block(fork, "a");
 
-        assertThat(refusal(verifier.verify(network.proposal(context, 0, elsewhere))))
-                .contains(Refusal.WRONG_BLOCK);
+        assertThat(refusal(verifier.verify(network.proposal(context, 0, elsewhere)))).contains(Refusal.WRONG_BLOCK);
     }
 
     @Test
     void aProposalPassedOnWithAnotherBodyIsRefused() {
         Proposal good = network.proposal(context, 0, block);
-        Block sameHash =
-                new Block(block.header(), List.of(), List.of(new MasternodeReward("thief", 1)));
+        Block sameHash = new Block(block.header(), List.of(), List.of(new MasternodeReward("thief", 1)));
         Proposal bad =
                 new Proposal(
                         good.height(),
@@ -155,11 +134,8 @@ class ConsensusVerifierTest {
                                 justified(1, 1, prevotes(1, block, 3)),
                                 justified(1, 0, prevotes(0, TestNetwork.block(context, "b"), 3)),
                                 justified(1, 0, precommits(3)),
-                                proposal(
-                                        1, OptionalInt.empty(), proof, network.leader(context, 1))))
-                .allSatisfy(wrong ->
-                        assertThat(refusal(verifier.verify(wrong)))
-                                .contains(Refusal.BAD_JUSTIFICATION));
+                                proposal(1, OptionalInt.empty(), proof, network.leader(context, 1))))
+                .allSatisfy(wrong -> assertThat(refusal(verifier.verify(wrong))).contains(Refusal.BAD_JUSTIFICATION));
     }
 
     @Test
@@ -167,17 +143,14 @@ class ConsensusVerifierTest {
         List<Vote> repeated = Collections.nCopies(3, prevotes(0, block, 1).getFirst());
 
         assertThat(refusal(verifier.verify(justified(1, 0, repeated)))).contains(Refusal.MALFORMED);
-        assertThat(refusal(verifier.verify(certificate(Collections.nCopies(1000, vote)))))
-                .contains(Refusal.MALFORMED);
+        assertThat(refusal(verifier.verify(certificate(Collections.nCopies(1000, vote))))).contains(Refusal.MALFORMED);
     }
 
     @Test
     void aCertificateIsAQuorumOfPrecommits() {
         assertThat(verifier.verify(certificate(precommits(3)))).isInstanceOf(Verification.Ok.class);
-        assertThat(refusal(verifier.verify(certificate(precommits(2)))))
-                .contains(Refusal.NO_QUORUM);
-        assertThat(refusal(verifier.verify(certificate(prevotes(0, block, 3)))))
-                .contains(Refusal.BAD_SIGNATURE);
+        assertThat(refusal(verifier.verify(certificate(precommits(2))))).contains(Refusal.NO_QUORUM);
+        assertThat(refusal(verifier.verify(certificate(prevotes(0, block, 3))))).contains(Refusal.BAD_SIGNATURE);
     }
 
     @Test
@@ -187,41 +160,22 @@ class ConsensusVerifierTest {
                         .map(signer ->
                                 new CommitSignature(
                                         signer.publicKey(),
-                                        TestNetwork.precommit(context, 0, Optional.empty(), signer)
-                                                .signature()))
+                                        TestNetwork.precommit(context, 0, Optional.empty(), signer).signature()))
                         .toList();
 
-        assertThat(
-                        refusal(
-                                verifier.verify(
-                                        new CommitCertificate(1, 0, Hash.ZERO, Hash.ZERO, ofNil))))
+        assertThat(refusal(verifier.verify(new CommitCertificate(1, 0, Hash.ZERO, Hash.ZERO, ofNil))))
                 .contains(Refusal.MALFORMED);
-        assertThat(
-                        refusal(
-                                verifier.verify(
-                                        signed(
-                                                RecoveryId.ROUND,
-                                                VoteStep.PRECOMMIT,
-                                                vote.choice()))))
+        assertThat(refusal(verifier.verify(signed(RecoveryId.ROUND, VoteStep.PRECOMMIT, vote.choice()))))
                 .contains(Refusal.NO_QUORUM);
     }
 
     @Test
     void witnessesAreEnoughKnownVotersToIncludeAnHonestOne() {
-        Vote outsiders =
-                TestNetwork.precommit(
-                        context, 0, Optional.of(block), network.signatures.signer("outsider"));
+        Vote outsiders = TestNetwork.precommit(context, 0, Optional.of(block), network.signatures.signer("outsider"));
 
         assertThat(refusal(verifier.verifyWitnesses(certificate(List.of(vote, outsiders)))))
                 .contains(Refusal.NO_QUORUM);
-        assertThat(
-                        refusal(
-                                verifier.verifyWitnesses(
-                                        certificate(
-                                                List.of(
-                                                        vote,
-                                                        outsiders,
-                                                        precommits(2).getLast())))))
+        assertThat(refusal(verifier.verifyWitnesses(certificate(List.of(vote, outsiders, precommits(2).getLast())))))
                 .isEmpty();
     }
 
@@ -229,8 +183,7 @@ class ConsensusVerifierTest {
     void aProposedBlockHasTheHeightOfItsProposal() {
         Block higher = TestNetwork.block(network.context(2, context.previousHash()), "a");
 
-        assertThat(refusal(verifier.verify(network.proposal(context, 0, higher))))
-                .contains(Refusal.WRONG_BLOCK);
+        assertThat(refusal(verifier.verify(network.proposal(context, 0, higher)))).contains(Refusal.WRONG_BLOCK);
     }
 
     @Test
@@ -239,21 +192,13 @@ class ConsensusVerifierTest {
                 network.signers.stream()
                         .map(signer ->
                                 TestNetwork.vote(
-                                        context,
-                                        0,
-                                        VoteStep.PRECOMMIT,
-                                        VoteTarget.prevote(block.hash()),
-                                        signer))
+                                        context, 0, VoteStep.PRECOMMIT, VoteTarget.prevote(block.hash()), signer))
                         .toList();
         List<Vote> padded = new ArrayList<>(prevotes(0, block, 2));
-        padded.add(
-                TestNetwork.prevote(
-                        context, 0, Optional.of(block), network.signatures.signer("outsider")));
+        padded.add(TestNetwork.prevote(context, 0, Optional.of(block), network.signatures.signer("outsider")));
 
-        assertThat(refusal(verifier.verify(justified(1, 0, precommits))))
-                .contains(Refusal.BAD_JUSTIFICATION);
-        assertThat(refusal(verifier.verify(justified(1, 0, padded))))
-                .contains(Refusal.BAD_JUSTIFICATION);
+        assertThat(refusal(verifier.verify(justified(1, 0, precommits)))).contains(Refusal.BAD_JUSTIFICATION);
+        assertThat(refusal(verifier.verify(justified(1, 0, padded)))).contains(Refusal.BAD_JUSTIFICATION);
     }
 
     private Vote altered(int round, VoteStep phase, Optional<Hash> hash, Hash utxo) {
@@ -264,14 +209,12 @@ class ConsensusVerifierTest {
         return TestNetwork.vote(context, round, phase, choice, member);
     }
 
-    private Proposal proposal(
-            int round, OptionalInt validRound, List<Vote> justification, Signer signer) {
+    private Proposal proposal(int round, OptionalInt validRound, List<Vote> justification, Signer signer) {
         return TestNetwork.proposal(context, round, block, validRound, justification, signer);
     }
 
     private Proposal justified(int round, int validRound, List<Vote> justification) {
-        return proposal(
-                round, OptionalInt.of(validRound), justification, network.leader(context, round));
+        return proposal(round, OptionalInt.of(validRound), justification, network.leader(context, round));
     }
 
     private List<Vote> prevotes(int round, Block voted, int count) {
@@ -294,9 +237,7 @@ class ConsensusVerifierTest {
                 0,
                 block.hash(),
                 TestNetwork.utxo(block),
-                votes.stream()
-                        .map(signed -> new CommitSignature(signed.voter(), signed.signature()))
-                        .toList());
+                votes.stream().map(signed -> new CommitSignature(signed.voter(), signed.signature())).toList());
     }
 
     private static <T> Optional<Refusal> refusal(Verification<T> verification) {

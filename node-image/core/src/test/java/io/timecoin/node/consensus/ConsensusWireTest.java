@@ -31,22 +31,14 @@ class ConsensusWireTest {
     @Test
     void whatIsSentIsReadBackTheSame() {
         Vote nil = TestNetwork.prevote(context, 0, Optional.empty(), signer);
-        Proposal proposal =
-                TestNetwork.proposal(
-                        context, 8, block, OptionalInt.of(7), List.of(vote, nil), signer);
+        Proposal proposal = TestNetwork.proposal(context, 8, block, OptionalInt.of(7), List.of(vote, nil), signer);
         CommitCertificate certificate =
                 new CommitCertificate(
-                        1,
-                        7,
-                        block.hash(),
-                        vote.utxo(),
-                        List.of(new CommitSignature(vote.voter(), vote.signature())));
+                        1, 7, block.hash(), vote.utxo(), List.of(new CommitSignature(vote.voter(), vote.signature())));
 
         assertThat(ConsensusWire.parse(wire(vote))).isEqualTo(new Verification.Ok<>(vote));
         assertThat(ConsensusWire.parse(wire(nil))).isEqualTo(new Verification.Ok<>(nil));
-        assertThat(
-                        ConsensusWire.parse(
-                                (BlockProposal) ConsensusWire.toWire((MemberMessage) proposal)))
+        assertThat(ConsensusWire.parse((BlockProposal) ConsensusWire.toWire((MemberMessage) proposal)))
                 .isEqualTo(new Verification.Ok<>(proposal));
         assertThat(ConsensusWire.parse(ConsensusWire.toWire(certificate)))
                 .isEqualTo(new Verification.Ok<>(certificate));
@@ -67,25 +59,11 @@ class ConsensusWireTest {
         assertThat(
                         ConsensusWire.parse(
                                 new BlockVote(
-                                        ours.blockHash(),
-                                        1,
-                                        ours.voter(),
-                                        ours.signature(),
-                                        true,
-                                        Optional.empty())))
+                                        ours.blockHash(), 1, ours.voter(), ours.signature(), true, Optional.empty())))
                 .isInstanceOf(Verification.Refused.class);
-        assertThat(
-                        ConsensusWire.parse(
-                                new BlockProposal(
-                                        block,
-                                        ours.voter(),
-                                        ours.signature(),
-                                        0,
-                                        Optional.empty())))
+        assertThat(ConsensusWire.parse(new BlockProposal(block, ours.voter(), ours.signature(), 0, Optional.empty())))
                 .isInstanceOf(Verification.Refused.class);
-        assertThat(
-                        ConsensusWire.parse(
-                                new BlockCommit(block.hash(), 1, List.of(), Optional.empty())))
+        assertThat(ConsensusWire.parse(new BlockCommit(block.hash(), 1, List.of(), Optional.empty())))
                 .isInstanceOf(Verification.Refused.class);
     }
 
@@ -99,15 +77,11 @@ class ConsensusWireTest {
                                 altered(ours, "127.0.0.1", signature, true),
                                 altered(ours, ours.voter(), Bytes.EMPTY, true),
                                 altered(ours, ours.voter(), signature, false)))
-                .allSatisfy(wrong ->
-                        assertThat(ConsensusWire.parse(wrong))
-                                .isInstanceOf(Verification.Refused.class));
+                .allSatisfy(wrong -> assertThat(ConsensusWire.parse(wrong)).isInstanceOf(Verification.Refused.class));
     }
 
-    private static BlockVote altered(
-            BlockVote ours, String voter, Bytes signature, boolean approve) {
-        return new BlockVote(
-                ours.blockHash(), ours.height(), voter, signature, approve, ours.extension());
+    private static BlockVote altered(BlockVote ours, String voter, Bytes signature, boolean approve) {
+        return new BlockVote(ours.blockHash(), ours.height(), voter, signature, approve, ours.extension());
     }
 
     private static BlockVote wire(Vote vote) {

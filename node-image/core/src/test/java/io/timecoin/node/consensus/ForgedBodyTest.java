@@ -23,8 +23,7 @@ class ForgedBodyTest extends OneHeight {
     void anHonestAnswerReplacesAForgedOneThatCameFirst() {
         HeightConsensus node = opened(fourth);
         timeout(node, 0, ConsensusTimeout.Kind.PROPOSE);
-        List.of(leader, second, third)
-                .forEach(voter -> prevote(node, 0, Optional.of(genuine), voter));
+        List.of(leader, second, third).forEach(voter -> prevote(node, 0, Optional.of(genuine), voter));
         node.step(new ConsensusEvent.BlockFetched(forged));
 
         assertThat(node.step(new ConsensusEvent.BlockFetched(genuine)))
@@ -85,8 +84,7 @@ class ForgedBodyTest extends OneHeight {
     private Block withPayment(int coin) {
         return new Block(
                 genuine.header(),
-                Stream.concat(genuine.transactions().stream(), Stream.of(builder.payment(coin)))
-                        .toList(),
+                Stream.concat(genuine.transactions().stream(), Stream.of(builder.payment(coin))).toList(),
                 genuine.masternodeRewards());
     }
 }

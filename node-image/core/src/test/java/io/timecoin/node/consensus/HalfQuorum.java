@@ -28,8 +28,7 @@ final class HalfQuorum {
     List<Verified<Vote>> completed(Vote vote) {
         Set<PublicKey> alike =
                 voters.computeIfAbsent(
-                        new Content(vote.height(), vote.round(), vote.phase(), vote.choice()),
-                        _ -> new TreeSet<>());
+                        new Content(vote.height(), vote.round(), vote.phase(), vote.choice()), _ -> new TreeSet<>());
         boolean added = alike.add(vote.voter());
         return added && alike.size() == everyone.size() / 2 + 1
                 ? everyone.stream()

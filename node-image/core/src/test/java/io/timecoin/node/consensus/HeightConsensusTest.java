@@ -24,9 +24,7 @@ class HeightConsensusTest extends OneHeight {
         timeout(node, 0, Kind.PROPOSE);
         prevote(node, 0, Optional.of(block), leader);
         prevote(node, 0, Optional.of(block), second);
-        ConsensusEffect request =
-                new ConsensusEffect.RequestBlock(
-                        block.hash(), keys(List.of(leader, second, third)));
+        ConsensusEffect request = new ConsensusEffect.RequestBlock(block.hash(), keys(List.of(leader, second, third)));
 
         assertThat(prevote(node, 0, Optional.of(block), third)).contains(request);
         assertThat(timeout(node, 0, Kind.RESEND)).contains(request);
@@ -122,9 +120,7 @@ class HeightConsensusTest extends OneHeight {
         node.step(new ConsensusEvent.BlockFetched(block));
 
         assertThat(checked(node, block))
-                .containsExactly(
-                        new ConsensusEffect.Decided(
-                                block, certificate(block, leader, second, third)));
+                .containsExactly(new ConsensusEffect.Decided(block, certificate(block, leader, second, third)));
     }
 
     @Test
@@ -133,21 +129,17 @@ class HeightConsensusTest extends OneHeight {
 
         assertThat(precommit(node, 0, Optional.of(block), third))
                 .containsExactly(
-                        new ConsensusEffect.CertificateExtended(
-                                certificate(block, leader, second, third, fourth)));
+                        new ConsensusEffect.CertificateExtended(certificate(block, leader, second, third, fourth)));
     }
 
     @Test
     void whoHasNotDecidedIsAnsweredWithTheCertificateOnceUntilTheNextResend() {
         HeightConsensus node = decided();
         ConsensusEffect answer =
-                new ConsensusEffect.Send(
-                        third.publicKey(), certificate(block, leader, second, fourth));
+                new ConsensusEffect.Send(third.publicKey(), certificate(block, leader, second, fourth));
 
         ConsensusEffect timer =
-                new ConsensusEffect.Arm(
-                        new ConsensusTimeout(node.height(), 0, Kind.RESEND),
-                        Timeouts.DEFAULT.resend());
+                new ConsensusEffect.Arm(new ConsensusTimeout(node.height(), 0, Kind.RESEND), Timeouts.DEFAULT.resend());
 
         assertThat(prevote(node, 0, Optional.empty(), third)).containsExactly(answer, timer);
         assertThat(prevote(node, 1, Optional.empty(), third)).isEmpty();
@@ -171,8 +163,7 @@ class HeightConsensusTest extends OneHeight {
         ConsensusRecord record = persisted(propose(before, 1, other));
 
         HeightConsensus after =
-                new HeightConsensus(
-                        context, Optional.of(fourth), Timeouts.DEFAULT, Optional.of(record));
+                new HeightConsensus(context, Optional.of(fourth), Timeouts.DEFAULT, Optional.of(record));
         List<ConsensusEffect> effects = open(after);
 
         assertThat(votes(effects)).containsAll(record.votes());
@@ -186,16 +177,14 @@ class HeightConsensusTest extends OneHeight {
         ConsensusRecord record = persisted(propose(opened(fourth), 0, block));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() ->
-                        new HeightConsensus(
-                                context, Optional.of(third), Timeouts.DEFAULT, Optional.of(record)))
+                .isThrownBy(
+                        () -> new HeightConsensus(context, Optional.of(third), Timeouts.DEFAULT, Optional.of(record)))
                 .withMessageContaining(fourth.publicKey().toHex());
     }
 
     @Test
     void aNodeThatIsNoMemberFollowsAndSignsNothing() {
-        HeightConsensus node =
-                new HeightConsensus(context, Optional.empty(), Timeouts.DEFAULT, Optional.empty());
+        HeightConsensus node = new HeightConsensus(context, Optional.empty(), Timeouts.DEFAULT, Optional.empty());
         List<ConsensusEffect> effects = new ArrayList<>(open(node));
         effects.addAll(propose(node, 0, block));
         for (Signer signer : List.of(leader, second, third)) {
@@ -205,21 +194,17 @@ class HeightConsensusTest extends OneHeight {
 
         assertThat(effects)
                 .noneMatch(ConsensusEffect.Broadcast.class::isInstance)
-                .contains(
-                        new ConsensusEffect.Decided(
-                                block, certificate(block, leader, second, third)));
+                .contains(new ConsensusEffect.Decided(block, certificate(block, leader, second, third)));
     }
 
     @Test
     void aKeyThatIsNoVoterSignsNothing() {
-        assertThat(votes(propose(opened(network.signatures.signer("outsider")), 0, block)))
-                .isEmpty();
+        assertThat(votes(propose(opened(network.signatures.signer("outsider")), 0, block))).isEmpty();
     }
 
     @Test
     void aRecordOfAnotherHeightIsRefused() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> restarted(fourth, ConsensusRecord.committed(7)));
+        assertThatIllegalArgumentException().isThrownBy(() -> restarted(fourth, ConsensusRecord.committed(7)));
     }
 
     @Test
@@ -250,8 +235,7 @@ class HeightConsensusTest extends OneHeight {
 
     @Test
     void aVoteFromBeforeARestartCountsTowardsTheQuorum() {
-        HeightConsensus after =
-                restarted(fourth, persisted(timeout(opened(fourth), 0, Kind.PROPOSE)));
+        HeightConsensus after = restarted(fourth, persisted(timeout(opened(fourth), 0, Kind.PROPOSE)));
         open(after);
         prevote(after, 0, Optional.empty(), leader);
 
@@ -271,8 +255,7 @@ class HeightConsensusTest extends OneHeight {
 
         assertThat(node.step(new ConsensusEvent.LeaderAbsent(0))).isEmpty();
         assertThat(leading.step(new ConsensusEvent.BlockBuilt(other))).isEmpty();
-        assertThat(node.decision())
-                .contains(new CertifiedBlock(block, certificate(block, second, third, fourth)));
+        assertThat(node.decision()).contains(new CertifiedBlock(block, certificate(block, second, third, fourth)));
     }
 
     @Test
@@ -313,27 +296,19 @@ class HeightConsensusTest extends OneHeight {
         assertThat(
                         certified(
                                 node,
-                                new CommitCertificate(
-                                        same.height(),
-                                        1,
-                                        same.block(),
-                                        same.utxo(),
-                                        same.signatures())))
+                                new CommitCertificate(same.height(), 1, same.block(), same.utxo(), same.signatures())))
                 .isEmpty();
         assertThat(certified(node, same))
                 .containsExactly(
-                        new ConsensusEffect.CertificateExtended(
-                                certificate(block, leader, second, third, fourth)));
+                        new ConsensusEffect.CertificateExtended(certificate(block, leader, second, third, fourth)));
     }
 
     @Test
     void aCertificateThatDiffersOnlyInItsBlockOrOnlyInItsStateHaltsTheNode() {
         List<CommitCertificate> conflicting =
                 List.of(
-                        new CommitCertificate(
-                                1, 0, other.hash(), TestNetwork.utxo(block), List.of()),
-                        new CommitCertificate(
-                                1, 0, block.hash(), TestNetwork.utxo(other), List.of()));
+                        new CommitCertificate(1, 0, other.hash(), TestNetwork.utxo(block), List.of()),
+                        new CommitCertificate(1, 0, block.hash(), TestNetwork.utxo(other), List.of()));
 
         assertThat(conflicting)
                 .flatMap(certificate -> certified(decided(), certificate))
@@ -352,13 +327,7 @@ class HeightConsensusTest extends OneHeight {
                         evidence(
                                 receive(
                                         node,
-                                        TestNetwork.proposal(
-                                                context,
-                                                1,
-                                                block,
-                                                OptionalInt.of(0),
-                                                List.of(),
-                                                second))))
+                                        TestNetwork.proposal(context, 1, block, OptionalInt.of(0), List.of(), second))))
                 .hasSize(1);
     }
 
@@ -386,7 +355,6 @@ class HeightConsensusTest extends OneHeight {
     }
 
     private HeightConsensus restarted(Signer signer, ConsensusRecord record) {
-        return new HeightConsensus(
-                context, Optional.of(signer), Timeouts.DEFAULT, Optional.of(record));
+        return new HeightConsensus(context, Optional.of(signer), Timeouts.DEFAULT, Optional.of(record));
     }
 }

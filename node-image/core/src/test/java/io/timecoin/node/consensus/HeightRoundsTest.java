@@ -93,8 +93,7 @@ class HeightRoundsTest extends OneHeight {
         precommit(node, 0, Optional.of(block), leader);
         precommit(node, 0, Optional.empty(), second);
 
-        assertThat(armed(precommit(node, 0, Optional.empty(), third)))
-                .containsExactly(Kind.PRECOMMIT);
+        assertThat(armed(precommit(node, 0, Optional.empty(), third))).containsExactly(Kind.PRECOMMIT);
         timeout(node, 0, Kind.PRECOMMIT);
 
         assertThat(node.view().round()).isEqualTo(1);
@@ -208,14 +207,10 @@ class HeightRoundsTest extends OneHeight {
         prevote(node, 1, Optional.of(block), leader);
         prevote(node, 1, Optional.of(block), second);
         nextRoundOnNil(node, 1);
-        Proposal proposal =
-                TestNetwork.proposal(
-                        context, 2, other, OptionalInt.of(validRound), List.of(), third);
+        Proposal proposal = TestNetwork.proposal(context, 2, other, OptionalInt.of(validRound), List.of(), third);
 
         assertThat(votes(receiveAndCheck(node, proposal)))
-                .containsExactly(
-                        TestNetwork.prevote(
-                                context, 2, Optional.of(other).filter(_ -> yields), fourth));
+                .containsExactly(TestNetwork.prevote(context, 2, Optional.of(other).filter(_ -> yields), fourth));
     }
 
     @Test
@@ -244,8 +239,7 @@ class HeightRoundsTest extends OneHeight {
     @Test
     void aQuorumThatComesBeforeTheOwnPrevoteIsPrecommittedAfterIt() { // line 36
         HeightConsensus node = opened(fourth);
-        List.of(leader, second, third)
-                .forEach(voter -> prevote(node, 0, Optional.of(block), voter));
+        List.of(leader, second, third).forEach(voter -> prevote(node, 0, Optional.of(block), voter));
         node.step(new ConsensusEvent.BlockFetched(block));
 
         assertThat(votes(checked(node, block))).isEmpty();
@@ -261,11 +255,7 @@ class HeightRoundsTest extends OneHeight {
         nextRoundOnNil(node, 0);
 
         assertThat(timeout(node, 0, Kind.PROPOSE)).isEmpty();
-        assertThat(
-                        node.step(
-                                new ConsensusEvent.TimeoutFired(
-                                        new ConsensusTimeout(2, 1, Kind.PROPOSE))))
-                .isEmpty();
+        assertThat(node.step(new ConsensusEvent.TimeoutFired(new ConsensusTimeout(2, 1, Kind.PROPOSE)))).isEmpty();
         timeout(node, 1, Kind.PROPOSE);
         assertThat(timeout(node, 0, Kind.PREVOTE)).isEmpty();
         assertThat(timeout(node, 0, Kind.PRECOMMIT)).isEmpty();
@@ -280,24 +270,20 @@ class HeightRoundsTest extends OneHeight {
         HeightConsensus late = opened(leader);
         timeout(late, 0, Kind.PROPOSE);
 
-        assertThat(List.of(opened(fourth), proposed, late))
-                .allMatch(node -> node.step(built).isEmpty());
+        assertThat(List.of(opened(fourth), proposed, late)).allMatch(node -> node.step(built).isEmpty());
     }
 
     @Test
     void anOpposedBlockThatAnEarlierQuorumPrevotedGetsAPrevote() {
         HeightConsensus node = opened(fourth);
         nextRoundOnNil(node, 0);
-        receive(
-                node,
-                TestNetwork.proposal(context, 1, block, OptionalInt.of(0), List.of(), second));
+        receive(node, TestNetwork.proposal(context, 1, block, OptionalInt.of(0), List.of(), second));
 
         assertThat(
                         votes(
                                 node.step(
                                         new ConsensusEvent.BlockChecked(
-                                                block,
-                                                new Validity.Opposed(TestNetwork.utxo(block))))))
+                                                block, new Validity.Opposed(TestNetwork.utxo(block))))))
                 .containsExactly(TestNetwork.prevote(context, 1, Optional.of(block), fourth));
     }
 

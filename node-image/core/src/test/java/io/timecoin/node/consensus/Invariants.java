@@ -41,8 +41,7 @@ final class Invariants {
         require(first.equals(block.hash()), "two blocks are decided at height " + block.height());
         require(certificate.block().equals(block.hash()), "a certificate is of another block");
         require(
-                new ConsensusVerifier(context, network.signatures).verify(certificate)
-                        instanceof Verification.Ok,
+                new ConsensusVerifier(context, network.signatures).verify(certificate) instanceof Verification.Ok,
                 "a certificate does not hold");
     }
 
@@ -64,8 +63,6 @@ final class Invariants {
     }
 
     private void once(Signing place, Object content) {
-        require(
-                signed.computeIfAbsent(place, p -> content).equals(content),
-                "a member signs twice: " + place);
+        require(signed.computeIfAbsent(place, p -> content).equals(content), "a member signs twice: " + place);
     }
 }

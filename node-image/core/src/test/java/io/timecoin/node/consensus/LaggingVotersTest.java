@@ -20,8 +20,7 @@ class LaggingVotersTest {
     void inALargeSetEveryThirteenthResendServesOneVoterAndEachGetsItsTurn() {
         List<Vote> entry =
                 network.signers.subList(1, 68).stream()
-                        .map(voter ->
-                                TestNetwork.precommit(network.first(), 0, Optional.empty(), voter))
+                        .map(voter -> TestNetwork.precommit(network.first(), 0, Optional.empty(), voter))
                         .toList();
         Set<PublicKey> arrived = Set.copyOf(keys.subList(0, 30));
         LaggingVoters lagging = new LaggingVoters(network.first().members());
@@ -31,8 +30,7 @@ class LaggingVotersTest {
             List<ConsensusEffect> sends =
                     IntStream.range(0, 13)
                             .boxed()
-                            .flatMap(_ ->
-                                    lagging.sendVotes(keys.getFirst(), entry, arrived).stream())
+                            .flatMap(_ -> lagging.sendVotes(keys.getFirst(), entry, arrived).stream())
                             .toList();
             assertThat(sends).hasSameSizeAs(entry);
             sends.forEach(send -> served.add(((ConsensusEffect.Send) send).to()));

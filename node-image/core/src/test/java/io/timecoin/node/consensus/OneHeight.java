@@ -30,8 +30,7 @@ abstract class OneHeight {
     final Block other = TestNetwork.block(context, "b");
 
     HeightConsensus node(Signer signer) {
-        return new HeightConsensus(
-                context, Optional.of(signer), Timeouts.DEFAULT, Optional.empty());
+        return new HeightConsensus(context, Optional.of(signer), Timeouts.DEFAULT, Optional.empty());
     }
 
     static List<ConsensusEffect> open(HeightConsensus node) {
@@ -66,10 +65,8 @@ abstract class OneHeight {
         return propose(node, round, proposed, TestNetwork.validity(proposed));
     }
 
-    List<ConsensusEffect> propose(
-            HeightConsensus node, int round, Block proposed, Validity validity) {
-        List<ConsensusEffect> effects =
-                new ArrayList<>(receive(node, network.proposal(context, round, proposed)));
+    List<ConsensusEffect> propose(HeightConsensus node, int round, Block proposed, Validity validity) {
+        List<ConsensusEffect> effects = new ArrayList<>(receive(node, network.proposal(context, round, proposed)));
         effects.addAll(node.step(new ConsensusEvent.BlockChecked(proposed, validity)));
         return effects;
     }
@@ -96,13 +93,11 @@ abstract class OneHeight {
         return node.step(new ConsensusEvent.BlockChecked(block, TestNetwork.validity(block)));
     }
 
-    List<ConsensusEffect> prevote(
-            HeightConsensus node, int round, Optional<Block> choice, Signer signer) {
+    List<ConsensusEffect> prevote(HeightConsensus node, int round, Optional<Block> choice, Signer signer) {
         return receive(node, TestNetwork.prevote(context, round, choice, signer));
     }
 
-    List<ConsensusEffect> precommit(
-            HeightConsensus node, int round, Optional<Block> choice, Signer signer) {
+    List<ConsensusEffect> precommit(HeightConsensus node, int round, Optional<Block> choice, Signer signer) {
         return receive(node, TestNetwork.precommit(context, round, choice, signer));
     }
 
@@ -116,9 +111,7 @@ abstract class OneHeight {
     }
 
     List<ConsensusEffect> timeout(HeightConsensus node, int round, Kind kind) {
-        return node.step(
-                new ConsensusEvent.TimeoutFired(
-                        new ConsensusTimeout(context.height(), round, kind)));
+        return node.step(new ConsensusEvent.TimeoutFired(new ConsensusTimeout(context.height(), round, kind)));
     }
 
     CommitCertificate certificate(Block decided, Signer... voters) {
@@ -128,18 +121,14 @@ abstract class OneHeight {
                 decided.hash(),
                 TestNetwork.utxo(decided),
                 List.of(voters).stream()
-                        .map(voter ->
-                                TestNetwork.precommit(context, 0, Optional.of(decided), voter))
+                        .map(voter -> TestNetwork.precommit(context, 0, Optional.of(decided), voter))
                         .map(vote -> new CommitSignature(vote.voter(), vote.signature()))
                         .toList());
     }
 
     /** Indexes the members other than {@code fourth}, sorted by key. */
     Signer sorted(int index) {
-        return network.signers.stream()
-                .filter(signer -> !signer.equals(fourth))
-                .toList()
-                .get(index);
+        return network.signers.stream().filter(signer -> !signer.equals(fourth)).toList().get(index);
     }
 
     static List<PublicKey> keys(List<Signer> signers) {

@@ -25,15 +25,12 @@ class PlantedDefectsTest {
         "PROOF_OF_LOCK_NOT_VERIFIED, 4, 1, 280, two blocks are decided",
         "QUORUM_OF_HALF, 5, 1, 141, two blocks are decided"
     })
-    void breachesOfSafetyAreFound(
-            Defect defect, int size, int faulty, int seedHint, String breach) {
+    void breachesOfSafetyAreFound(Defect defect, int size, int faulty, int seedHint, String breach) {
         Violation found =
                 Seeds.firstViolation(
                         SEEDS,
                         seedHint,
-                        seed ->
-                                new AsynchronousSimulation(seed, size, faulty, 1, defect, false)
-                                        .run(TURNS));
+                        seed -> new AsynchronousSimulation(seed, size, faulty, 1, defect, false).run(TURNS));
 
         assertThat(found).hasMessageStartingWith(breach);
     }
@@ -42,19 +39,14 @@ class PlantedDefectsTest {
     @ParameterizedTest
     @CsvSource({"3, 1, 2154", "6, 2, 553"})
     void networksThatStickForEverAreFound(int size, int dead, int seedHint) {
-        Conditions conditions =
-                new Conditions(size, 0, dead, 1, Duration.ofSeconds(15), LOSS_PERCENT, 30);
+        Conditions conditions = new Conditions(size, 0, dead, 1, Duration.ofSeconds(15), LOSS_PERCENT, 30);
 
         Violation found =
                 Seeds.firstViolation(
                         SEEDS,
                         seedHint,
                         seed ->
-                                new TimedSimulation(
-                                                seed,
-                                                conditions,
-                                                Defect.OWN_MESSAGES_ONLY_RESENT,
-                                                false)
+                                new TimedSimulation(seed, conditions, Defect.OWN_MESSAGES_ONLY_RESENT, false)
                                         .run(BOUND));
 
         assertThat(found).hasMessageStartingWith("no progress");

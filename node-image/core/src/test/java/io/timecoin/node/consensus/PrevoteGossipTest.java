@@ -34,15 +34,10 @@ class PrevoteGossipTest {
     void aFewLockedVotersTellTheLeaderInEveryResendAndManyTakeTurns(int locked, int sends) {
         lock(locked);
         Optional<ValidBlock> valid =
-                block.map(prevoted ->
-                        new ValidBlock(
-                                0,
-                                prevoted,
-                                List.of(TestNetwork.prevote(context, 0, block, self))));
+                block.map(
+                        prevoted -> new ValidBlock(0, prevoted, List.of(TestNetwork.prevote(context, 0, block, self))));
 
-        assertThat(
-                        IntStream.range(0, TURNS)
-                                .mapToObj(_ -> gossip.resend(self.publicKey(), 1, valid)))
+        assertThat(IntStream.range(0, TURNS).mapToObj(_ -> gossip.resend(self.publicKey(), 1, valid)))
                 .filteredOn(effects -> !effects.isEmpty())
                 .hasSize(sends);
     }
@@ -64,10 +59,7 @@ class PrevoteGossipTest {
     /** Has this node and the leaders after it precommit the block in round 0. */
     private void lock(int voters) {
         for (int i = 0; i < voters; i++) {
-            votes.add(
-                    Verified.trusted(
-                            TestNetwork.precommit(
-                                    context, 0, block, network.leader(context, 3 + i))));
+            votes.add(Verified.trusted(TestNetwork.precommit(context, 0, block, network.leader(context, 3 + i))));
         }
     }
 }

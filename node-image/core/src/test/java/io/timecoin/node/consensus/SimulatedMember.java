@@ -46,13 +46,7 @@ final class SimulatedMember {
     private int built;
     private boolean up;
 
-    SimulatedMember(
-            int index,
-            TestNetwork network,
-            World world,
-            Invariants invariants,
-            Defect defect,
-            int heights) {
+    SimulatedMember(int index, TestNetwork network, World world, Invariants invariants, Defect defect, int heights) {
         this.index = index;
         this.network = network;
         this.world = world;
@@ -84,8 +78,7 @@ final class SimulatedMember {
     }
 
     private HeightContext context(long height) {
-        Hash previous =
-                height == 1 ? TestNetwork.CHAIN : chain.get((int) height - 2).block().hash();
+        Hash previous = height == 1 ? TestNetwork.CHAIN : chain.get((int) height - 2).block().hash();
         return network.context(height, previous);
     }
 
@@ -105,8 +98,7 @@ final class SimulatedMember {
     private static ConsensusRecord read(Bytes bytes) {
         return switch (ConsensusRecord.fromBytes(bytes)) {
             case ConsensusRecord.ReadResult.Restored(ConsensusRecord record) -> record;
-            case ConsensusRecord.ReadResult.Corrupt(String sentence) ->
-                    throw new Violation(sentence);
+            case ConsensusRecord.ReadResult.Corrupt(String sentence) -> throw new Violation(sentence);
         };
     }
 
@@ -139,9 +131,7 @@ final class SimulatedMember {
         switch (packet) {
             case Packet.Said(MemberMessage message) -> receive(from, message);
             case Packet.WantBlock(long height, Hash hash) ->
-                    find(height, hash)
-                            .ifPresent(
-                                    block -> world.send(index, from, new Packet.GiveBlock(block)));
+                    find(height, hash).ifPresent(block -> world.send(index, from, new Packet.GiveBlock(block)));
             case Packet.GiveBlock(Block block) -> {
                 if (block.height() == height()) {
                     step(new ConsensusEvent.BlockFetched(block));
@@ -152,8 +142,7 @@ final class SimulatedMember {
 
     private Optional<Block> find(long height, Hash hash) {
         return height < height()
-                ? Optional.of(chain.get((int) height - 1).block())
-                        .filter(block -> block.hash().equals(hash))
+                ? Optional.of(chain.get((int) height - 1).block()).filter(block -> block.hash().equals(hash))
                 : current.flatMap(consensus -> consensus.block(hash));
     }
 
@@ -170,8 +159,7 @@ final class SimulatedMember {
     private void answerOld(int from, MemberMessage message) {
         boolean isLast = message.height() == height() - 1;
         if (isLast && last.isPresent()) {
-            verified(context(message.height()), message)
-                    .ifPresent(event -> perform(last.get().step(event)));
+            verified(context(message.height()), message).ifPresent(event -> perform(last.get().step(event)));
         } else if (!(message instanceof CommitCertificate)) {
             CommitCertificate certificate = chain.get((int) message.height() - 1).certificate();
             world.send(index, from, new Packet.Said(certificate));
@@ -182,8 +170,7 @@ final class SimulatedMember {
         ConsensusVerifier verifier = new ConsensusVerifier(context, network.signatures);
         return switch (message) {
             case Vote vote -> {
-                Optional<ConsensusEvent> event =
-                        event(verifier.verify(vote), ConsensusEvent.VoteReceived::new);
+                Optional<ConsensusEvent> event = event(verifier.verify(vote), ConsensusEvent.VoteReceived::new);
                 event.ifPresent(_ -> count(vote));
                 yield event;
             }
@@ -198,8 +185,7 @@ final class SimulatedMember {
 
     private void count(Vote vote) {
         if (defect == Defect.QUORUM_OF_HALF) {
-            half.completed(vote)
-                    .forEach(other -> world.answer(this, new ConsensusEvent.VoteReceived(other)));
+            half.completed(vote).forEach(other -> world.answer(this, new ConsensusEvent.VoteReceived(other)));
         }
     }
 
@@ -212,8 +198,7 @@ final class SimulatedMember {
         return passes ? new Verification.Ok<>(Verified.trusted(proposal)) : verification;
     }
 
-    private static <T> Optional<ConsensusEvent> event(
-            Verification<T> verification, Function<T, ConsensusEvent> event) {
+    private static <T> Optional<ConsensusEvent> event(Verification<T> verification, Function<T, ConsensusEvent> event) {
         return switch (verification) {
             case Verification.Ok<T>(T value) -> Optional.of(event.apply(value));
             case Verification.Refused<T> _ -> Optional.empty();
@@ -222,8 +207,7 @@ final class SimulatedMember {
 
     void timedOut(ConsensusTimeout timeout) {
         Optional<HeightConsensus> owner = timeout.height() == height() ? current : last;
-        owner.ifPresent(
-                consensus -> perform(consensus.step(new ConsensusEvent.TimeoutFired(timeout))));
+        owner.ifPresent(consensus -> perform(consensus.step(new ConsensusEvent.TimeoutFired(timeout))));
     }
 
     void step(ConsensusEvent event) {
@@ -256,22 +240,15 @@ final class SimulatedMember {
                     world.send(index, network.indexOf(to), new Packet.Said(message));
                 }
             }
-            case ConsensusEffect.Arm(ConsensusTimeout timeout, var after) ->
-                    world.arm(this, timeout, after);
+            case ConsensusEffect.Arm(ConsensusTimeout timeout, var after) -> world.arm(this, timeout, after);
             case ConsensusEffect.BuildBlock(int round) ->
                     world.answer(this, new ConsensusEvent.BlockBuilt(build(round)));
             case ConsensusEffect.CheckBlock(Block block) ->
-                    world.answer(
-                            this,
-                            new ConsensusEvent.BlockChecked(block, TestNetwork.validity(block)));
+                    world.answer(this, new ConsensusEvent.BlockChecked(block, TestNetwork.validity(block)));
             case ConsensusEffect.RequestBlock(Hash block, List<PublicKey> from) ->
-                    from.forEach(voter ->
-                            world.send(
-                                    index,
-                                    network.indexOf(voter),
-                                    new Packet.WantBlock(height(), block)));
-            case ConsensusEffect.Decided(Block block, CommitCertificate certificate) ->
-                    commit(block, certificate);
+                    from.forEach(
+                            voter -> world.send(index, network.indexOf(voter), new Packet.WantBlock(height(), block)));
+            case ConsensusEffect.Decided(Block block, CommitCertificate certificate) -> commit(block, certificate);
             case ConsensusEffect.CertificateExtended(CommitCertificate certificate) ->
                     invariants.decided(
                             context(certificate.height()),
@@ -284,9 +261,7 @@ final class SimulatedMember {
 
     private Block build(int round) {
         built++;
-        return TestNetwork.block(
-                context(),
-                "by %d in round %d, start %d, %d".formatted(index, round, starts, built));
+        return TestNetwork.block(context(), "by %d in round %d, start %d, %d".formatted(index, round, starts, built));
     }
 
     private void broadcast(MemberMessage message) {

@@ -104,26 +104,15 @@ final class TestNetwork {
     }
 
     static Vote prevote(HeightContext context, int round, Optional<Block> block, Signer signer) {
-        return vote(
-                context,
-                round,
-                VoteStep.PREVOTE,
-                new VoteTarget(block.map(Block::hash), Hash.ZERO),
-                signer);
+        return vote(context, round, VoteStep.PREVOTE, new VoteTarget(block.map(Block::hash), Hash.ZERO), signer);
     }
 
     static Vote precommit(HeightContext context, int round, Optional<Block> block, Signer signer) {
         Hash utxo = block.map(TestNetwork::utxo).orElse(Hash.ZERO);
-        return vote(
-                context,
-                round,
-                VoteStep.PRECOMMIT,
-                new VoteTarget(block.map(Block::hash), utxo),
-                signer);
+        return vote(context, round, VoteStep.PRECOMMIT, new VoteTarget(block.map(Block::hash), utxo), signer);
     }
 
-    static Vote vote(
-            HeightContext context, int round, VoteStep phase, VoteTarget choice, Signer signer) {
+    static Vote vote(HeightContext context, int round, VoteStep phase, VoteTarget choice, Signer signer) {
         return new Vote(
                 context.height(),
                 round,
@@ -133,12 +122,7 @@ final class TestNetwork {
                 signer.publicKey(),
                 signer.sign(
                         SignedBytes.vote(
-                                context.chainId(),
-                                context.height(),
-                                round,
-                                phase,
-                                choice.block(),
-                                choice.utxo())));
+                                context.chainId(), context.height(), round, phase, choice.block(), choice.utxo())));
     }
 
     static Proposal proposal(
@@ -155,14 +139,11 @@ final class TestNetwork {
                 validRound,
                 justification,
                 signer.publicKey(),
-                signer.sign(
-                        SignedBytes.proposal(
-                                context.chainId(), context.height(), round, block, validRound)));
+                signer.sign(SignedBytes.proposal(context.chainId(), context.height(), round, block, validRound)));
     }
 
     /** The round leader's proposal of a new block. */
     Proposal proposal(HeightContext context, int round, Block block) {
-        return proposal(
-                context, round, block, OptionalInt.empty(), List.of(), leader(context, round));
+        return proposal(context, round, block, OptionalInt.empty(), List.of(), leader(context, round));
     }
 }

@@ -27,14 +27,7 @@ final class TimedSimulation implements World {
      * @param lossPercent message loss during the storm
      * @param linkMillis maximum latency after the storm; the minimum is a third of it
      */
-    record Conditions(
-            int size,
-            int faulty,
-            int dead,
-            int heights,
-            Duration storm,
-            int lossPercent,
-            int linkMillis) {}
+    record Conditions(int size, int faulty, int dead, int heights, Duration storm, int lossPercent, int linkMillis) {}
 
     private static final int LIE_EVERY_MILLIS = 40;
     private static final int LONGEST_LATENCY_MILLIS = 1_500;
@@ -63,9 +56,7 @@ final class TimedSimulation implements World {
             if ((index + shift) % conditions.size() < conditions.faulty()) {
                 liars.add(new ByzantineMember(index, network, invariants, random.split()));
             } else {
-                honest.add(
-                        new SimulatedMember(
-                                index, network, this, invariants, defect, conditions.heights()));
+                honest.add(new SimulatedMember(index, network, this, invariants, defect, conditions.heights()));
             }
         }
     }
@@ -77,8 +68,7 @@ final class TimedSimulation implements World {
     /** Returns the milliseconds from the end of the storm until every running member has decided all heights. */
     long run(Duration bound) {
         long stormEnds = conditions.storm().toMillis();
-        honest.forEach(
-                member -> after(random.nextInt(LONGEST_SKEW_MILLIS), () -> startUnlessUp(member)));
+        honest.forEach(member -> after(random.nextInt(LONGEST_SKEW_MILLIS), () -> startUnlessUp(member)));
         if (stormEnds > 0) {
             after(0, this::partition);
             after(0, this::crashSomeone);
@@ -97,8 +87,7 @@ final class TimedSimulation implements World {
     }
 
     private boolean isFinished() {
-        return calm
-                && honest.stream().filter(SimulatedMember::isUp).allMatch(SimulatedMember::isDone);
+        return calm && honest.stream().filter(SimulatedMember::isUp).allMatch(SimulatedMember::isDone);
     }
 
     private void endStorm() {
@@ -154,8 +143,7 @@ final class TimedSimulation implements World {
     @Override
     public void send(int from, int to, Packet packet) {
         liars.forEach(liar -> liar.overhear(packet));
-        boolean lost =
-                !calm && (side[from] != side[to] || random.nextInt(100) < conditions.lossPercent());
+        boolean lost = !calm && (side[from] != side[to] || random.nextInt(100) < conditions.lossPercent());
         int copies = lost ? 0 : !calm && random.nextInt(20) == 0 ? 2 : 1;
         for (int copy = 0; copy < copies; copy++) {
             after(latency(), () -> deliver(from, to, packet));
@@ -209,8 +197,7 @@ final class TimedSimulation implements World {
     @Override
     public void observe(int member, ConsensusEffect effect) {
         if (digesting) {
-            digest =
-                    Sha256.hash(digest.bytes(), Bytes.utf8(millis() + " " + member + " " + effect));
+            digest = Sha256.hash(digest.bytes(), Bytes.utf8(millis() + " " + member + " " + effect));
         }
     }
 

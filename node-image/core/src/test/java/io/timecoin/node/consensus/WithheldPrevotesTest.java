@@ -24,8 +24,7 @@ class WithheldPrevotesTest extends OneHeight {
 
         List<ConsensusEffect> effects = timeout(node, 0, Kind.RESEND);
 
-        assertThat(sentTo(third, effects))
-                .contains(TestNetwork.prevote(context, 1, Optional.of(block), leader));
+        assertThat(sentTo(third, effects)).contains(TestNetwork.prevote(context, 1, Optional.of(block), leader));
         assertThat(sentTo(leader, effects)).isNotEmpty();
         assertThat(sentTo(second, effects)).isEmpty();
     }
@@ -38,8 +37,7 @@ class WithheldPrevotesTest extends OneHeight {
 
         List<ConsensusEffect> effects = prevote(node, 1, Optional.of(block), leader);
 
-        assertThat(votes(effects))
-                .containsExactly(TestNetwork.precommit(context, 1, Optional.of(block), fourth));
+        assertThat(votes(effects)).containsExactly(TestNetwork.precommit(context, 1, Optional.of(block), fourth));
         assertThat(evidence(effects)).hasSize(1);
     }
 
@@ -86,8 +84,7 @@ class WithheldPrevotesTest extends OneHeight {
         assertThat(sentTo(third, effects))
                 .hasSize(3)
                 .contains(TestNetwork.prevote(context, 0, Optional.of(block), fourth));
-        assertThat(List.of(leader, second, fourth))
-                .allMatch(voter -> sentTo(voter, effects).isEmpty());
+        assertThat(List.of(leader, second, fourth)).allMatch(voter -> sentTo(voter, effects).isEmpty());
     }
 
     @Test
@@ -126,8 +123,7 @@ class WithheldPrevotesTest extends OneHeight {
 
         List<ConsensusEffect> effects = propose(node, 1, other);
 
-        assertThat(votes(effects))
-                .containsExactly(TestNetwork.prevote(context, 1, Optional.of(other), third));
+        assertThat(votes(effects)).containsExactly(TestNetwork.prevote(context, 1, Optional.of(other), third));
         assertThat(persisted(effects).locked()).isEmpty();
     }
 
@@ -141,9 +137,7 @@ class WithheldPrevotesTest extends OneHeight {
             fetch(node, round == 0 ? block : other);
         }
 
-        assertThat(proposals(nextRoundOnNil(node, 2)))
-                .extracting(Proposal::block)
-                .containsExactly(other);
+        assertThat(proposals(nextRoundOnNil(node, 2))).extracting(Proposal::block).containsExactly(other);
     }
 
     @Test
@@ -152,9 +146,7 @@ class WithheldPrevotesTest extends OneHeight {
         skipTo(node, 2);
         quorumFor(node, 1, other);
 
-        assertThat(proposals(nextRoundOnNil(node, 2)))
-                .extracting(Proposal::block)
-                .containsExactly(block);
+        assertThat(proposals(nextRoundOnNil(node, 2))).extracting(Proposal::block).containsExactly(block);
     }
 
     @Test
@@ -173,8 +165,7 @@ class WithheldPrevotesTest extends OneHeight {
         HeightConsensus node = opened(fourth);
         skipTo(node, 1);
 
-        assertThat(quorumFor(node, 0, block))
-                .doesNotHaveAnyElementsOfTypes(ConsensusEffect.RequestBlock.class);
+        assertThat(quorumFor(node, 0, block)).doesNotHaveAnyElementsOfTypes(ConsensusEffect.RequestBlock.class);
     }
 
     private void skipTo(HeightConsensus node, int round) {

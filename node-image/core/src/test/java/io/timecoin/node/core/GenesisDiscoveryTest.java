@@ -37,8 +37,7 @@ class GenesisDiscoveryTest {
 
     private final Ed25519 signatures = new Ed25519();
     private final GenesisDiscovery search =
-            new GenesisDiscovery(
-                    PeerSettings.defaults(), node(1, GENESIS.hash(), List.of()), signatures);
+            new GenesisDiscovery(PeerSettings.defaults(), node(1, GENESIS.hash(), List.of()), signatures);
 
     private LocalNode node(int seed, Hash genesis, List<String> capabilities) {
         byte[] key = new byte[Ed25519.SEED_LENGTH];
@@ -58,14 +57,8 @@ class GenesisDiscoveryTest {
     private List<NodeEffect> connect(List<String> capabilities) {
         DialerMessages peer = new DialerMessages(node(2, GENESIS.hash(), capabilities), signatures);
         Bytes nonce = Bytes.of(new byte[32]);
-        step(
-                new PeerEvent.ConnectionOpened(
-                        PEER, Direction.INBOUND, PeerAddress.parse("192.0.2.1:5000"), nonce));
-        Ack answer =
-                sent(receive(peer.opening(nonce))).stream()
-                        .map(Ack.class::cast)
-                        .findFirst()
-                        .orElseThrow();
+        step(new PeerEvent.ConnectionOpened(PEER, Direction.INBOUND, PeerAddress.parse("192.0.2.1:5000"), nonce));
+        Ack answer = sent(receive(peer.opening(nonce))).stream().map(Ack.class::cast).findFirst().orElseThrow();
         return receive(peer.proof(nonce, answer.node().orElseThrow()));
     }
 
@@ -103,10 +96,7 @@ class GenesisDiscoveryTest {
     @ValueSource(strings = {"", "{}", "another network"})
     void nothingElseIsTaken(String told) {
         connect(List.of(Capability.GENESIS));
-        String settings =
-                told.equals("another network")
-                        ? GENESIS.toJson().replace(GENESIS.network(), told)
-                        : told;
+        String settings = told.equals("another network") ? GENESIS.toJson().replace(GENESIS.network(), told) : told;
 
         List<NodeEffect> effects = receive(GenesisText.of(settings));
 

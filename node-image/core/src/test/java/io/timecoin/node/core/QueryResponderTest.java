@@ -21,17 +21,11 @@ class QueryResponderTest {
     void certificatesCountTowardsTheSizeOfAnAnswer() {
         Signer voter = new StubSignatures().signer("voter");
         CommitSignature signature = new CommitSignature(voter.publicKey(), voter.sign(Bytes.EMPTY));
-        Block empty =
-                new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
+        Block empty = new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
         CertifiedBlock block =
                 new CertifiedBlock(
                         empty,
-                        new CommitCertificate(
-                                1,
-                                0,
-                                empty.hash(),
-                                Hash.ZERO,
-                                Collections.nCopies(1_000, signature)));
+                        new CommitCertificate(1, 0, empty.hash(), Hash.ZERO, Collections.nCopies(1_000, signature)));
 
         assertThat(QueryResponder.asManyAsFit(_ -> Optional.of(block), 1, 101, false))
                 .as("96 kB each, of 3 MB")

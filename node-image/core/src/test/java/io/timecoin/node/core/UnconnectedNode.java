@@ -64,16 +64,15 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A test fixture with the parts of a node that judge messages and blocks, at height 0 and without peers. Voter set 0 had the keys 0 to 3,
- * the current set 1 has the keys 3 to 6, and the node has key 3.
+ * A test fixture with the parts of a node that judge messages and blocks, at height 0 and without peers. Voter set 0
+ * had the keys 0 to 3, the current set 1 has the keys 3 to 6, and the node has key 3.
  */
 public final class UnconnectedNode {
     private static final long COIN = 100_000_000;
 
     private final StubSignatures keys = new StubSignatures();
     private final Signer owner = keys.signer("owner");
-    private final Bytes script =
-            Bytes.utf8(Address.of(owner.publicKey(), NetworkType.TESTNET).toString());
+    private final Bytes script = Bytes.utf8(Address.of(owner.publicKey(), NetworkType.TESTNET).toString());
 
     public final Step<NodeEffect> step = new Step<>();
     public final LocalChain chain;
@@ -85,7 +84,9 @@ public final class UnconnectedNode {
         this(true);
     }
 
-    /** @param knowsEndedSet whether the chain still retains the voters of set 0 */
+    /**
+     * @param knowsEndedSet whether the chain still retains the voters of set 0
+     */
     public UnconnectedNode(boolean knowsEndedSet) {
         List<MemberSet> earlier = knowsEndedSet ? List.of(voters(0)) : List.of();
         Genesis genesis =
@@ -136,10 +137,8 @@ public final class UnconnectedNode {
                         step);
         finality.recheck(Standing.CURRENT);
         PresenceTracker presence = new PresenceTracker(own, chain, peers, step);
-        MemberNotices notices =
-                new MemberNotices(key(3), keys, chain, peers, relay, presence, step);
-        HeartbeatDriver heartbeats =
-                new HeartbeatDriver(settings, keys, chain, peers, relay, activity, step);
+        MemberNotices notices = new MemberNotices(key(3), keys, chain, peers, relay, presence, step);
+        HeartbeatDriver heartbeats = new HeartbeatDriver(settings, keys, chain, peers, relay, activity, step);
         SeatMonitor seats =
                 new SeatMonitor(
                         settings,
@@ -154,23 +153,14 @@ public final class UnconnectedNode {
         rules = new RulesDriver(settings, chain, peers, seats, notices, step);
         ConsensusPeers voters = new ConsensusPeers(own, chain, peers, step);
         ConsensusDriver driver =
-                new ConsensusDriver(
-                        settings, chain, finality, rules, found, voters, activity, budget, step);
+                new ConsensusDriver(settings, chain, finality, rules, found, voters, activity, budget, step);
         router = new ConsensusRouter(own, keys, chain, driver, voters, relay, step);
     }
 
     /** Returns the default settings of a node with this key. */
     public static NodeSettings settings(Genesis genesis, Signer key) {
         LocalNode local =
-                new LocalNode(
-                        key,
-                        "node",
-                        "1.0.0",
-                        "Testnet",
-                        genesis.hash(),
-                        0,
-                        List.of(),
-                        Optional.empty());
+                new LocalNode(key, "node", "1.0.0", "Testnet", genesis.hash(), 0, List.of(), Optional.empty());
         return new NodeSettings(
                 genesis,
                 local,
@@ -212,8 +202,7 @@ public final class UnconnectedNode {
     /** Delivers the payment and the approvals of these keys for the current set. */
     public void approve(Transaction payment, int... voters) {
         finality.submitted(0, payment);
-        IntStream.of(voters)
-                .forEach(voter -> receive(FinalityWire.toWire(approval(payment, 1, voter))));
+        IntStream.of(voters).forEach(voter -> receive(FinalityWire.toWire(approval(payment, 1, voter))));
     }
 
     private Optional<Utxo> coin(OutPoint outpoint) {
@@ -235,9 +224,6 @@ public final class UnconnectedNode {
 
     /** Returns another spend of the payment's coin. */
     public Transaction conflictingWith(Transaction payment) {
-        return SpendProof.sign(
-                chain.chainId(),
-                new Transaction(1, payment.inputs(), payment.outputs(), 0, 1),
-                owner);
+        return SpendProof.sign(chain.chainId(), new Transaction(1, payment.inputs(), payment.outputs(), 0, 1), owner);
     }
 }

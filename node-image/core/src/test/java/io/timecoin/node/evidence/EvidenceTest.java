@@ -51,8 +51,7 @@ class EvidenceTest {
     private static ApprovedSpend spend(int time) {
         Transaction transaction = new Transaction(1, List.of(), List.of(), 0, time);
         Approval approval = new Approval(KEY, SIGNATURE, new MerklePath(List.of()));
-        return new ApprovedSpend(
-                transaction, new FinalityCertificate(transaction.txid(), 4, List.of(approval)));
+        return new ApprovedSpend(transaction, new FinalityCertificate(transaction.txid(), 4, List.of(approval)));
     }
 
     @ParameterizedTest
@@ -66,7 +65,6 @@ class EvidenceTest {
     void isRefusedWithMoreThanWasWritten(Evidence evidence) {
         Bytes image = evidence.toBytes().concat(Bytes.of((byte) 0));
 
-        assertThatExceptionOfType(BincodeException.class)
-                .isThrownBy(() -> Evidence.fromBytes(image));
+        assertThatExceptionOfType(BincodeException.class).isThrownBy(() -> Evidence.fromBytes(image));
     }
 }

@@ -40,8 +40,7 @@ class AdmissionTest extends ScriptedVoters {
 
         assertThat(refusal(conflicting)).isEqualTo(SubmissionOutcome.Reason.CONFLICT);
         assertThat(mempool()).containsExactly(payment);
-        assertThat(node.state(payment.spends().getFirst()))
-                .containsInstanceOf(UtxoState.SpentPending.class);
+        assertThat(node.state(payment.spends().getFirst())).containsInstanceOf(UtxoState.SpentPending.class);
     }
 
     @Test
@@ -64,8 +63,7 @@ class AdmissionTest extends ScriptedVoters {
         resendAfter(Duration.ofHours(1));
 
         assertThat(mempool()).containsExactly(payment);
-        assertThat(node.state(payment.spends().getFirst()))
-                .containsInstanceOf(UtxoState.SpentFinalized.class);
+        assertThat(node.state(payment.spends().getFirst())).containsInstanceOf(UtxoState.SpentFinalized.class);
     }
 
     @Test
@@ -125,8 +123,7 @@ class AdmissionTest extends ScriptedVoters {
 
         approveAtOthers(payment, 2);
 
-        assertThat(approvedAfter(spendOf(payment, -1), spendOf(payment, 1)))
-                .containsExactly(child.txid());
+        assertThat(approvedAfter(spendOf(payment, -1), spendOf(payment, 1))).containsExactly(child.txid());
     }
 
     @Test
@@ -189,8 +186,6 @@ class AdmissionTest extends ScriptedVoters {
 
     private SubmissionOutcome.Reason refusal(Transaction refused) {
         List<FinalityEffect> effects = take(new FinalityEvent.Submitted(0, refused));
-        return ((SubmissionOutcome.Refused)
-                        only(FinalityEffect.Answer.class, effects).getFirst().outcome())
-                .reason();
+        return ((SubmissionOutcome.Refused) only(FinalityEffect.Answer.class, effects).getFirst().outcome()).reason();
     }
 }

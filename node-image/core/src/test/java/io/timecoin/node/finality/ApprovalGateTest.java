@@ -18,21 +18,16 @@ class ApprovalGateTest extends ScriptedVoters {
 
     static Stream<Arguments> keyStates() {
         return Stream.of(
-                Arguments.of(
-                        ApprovalObstacle.HALTED, new KeyState(true, false, false, false, true)),
-                Arguments.of(
-                        ApprovalObstacle.RECOVERY, new KeyState(false, true, false, false, true)),
-                Arguments.of(
-                        ApprovalObstacle.BEHIND, new KeyState(false, false, true, false, true)),
-                Arguments.of(
-                        ApprovalObstacle.SYNCING, new KeyState(false, false, false, true, true)),
+                Arguments.of(ApprovalObstacle.HALTED, new KeyState(true, false, false, false, true)),
+                Arguments.of(ApprovalObstacle.RECOVERY, new KeyState(false, true, false, false, true)),
+                Arguments.of(ApprovalObstacle.BEHIND, new KeyState(false, false, true, false, true)),
+                Arguments.of(ApprovalObstacle.SYNCING, new KeyState(false, false, false, true, true)),
                 Arguments.of(ApprovalObstacle.STORE_INCOMPLETE, KeyState.caughtUp(false)));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("keyStates")
-    void anObstacleOfTheKeyStopsApprovalsRepeatsAndReports(
-            ApprovalObstacle obstacle, KeyState key) {
+    void anObstacleOfTheKeyStopsApprovalsRepeatsAndReports(ApprovalObstacle obstacle, KeyState key) {
         handOver(List.of());
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
         assertThat(node.reportOf(0)).isNotEmpty();
@@ -50,8 +45,7 @@ class ApprovalGateTest extends ScriptedVoters {
         world.beginSet(List.of(1, 2, 3));
         take(world.commit(NOW));
 
-        assertThat(node.obstacles())
-                .containsExactly(ApprovalObstacle.NOT_A_VOTER, ApprovalObstacle.HANDOVER);
+        assertThat(node.obstacles()).containsExactly(ApprovalObstacle.NOT_A_VOTER, ApprovalObstacle.HANDOVER);
         assertThat(approvedAfter(payment)).isEmpty();
         assertThat(node.reportOf(0)).isNotEmpty();
     }

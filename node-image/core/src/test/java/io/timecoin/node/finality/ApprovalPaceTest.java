@@ -32,8 +32,7 @@ class ApprovalPaceTest {
         approvalsAtOnce(new FinalityEvent.Submitted(1, world.payment()));
 
         List<FinalityEffect> later =
-                finality.step(
-                        new FinalityEvent.TimerFired(FinalityTimer.RESEND), now.plusSeconds(30));
+                finality.step(new FinalityEvent.TimerFired(FinalityTimer.RESEND), now.plusSeconds(30));
 
         assertThat(later).hasAtLeastOneElementOfType(FinalityEffect.Approve.class);
     }
@@ -44,8 +43,7 @@ class ApprovalPaceTest {
 
         assertThat(approvesAfter(submit(payments.get(0), now))).contains(Duration.ZERO);
         finality.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), now);
-        assertThat(approvesAfter(submit(payments.get(1), now.plusMillis(1))))
-                .contains(Duration.ofMillis(4));
+        assertThat(approvesAfter(submit(payments.get(1), now.plusMillis(1)))).contains(Duration.ofMillis(4));
         assertThat(approvesAfter(submit(payments.get(2), now.plusMillis(2)))).isEmpty();
     }
 

@@ -34,8 +34,7 @@ class BackPressureTest {
     @Test
     void clientsHearThatTheNetworkIsBusyUntilABlockHasMadeRoom() {
         assertThat(answer(next)).isInstanceOf(SubmissionOutcome.Refused.class);
-        assertThat(((SubmissionOutcome.Refused) answer(next)).reason())
-                .isEqualTo(SubmissionOutcome.Reason.BUSY);
+        assertThat(((SubmissionOutcome.Refused) answer(next)).reason()).isEqualTo(SubmissionOutcome.Reason.BUSY);
 
         commitFirst();
 
@@ -50,8 +49,7 @@ class BackPressureTest {
     }
 
     private boolean approvesSoon(FinalityEffect effect) {
-        return effect instanceof FinalityEffect.Arm(FinalityTimer timer, var _)
-                && timer == FinalityTimer.APPROVE;
+        return effect instanceof FinalityEffect.Arm(FinalityTimer timer, var _) && timer == FinalityTimer.APPROVE;
     }
 
     private SubmissionOutcome answer(Transaction transaction) {
@@ -64,11 +62,7 @@ class BackPressureTest {
 
     private List<FinalityEffect> commitFirst() {
         Transaction coinbase = new Transaction(1, List.of(), List.of(), 0, 0);
-        Block block =
-                new Block(
-                        new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0),
-                        List.of(coinbase, first),
-                        List.of());
+        Block block = new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(coinbase, first), List.of());
         world.create(first);
         return step(new FinalityEvent.Committed(block));
     }

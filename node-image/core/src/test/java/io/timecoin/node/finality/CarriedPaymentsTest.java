@@ -434,9 +434,6 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     private List<Transaction> finalPayments() {
-        return node.contents().pending().stream()
-                .filter(PendingView::isFinal)
-                .map(PendingView::transaction)
-                .toList();
+        return node.contents().pending().stream().filter(PendingView::isFinal).map(PendingView::transaction).toList();
     }
 }

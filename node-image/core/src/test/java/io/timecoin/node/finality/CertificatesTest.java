@@ -50,8 +50,7 @@ class CertificatesTest extends ScriptedVoters {
         approveAtOthers(payment, 4);
 
         assertThat(node.finalized()).isOne();
-        assertThat(world.disk.certificate(payment.txid()).map(FinalityCertificate::set))
-                .contains(1L);
+        assertThat(world.disk.certificate(payment.txid()).map(FinalityCertificate::set)).contains(1L);
     }
 
     @ParameterizedTest(name = "the payment arrives in the old set: {0}")
@@ -93,8 +92,7 @@ class CertificatesTest extends ScriptedVoters {
 
         assertThat(node.isCertified(payment.txid())).isFalse();
         assertThat(includable()).isEmpty();
-        assertThat(node.contents().pending(payment.txid()).map(PendingView::isFinal))
-                .contains(true);
+        assertThat(node.contents().pending(payment.txid()).map(PendingView::isFinal)).contains(true);
     }
 
     @Test
@@ -124,9 +122,7 @@ class CertificatesTest extends ScriptedVoters {
     void aCertificateOfTheCurrentSetCountsAfterARestart() {
         show(payment, 0);
 
-        assertThat(restart())
-                .doesNotHaveAnyElementsOfTypes(
-                        FinalityEffect.Lock.class, FinalityEffect.Keep.class);
+        assertThat(restart()).doesNotHaveAnyElementsOfTypes(FinalityEffect.Lock.class, FinalityEffect.Keep.class);
 
         assertThat(includable()).containsExactly(payment);
     }
@@ -136,9 +132,7 @@ class CertificatesTest extends ScriptedVoters {
         Transaction conflicting = world.secondPayment();
         gossip(payment);
 
-        take(
-                new FinalityEvent.Certified(
-                        world.certificate(invented(0, 1), 0), Optional.of(conflicting)));
+        take(new FinalityEvent.Certified(world.certificate(invented(0, 1), 0), Optional.of(conflicting)));
 
         assertThat(mempool()).containsExactly(payment);
     }
@@ -182,8 +176,7 @@ class CertificatesTest extends ScriptedVoters {
         show(payment, 1);
         show(confirmed, 1);
 
-        assertThat(world.disk.certificates().values())
-                .containsExactly(world.certificate(payment, 1));
+        assertThat(world.disk.certificates().values()).containsExactly(world.certificate(payment, 1));
     }
 
     @Test
@@ -193,8 +186,7 @@ class CertificatesTest extends ScriptedVoters {
 
         assertThat(
                         Stream.of(take(RESEND), take(RESEND))
-                                .flatMap(effects ->
-                                        only(FinalityEffect.Ask.class, effects).stream()))
+                                .flatMap(effects -> only(FinalityEffect.Ask.class, effects).stream()))
                 .extracting(FinalityEffect.Ask::from)
                 .containsExactlyInAnyOrder(List.of(world.key(1)), List.of(world.key(2)));
     }
@@ -202,13 +194,9 @@ class CertificatesTest extends ScriptedVoters {
     @Test
     void aPaymentIsRequestedFromItsApproversOnceTheyAreAQuorum() {
         FinalityEffect request =
-                new FinalityEffect.Ask(
-                        List.of(payment.txid()),
-                        Stream.of(1, 2, 3).map(world::key).sorted().toList());
+                new FinalityEffect.Ask(List.of(payment.txid()), Stream.of(1, 2, 3).map(world::key).sorted().toList());
         List<FinalityEvent> approvals =
-                world.approvals(payment, 3).stream()
-                        .<FinalityEvent>map(FinalityEvent.Approved::new)
-                        .toList();
+                world.approvals(payment, 3).stream().<FinalityEvent>map(FinalityEvent.Approved::new).toList();
 
         assertThat(world.tick(node, approvals, NOW)).containsExactly(request);
         assertThat(take(RESEND)).contains(request);
@@ -226,15 +214,12 @@ class CertificatesTest extends ScriptedVoters {
                 .map(FinalityEffect.Notify::notice)
                 .filteredOn(notice -> !(notice instanceof FinalityNotice.OutputChanged))
                 .hasExactlyElementsOfTypes(
-                        FinalityNotice.Dropped.class,
-                        FinalityNotice.Accepted.class,
-                        FinalityNotice.Finalized.class);
+                        FinalityNotice.Dropped.class, FinalityNotice.Accepted.class, FinalityNotice.Finalized.class);
     }
 
     @ParameterizedTest(name = "in the same set: {0}")
     @ValueSource(booleans = {false, true})
-    void aStoredCertificateConvictsItsSignerOfApprovingAConflictingSpendOnlyInTheSameSet(
-            boolean isSameSet) {
+    void aStoredCertificateConvictsItsSignerOfApprovingAConflictingSpendOnlyInTheSameSet(boolean isSameSet) {
         Transaction conflicting = join(world.payments(1).getFirst().spends().getFirst(), payment);
         show(payment, 0);
         if (!isSameSet) {
@@ -246,7 +231,6 @@ class CertificatesTest extends ScriptedVoters {
                 .map(found -> (Evidence.TwoApprovals) found.evidence())
                 .hasSize(isSameSet ? 1 : 0)
                 .allMatch(evidence ->
-                        evidence.signer().equals(world.key(2))
-                                && payment.spends().contains(evidence.output()));
+                        evidence.signer().equals(world.key(2)) && payment.spends().contains(evidence.output()));
     }
 }

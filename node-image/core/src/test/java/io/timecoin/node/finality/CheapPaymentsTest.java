@@ -68,8 +68,7 @@ class CheapPaymentsTest extends ScriptedPayers {
 
         assertThat(take(world.commit(now, ahead)))
                 .anyMatch(effect ->
-                        effect instanceof FinalityEffect.Arm(FinalityTimer timer, _)
-                                && timer == FinalityTimer.APPROVE);
+                        effect instanceof FinalityEffect.Arm(FinalityTimer timer, _) && timer == FinalityTimer.APPROVE);
         assertThat(approved()).containsExactly(waiting.txid());
     }
 
@@ -108,9 +107,7 @@ class CheapPaymentsTest extends ScriptedPayers {
 
         handOver(reported);
 
-        assertThat(approved())
-                .containsExactlyInAnyOrderElementsOf(
-                        reported.stream().map(Transaction::txid).toList());
+        assertThat(approved()).containsExactlyInAnyOrderElementsOf(reported.stream().map(Transaction::txid).toList());
     }
 
     @Test
@@ -127,17 +124,13 @@ class CheapPaymentsTest extends ScriptedPayers {
         world.nextSlot = now.plus(Duration.ofHours(1));
         restart();
         assertThat(busy(dust(QUARTER))).as("after a restart").contains(BusyCause.DUST);
-        assertThat(approvedAfter(locked.get(0)))
-                .as("which adds no lock")
-                .containsExactly(locked.get(0).txid());
+        assertThat(approvedAfter(locked.get(0))).as("which adds no lock").containsExactly(locked.get(0).txid());
 
         approveAtOthers(locked.get(0), 2);
         assertThat(approvedAfter(dust(MEGABYTE))).as("once one is final").hasSize(1);
         tick(Duration.ofSeconds(10));
         assertThat(busy(dust(QUARTER))).contains(BusyCause.DUST);
         take(world.commit(now, world.signed(locked.get(1).spends(), 1, Fees.MINIMUM)));
-        assertThat(approvedAfter(dust(QUARTER)))
-                .as("once a block has spent the coin of one")
-                .hasSize(1);
+        assertThat(approvedAfter(dust(QUARTER))).as("once a block has spent the coin of one").hasSize(1);
     }
 }

@@ -6,7 +6,9 @@ enum Course {
     STEADY,
     /** Masternodes join and leave, one per block. */
     CHANGING,
-    /** The set grows from four to seven and back repeatedly. Leavers stop permanently, and the others lose their stores. */
+    /**
+     * The set grows from four to seven and back repeatedly. Leavers stop permanently, and the others lose their stores.
+     */
     REPLACED;
 
     /** Returns the number of nodes that start outside the voter set. */

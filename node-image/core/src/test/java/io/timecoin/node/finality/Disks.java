@@ -14,8 +14,7 @@ final class Disks {
             case FinalityEffect.Adopted(long set) -> disk.adopt(set);
             case FinalityEffect.Keep(var proof) -> disk.certificates().put(proof.txid(), proof);
             case FinalityEffect.KeepReported(var payment) -> disk.saveReported(payment);
-            case FinalityEffect.DeleteReported(var txid, var awaited) ->
-                    disk.deleteReported(txid, awaited);
+            case FinalityEffect.DeleteReported(var txid, var awaited) -> disk.deleteReported(txid, awaited);
             case FinalityEffect.RepairEnded() -> disk.endRepair();
             case FinalityEffect.RepairChecked(boolean same) -> disk.repairChecked(same);
             case FinalityEffect.KeepPayment(var payment) -> disk.savePayment(payment);

@@ -40,8 +40,7 @@ class EvictionTest extends ScriptedPayers {
 
         assertThat(pending()).hasSize(FULL);
         assertThat(holderOfInput(oldest)).contains(oldest.txid());
-        assertThat(approvedAfter(conflictingWith(oldest)))
-                .doesNotContain(conflictingWith(oldest).txid());
+        assertThat(approvedAfter(conflictingWith(oldest))).doesNotContain(conflictingWith(oldest).txid());
         tick(Duration.ofSeconds(10));
         assertThat(node.describeOverload()).isEmpty();
     }
@@ -73,8 +72,7 @@ class EvictionTest extends ScriptedPayers {
 
     @Test
     void aStartLoadsFinalPaymentsBeforeRecentLocks() {
-        IntStream.range(0, 40)
-                .forEach(_ -> world.disk.saveLocks(cheap(MEGABYTE), NOW.getEpochSecond()));
+        IntStream.range(0, 40).forEach(_ -> world.disk.saveLocks(cheap(MEGABYTE), NOW.getEpochSecond()));
         List<Transaction> done = Stream.generate(() -> ordinary(MEGABYTE / 10)).limit(20).toList();
         done.forEach(this::makeFinal);
 

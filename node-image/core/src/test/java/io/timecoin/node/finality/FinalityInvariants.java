@@ -54,9 +54,7 @@ final class FinalityInvariants {
     void approved(ApprovalBatch batch) {
         require(sets.verifier(batch.set()).faultOf(batch).isEmpty(), "approvals that do not hold");
         for (Hash txid : batch.txids()) {
-            approvals
-                    .computeIfAbsent(new Given(batch.set(), txid), _ -> new TreeSet<>())
-                    .add(batch.voter());
+            approvals.computeIfAbsent(new Given(batch.set(), txid), _ -> new TreeSet<>()).add(batch.voter());
             if (mayBeCertified(batch.set(), txid) && transactions.containsKey(txid)) {
                 certified(transactions.get(txid));
             }
@@ -97,9 +95,7 @@ final class FinalityInvariants {
 
     /** Checks a certificate that a node stores. */
     void kept(FinalityCertificate certificate) {
-        require(
-                sets.verifier(certificate.set()).faultOf(certificate).isEmpty(),
-                "a certificate that does not hold");
+        require(sets.verifier(certificate.set()).faultOf(certificate).isEmpty(), "a certificate that does not hold");
         kept.merge(certificate.txid(), certificate.set(), Math::max);
     }
 
@@ -121,9 +117,7 @@ final class FinalityInvariants {
     void settled(Hash last) {
         require(included.contains(last), "payments do not become final any more");
         kept.forEach((txid, set) ->
-                require(
-                        included.contains(txid) || mayBeFrozen(txid, set),
-                        txid + " is certified and in no block"));
+                require(included.contains(txid) || mayBeFrozen(txid, set), txid + " is certified and in no block"));
     }
 
     /** Whether the coin was double-spent at least two sets ago, so that it is unknown which spend was certified. */

@@ -64,11 +64,7 @@ class FinalitySimulationTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aPlantedMistakeIsFound(FinalityDefect defect) {
-        assertThat(
-                        Seeds.firstViolation(
-                                BUDGET,
-                                defect.seedHint(),
-                                seed -> run(seed, defect, defect.course())))
+        assertThat(Seeds.firstViolation(BUDGET, defect.seedHint(), seed -> run(seed, defect, defect.course())))
                 .isNotNull();
     }
 

@@ -75,9 +75,7 @@ final class FinalityWorld {
         this.course = course;
         random = new Random(seed);
         List<Signer> signers =
-                IntStream.range(0, size + course.spare())
-                        .mapToObj(i -> keys.signer("approver " + i))
-                        .toList();
+                IntStream.range(0, size + course.spare()).mapToObj(i -> keys.signer("approver " + i)).toList();
         List<PublicKey> all = signers.stream().map(Signer::publicKey).toList();
         // A masternode that loses its store counts as faulty, and fewer than a third may be.
         int faulty = (size - 1) / 3 - (course == Course.REPLACED ? 1 : 0);
@@ -95,9 +93,7 @@ final class FinalityWorld {
             act();
             if (course == Course.REPLACED && i % REST_EVERY == 0) {
                 rest();
-                List.copyOf(approvers).stream()
-                        .filter(_ -> random.nextBoolean())
-                        .forEach(this::leaveOrLoseStore);
+                List.copyOf(approvers).stream().filter(_ -> random.nextBoolean()).forEach(this::leaveOrLoseStore);
             }
         }
     }
@@ -179,7 +175,9 @@ final class FinalityWorld {
         }
     }
 
-    /** A former voter stops once payments become final without it. A voter loses its store, with or without its locks. */
+    /**
+     * A former voter stops once payments become final without it. A voter loses its store, with or without its locks.
+     */
     private void leaveOrLoseStore(SimulatedApprover one) {
         Membership newest = sets.newest();
         if (newest.set().contains(one.key())) {
@@ -243,9 +241,7 @@ final class FinalityWorld {
                 approvers.stream()
                         .filter(approver -> before.set().contains(approver.key()))
                         .filter(approver ->
-                                isFaulty(approver)
-                                        || (approver.height() == blocks.size()
-                                                && approver.agreesTo(block)))
+                                isFaulty(approver) || (approver.height() == blocks.size() && approver.agreesTo(block)))
                         .count();
         if (agreeing >= before.set().quorum()) {
             blocks.add(block);
@@ -261,9 +257,7 @@ final class FinalityWorld {
         List<Transaction> all = List.copyOf(transactions.values());
         Transaction some = all.get(random.nextInt(all.size()));
         boolean spendable =
-                some.spends().stream()
-                        .allMatch(spend ->
-                                leader.unspent(spend).isPresent() && !spent.contains(spend));
+                some.spends().stream().allMatch(spend -> leader.unspent(spend).isPresent() && !spent.contains(spend));
         return spendable ? List.of(some) : List.of();
     }
 
@@ -272,10 +266,7 @@ final class FinalityWorld {
         all.add(new Transaction(1, List.of(), List.of(), 0, blocks.size()));
         all.addAll(content);
         return new Block(
-                new BlockHeader(
-                        1, blocks.size() + 1L, Hash.ZERO, Hash.ZERO, now.getEpochSecond(), 0),
-                all,
-                List.of());
+                new BlockHeader(1, blocks.size() + 1L, Hash.ZERO, Hash.ZERO, now.getEpochSecond(), 0), all, List.of());
     }
 
     Instant now() {
@@ -294,18 +285,13 @@ final class FinalityWorld {
         }
         return switch (course) {
             case STEADY -> sets.newest();
-            case CHANGING ->
-                    random.nextInt(3) == 0 ? sets.changedBy(any(approvers)) : sets.newest();
+            case CHANGING -> random.nextInt(3) == 0 ? sets.changedBy(any(approvers)) : sets.newest();
             case REPLACED -> {
                 MemberSet set = sets.newest().set();
                 shrinking = set.size() >= MOST || (shrinking && set.size() > FEWEST);
                 List<SimulatedApprover> candidates =
-                        approvers.stream()
-                                .filter(one -> set.contains(one.key()) == shrinking)
-                                .toList();
-                yield candidates.isEmpty() || !arePaymentsFinal()
-                        ? sets.newest()
-                        : sets.changedBy(any(candidates));
+                        approvers.stream().filter(one -> set.contains(one.key()) == shrinking).toList();
+                yield candidates.isEmpty() || !arePaymentsFinal() ? sets.newest() : sets.changedBy(any(candidates));
             }
         };
     }
@@ -323,8 +309,7 @@ final class FinalityWorld {
     void askReports(SimulatedApprover asker, long set) {
         for (SimulatedApprover other : approvers) {
             if (other != asker) {
-                other.reportOf(set)
-                        .forEach(report -> send(asker.key(), new FinalityEvent.Reported(report)));
+                other.reportOf(set).forEach(report -> send(asker.key(), new FinalityEvent.Reported(report)));
             }
         }
     }

@@ -25,8 +25,7 @@ final class HeardReports {
      */
     List<LockReport> understood(LockReport report, List<Signer> everyone, int needed) {
         return switch (defect) {
-            case ONE_WITNESS ->
-                    report.takenOver().isPresent() ? saidByAll(report, everyone) : List.of(report);
+            case ONE_WITNESS -> report.takenOver().isPresent() ? saidByAll(report, everyone) : List.of(report);
             case LEFT_AWAITED -> onceAQuorumIsThere(report, needed);
             case NONE,
                     APPROVES_TWICE,
@@ -41,9 +40,7 @@ final class HeardReports {
     private static List<LockReport> saidByAll(LockReport report, List<Signer> everyone) {
         return everyone.stream()
                 .flatMap(signer ->
-                        LockReport.sign(
-                                FinalityWorld.CHAIN, report.set(), report.txids(), true, signer)
-                                .stream())
+                        LockReport.sign(FinalityWorld.CHAIN, report.set(), report.txids(), true, signer).stream())
                 .toList();
     }
 
@@ -58,8 +55,7 @@ final class HeardReports {
                         report.voter(),
                         report.signature(),
                         Optional.empty());
-        Map<PublicKey, LockReport> ofSet =
-                withheld.computeIfAbsent(report.set(), _ -> new TreeMap<>());
+        Map<PublicKey, LockReport> ofSet = withheld.computeIfAbsent(report.set(), _ -> new TreeMap<>());
         ofSet.put(report.voter(), own);
         return ofSet.size() < needed ? List.of() : List.copyOf(ofSet.values());
     }

@@ -10,7 +10,10 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Masternode 0 had completed the handover to set 1 at height 1, and is repaired. Nobody reports again (finality.md, Keeping the lock handover). */
+/**
+ * Masternode 0 had completed the handover to set 1 at height 1, and is repaired. Nobody reports again (finality.md,
+ * Keeping the lock handover).
+ */
 class KeptHandoverTest extends ScriptedVoters {
     private static final Hash OLD_HEAD = Sha256.hash(Bytes.utf8("old head"));
 
@@ -27,9 +30,7 @@ class KeptHandoverTest extends ScriptedVoters {
         commit(OLD_HEAD);
 
         Transaction other = world.payments(1).getFirst();
-        assertThat(approvedAfter(conflicting, other))
-                .contains(other.txid())
-                .doesNotContain(conflicting.txid());
+        assertThat(approvedAfter(conflicting, other)).contains(other.txid()).doesNotContain(conflicting.txid());
     }
 
     @Test
@@ -136,12 +137,7 @@ class KeptHandoverTest extends ScriptedVoters {
         world.blocks.add(OLD_HEAD);
         world.beginSet(4);
 
-        world.tick(
-                node,
-                List.of(
-                        world.commit(NOW),
-                        new FinalityEvent.Recovered(2, List.of(payment), List.of())),
-                NOW);
+        world.tick(node, List.of(world.commit(NOW), new FinalityEvent.Recovered(2, List.of(payment), List.of())), NOW);
 
         assertThat(node.hasTakenOver()).isTrue();
         assertThat(holderOfInput(payment)).contains(payment.txid());

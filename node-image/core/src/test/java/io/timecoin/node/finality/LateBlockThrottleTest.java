@@ -29,11 +29,7 @@ class LateBlockThrottleTest extends ScriptedPayers {
         "2, 86400000, 350, 10, 10"
     })
     void aSlowPaymentPausesNewOnesIfABlockIsLateAndClosesTheWindowIfItIsTwiceAsLate(
-            int intervalSeconds,
-            long lateMillis,
-            long paymentMillis,
-            int acceptedAtOnce,
-            int acceptedOnceDrained) {
+            int intervalSeconds, long lateMillis, long paymentMillis, int acceptedAtOnce, int acceptedOnceDrained) {
         world.blockInterval = Duration.ofSeconds(intervalSeconds);
         world.nextSlot = now.plusMillis(paymentMillis - lateMillis);
 
@@ -142,9 +138,6 @@ class LateBlockThrottleTest extends ScriptedPayers {
 
     private int acceptedOf(int payments) {
         return (int)
-                Stream.generate(this::ordinary)
-                        .limit(payments)
-                        .filter(payment -> refusal(payment).isEmpty())
-                        .count();
+                Stream.generate(this::ordinary).limit(payments).filter(payment -> refusal(payment).isEmpty()).count();
     }
 }

@@ -43,9 +43,7 @@ class LockConflictsTest extends ScriptedVoters {
         }
 
         assertThat(asked()).containsExactlyInAnyOrder(payment.txid(), conflicting.txid());
-        assertThat(only(FinalityEffect.Ask.class, take(RESEND)))
-                .flatMap(FinalityEffect.Ask::from)
-                .hasSize(5);
+        assertThat(only(FinalityEffect.Ask.class, take(RESEND))).flatMap(FinalityEffect.Ask::from).hasSize(5);
     }
 
     @Test
@@ -158,11 +156,7 @@ class LockConflictsTest extends ScriptedVoters {
     void aCertificateInTheSurvivorsStatementsDecides() {
         changeSet();
 
-        take(
-                new FinalityEvent.Recovered(
-                        1,
-                        List.of(payment, conflicting),
-                        List.of(world.certificate(conflicting, 0))));
+        take(new FinalityEvent.Recovered(1, List.of(payment, conflicting), List.of(world.certificate(conflicting, 0))));
 
         assertThat(approvedAfter()).containsExactly(conflicting.txid());
     }
@@ -173,11 +167,7 @@ class LockConflictsTest extends ScriptedVoters {
         changeSet();
 
         List<FinalityEffect> effects =
-                take(
-                        new FinalityEvent.Recovered(
-                                1,
-                                List.of(conflicting),
-                                List.of(world.certificate(conflicting, 0))));
+                take(new FinalityEvent.Recovered(1, List.of(conflicting), List.of(world.certificate(conflicting, 0))));
 
         assertThat(holderOfInput(conflicting)).contains(conflicting.txid());
         assertThat(effects).doesNotHaveAnyElementsOfTypes(FinalityEffect.LateConflict.class);
@@ -194,7 +184,9 @@ class LockConflictsTest extends ScriptedVoters {
         assertThat(node.newestApprovals()).isEmpty();
     }
 
-    /** A forwarded report also lists what others have locked in the current set, and what a late check could not lock. */
+    /**
+     * A forwarded report also lists what others have locked in the current set, and what a late check could not lock.
+     */
     @ParameterizedTest(name = "certificate of set {0}, before the reports: {1}")
     @CsvSource({"1, true", "0, true", "0, false"})
     void aTakeoverThatARepairRepeatsReplacesNoLock(long set, boolean isEarly) {
@@ -232,7 +224,9 @@ class LockConflictsTest extends ScriptedVoters {
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
     }
 
-    /** The block in which it lost has deleted the payment, but not its other lock, and the repair has undone that block. */
+    /**
+     * The block in which it lost has deleted the payment, but not its other lock, and the repair has undone that block.
+     */
     @Test
     void aReportedPaymentThatStillHoldsALockCountsAsApproved() {
         Transaction winner = world.payments(1).getFirst();
@@ -243,12 +237,7 @@ class LockConflictsTest extends ScriptedVoters {
         repair();
 
         report(1, List.of(loser));
-        report(
-                REPORTER,
-                List.of(
-                        payment,
-                        conflicting,
-                        world.signed(payment.spends(), 1, OneApprover.COIN / 2)));
+        report(REPORTER, List.of(payment, conflicting, world.signed(payment.spends(), 1, OneApprover.COIN / 2)));
 
         assertThat(holderOfInput(payment)).contains(loser.txid());
     }
@@ -322,8 +311,6 @@ class LockConflictsTest extends ScriptedVoters {
     }
 
     private List<Hash> asked() {
-        return only(FinalityEffect.Ask.class, take(RESEND)).stream()
-                .flatMap(ask -> ask.txids().stream())
-                .toList();
+        return only(FinalityEffect.Ask.class, take(RESEND)).stream().flatMap(ask -> ask.txids().stream()).toList();
     }
 }

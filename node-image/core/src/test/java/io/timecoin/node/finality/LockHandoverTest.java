@@ -31,8 +31,7 @@ class LockHandoverTest {
         "0, 2, 1, true",
         "1, 1, 0, false"
     })
-    void approvesAgainOnceItKnowsWhatTheSetBeforeHasLocked(
-            int informed, int uninformed, int left, boolean approves) {
+    void approvesAgainOnceItKnowsWhatTheSetBeforeHasLocked(int informed, int uninformed, int left, boolean approves) {
         world.beginSet(5);
         world.beginSet(4);
         step(world.commit(NOW));
@@ -43,14 +42,9 @@ class LockHandoverTest {
                         .flatMap(this::step)
                         .toList();
         List<FinalityEffect> last =
-                IntStream.range(0, left)
-                        .mapToObj(_ -> world.report(4, 1, true))
-                        .flatMap(this::step)
-                        .toList();
+                IntStream.range(0, left).mapToObj(_ -> world.report(4, 1, true)).flatMap(this::step).toList();
 
-        assertThat(
-                        Stream.concat(effects.stream(), last.stream())
-                                .anyMatch(new FinalityEffect.Adopted(2)::equals))
+        assertThat(Stream.concat(effects.stream(), last.stream()).anyMatch(new FinalityEffect.Adopted(2)::equals))
                 .isEqualTo(approves);
     }
 
@@ -85,9 +79,7 @@ class LockHandoverTest {
         take(world.report(1, 1, false));
         take(world.report(2, 1, false));
 
-        assertThat(world.finality.reportOf(1))
-                .singleElement()
-                .matches(report -> report.takenOver().isPresent());
+        assertThat(world.finality.reportOf(1)).singleElement().matches(report -> report.takenOver().isPresent());
     }
 
     @Test
@@ -126,8 +118,7 @@ class LockHandoverTest {
         restarted.step(new FinalityEvent.Started(), NOW);
         restarted.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), NOW);
 
-        world.approvals(parent, 3)
-                .forEach(batch -> restarted.step(new FinalityEvent.Approved(batch), NOW));
+        world.approvals(parent, 3).forEach(batch -> restarted.step(new FinalityEvent.Approved(batch), NOW));
 
         assertThat(restarted.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), NOW))
                 .filteredOn(FinalityEffect.Approve.class::isInstance)

@@ -33,9 +33,7 @@ class LockReportsTest extends ScriptedVoters {
         List<FinalityEffect> effects = take(world.commit(NOW));
 
         assertThat(effects)
-                .contains(
-                        new FinalityEffect.AskReports(0),
-                        new FinalityEffect.Report(node.reportOf(0).getFirst()));
+                .contains(new FinalityEffect.AskReports(0), new FinalityEffect.Report(node.reportOf(0).getFirst()));
         assertThat(node.reportOf(0)).flatMap(LockReport::txids).containsExactly(payment.txid());
         assertThat(node.reportOf(0).getFirst().takenOver()).isEmpty();
         assertThat(take(RESEND)).contains(new FinalityEffect.AskReports(0));
@@ -132,9 +130,7 @@ class LockReportsTest extends ScriptedVoters {
         changeSet();
         world.report(REPORTER, List.of(payment)).forEach(this::take);
         assertThat(take(RESEND))
-                .contains(
-                        new FinalityEffect.Ask(
-                                List.of(payment.txid()), List.of(world.key(REPORTER))));
+                .contains(new FinalityEffect.Ask(List.of(payment.txid()), List.of(world.key(REPORTER))));
 
         take(world.commit(NOW, payment));
         take(RESEND);
@@ -250,17 +246,11 @@ class LockReportsTest extends ScriptedVoters {
         world.report(REPORTER, large).forEach(this::take);
 
         world.tick(
-                node,
-                large.stream()
-                        .<FinalityEvent>map(next -> new FinalityEvent.Gossiped(next, false))
-                        .toList(),
-                NOW);
+                node, large.stream().<FinalityEvent>map(next -> new FinalityEvent.Gossiped(next, false)).toList(), NOW);
 
         assertThat(world.disk.reportedPayments()).hasSize(4);
         assertThat(take(RESEND))
-                .contains(
-                        new FinalityEffect.Ask(
-                                List.of(large.getLast().txid()), List.of(world.key(REPORTER))));
+                .contains(new FinalityEffect.Ask(List.of(large.getLast().txid()), List.of(world.key(REPORTER))));
     }
 
     @Test

@@ -21,9 +21,7 @@ class LocksTest extends ScriptedVoters {
         gossip(payment);
 
         assertThat(take(APPROVE))
-                .filteredOn(effect ->
-                        effect instanceof FinalityEffect.Lock
-                                || effect instanceof FinalityEffect.Approve)
+                .filteredOn(effect -> effect instanceof FinalityEffect.Lock || effect instanceof FinalityEffect.Approve)
                 .hasExactlyElementsOfTypes(FinalityEffect.Lock.class, FinalityEffect.Approve.class);
         assertThat(resendAfter(Duration.ofSeconds(5)))
                 .hasAtLeastOneElementOfType(FinalityEffect.Approve.class)
@@ -35,10 +33,8 @@ class LocksTest extends ScriptedVoters {
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
         resendAfter(Duration.ofMinutes(11));
 
-        assertThat(node.state(payment.spends().getFirst()))
-                .containsInstanceOf(UtxoState.Locked.class);
-        assertThat(node.contents().known(payment.txid()).map(MempoolView.Known::transaction))
-                .contains(payment);
+        assertThat(node.state(payment.spends().getFirst())).containsInstanceOf(UtxoState.Locked.class);
+        assertThat(node.contents().known(payment.txid()).map(MempoolView.Known::transaction)).contains(payment);
         assertThat(approvedAfter(conflicting)).isEmpty();
         assertThat(mempool()).containsExactly(conflicting);
         assertThat(holderOfInput(conflicting)).contains(payment.txid());
@@ -48,9 +44,7 @@ class LocksTest extends ScriptedVoters {
     void aLockOutlivesARestart() {
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
 
-        assertThat(restart())
-                .doesNotHaveAnyElementsOfTypes(
-                        FinalityEffect.Notify.class, FinalityEffect.Relay.class);
+        assertThat(restart()).doesNotHaveAnyElementsOfTypes(FinalityEffect.Notify.class, FinalityEffect.Relay.class);
 
         assertThat(approvedAfter(conflicting)).containsExactly(payment.txid());
     }
@@ -74,8 +68,7 @@ class LocksTest extends ScriptedVoters {
         world.keyState = KeyState.caughtUp(false);
 
         assertThat(approvedAfter(later)).isEmpty();
-        assertThat(resendAfter(Duration.ofSeconds(5)))
-                .doesNotHaveAnyElementsOfTypes(FinalityEffect.Approve.class);
+        assertThat(resendAfter(Duration.ofSeconds(5))).doesNotHaveAnyElementsOfTypes(FinalityEffect.Approve.class);
         assertThat(node.newestApprovals()).isEmpty();
 
         world.keyState = KeyState.caughtUp(true);
@@ -98,9 +91,7 @@ class LocksTest extends ScriptedVoters {
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
         gossip(world.payments(1).getFirst());
 
-        assertThat(node.newestApprovals())
-                .flatMap(ApprovalBatch::txids)
-                .containsExactly(payment.txid());
+        assertThat(node.newestApprovals()).flatMap(ApprovalBatch::txids).containsExactly(payment.txid());
     }
 
     @Test

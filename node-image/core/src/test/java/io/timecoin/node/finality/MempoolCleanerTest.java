@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 /** A large block leaves the mempool in slices, which neither queries nor new payments can observe. */
 class MempoolCleanerTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
-    private static final FinalityEffect NEXT_SLICE =
-            new FinalityEffect.Arm(FinalityTimer.CLEAN, MempoolCleaner.PAUSE);
+    private static final FinalityEffect NEXT_SLICE = new FinalityEffect.Arm(FinalityTimer.CLEAN, MempoolCleaner.PAUSE);
 
     /** Each payment has an input and an output. */
     private static final int PER_SLICE = 4;
@@ -60,15 +59,10 @@ class MempoolCleanerTest {
         Transaction child = node.paymentAfter(last);
         certify(child);
 
-        assertThat(finality.contents().pending())
-                .extracting(PendingView::transaction)
-                .containsExactly(child);
+        assertThat(finality.contents().pending()).extracting(PendingView::transaction).containsExactly(child);
         assertThat(finality.contents().pending(last.txid())).isEmpty();
         assertThat(finality.state(last.spends().getFirst())).isEmpty();
-        assertThat(
-                        finality.contents()
-                                .selectForBlock(NOW.plusSeconds(2), Long.MAX_VALUE, true)
-                                .transactions())
+        assertThat(finality.contents().selectForBlock(NOW.plusSeconds(2), Long.MAX_VALUE, true).transactions())
                 .containsExactly(child);
     }
 
@@ -88,8 +82,7 @@ class MempoolCleanerTest {
 
         assertThat(step(new FinalityEvent.Submitted(1, node.secondPayment())))
                 .singleElement()
-                .matches(effect ->
-                        effect instanceof FinalityEffect.Answer(_, SubmissionOutcome.Refused _));
+                .matches(effect -> effect instanceof FinalityEffect.Answer(_, SubmissionOutcome.Refused _));
     }
 
     @Test
@@ -140,9 +133,7 @@ class MempoolCleanerTest {
         Transaction removed = block.getFirst();
 
         assertThat(step(new FinalityEvent.Submitted(1, removed)))
-                .containsExactly(
-                        new FinalityEffect.Answer(
-                                1, new SubmissionOutcome.Accepted(removed.txid(), true)));
+                .containsExactly(new FinalityEffect.Answer(1, new SubmissionOutcome.Accepted(removed.txid(), true)));
         node.approvals(removed, 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));
         assertThat(finality.requestUnknownTransactions()).isEmpty();
     }

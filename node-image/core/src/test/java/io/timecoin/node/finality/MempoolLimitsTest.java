@@ -94,8 +94,7 @@ class MempoolLimitsTest {
 
         finality = world.restarted();
 
-        assertThat(step(new FinalityEvent.Started()))
-                .allMatch(FinalityEffect.Arm.class::isInstance);
+        assertThat(step(new FinalityEvent.Started())).allMatch(FinalityEffect.Arm.class::isInstance);
         assertThat(includable(BlockRules.MAX_BLOCK_BYTES, true)).isEqualTo(txids(chain));
     }
 
@@ -182,10 +181,7 @@ class MempoolLimitsTest {
         List<Transaction> payments = world.payments(2_500);
         payments.forEach(this::certify);
 
-        assertThat(
-                        finality.newestApprovals().stream()
-                                .flatMap(batch -> batch.txids().stream())
-                                .toList())
+        assertThat(finality.newestApprovals().stream().flatMap(batch -> batch.txids().stream()).toList())
                 .isEqualTo(txids(payments));
     }
 
@@ -255,19 +251,11 @@ class MempoolLimitsTest {
         List<Transaction> all = new ArrayList<>(payments);
         all.addFirst(new Transaction(1, List.of(), List.of(), 0, 0));
         payments.forEach(world::create);
-        step(
-                new FinalityEvent.Committed(
-                        new Block(
-                                new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0),
-                                all,
-                                List.of())));
+        step(new FinalityEvent.Committed(new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), all, List.of())));
     }
 
     private List<Hash> includable(long budget, boolean longChains) {
-        return txids(
-                finality.contents()
-                        .selectForBlock(now.plusSeconds(1), budget, longChains)
-                        .transactions());
+        return txids(finality.contents().selectForBlock(now.plusSeconds(1), budget, longChains).transactions());
     }
 
     private static List<Hash> relayed(List<FinalityEffect> effects) {

@@ -53,15 +53,11 @@ final class OneApprover {
 
     private final StubSignatures keys = new StubSignatures();
     private final Signer owner = keys.signer("owner");
-    private final Bytes script =
-            Bytes.utf8(Address.of(owner.publicKey(), NetworkType.TESTNET).toString());
-    private final List<Signer> signers =
-            IntStream.range(0, 6).mapToObj(i -> keys.signer("approver " + i)).toList();
-    private final TransactionRules rules =
-            new TransactionRules(NetworkType.TESTNET, FinalityWorld.CHAIN, keys);
+    private final Bytes script = Bytes.utf8(Address.of(owner.publicKey(), NetworkType.TESTNET).toString());
+    private final List<Signer> signers = IntStream.range(0, 6).mapToObj(i -> keys.signer("approver " + i)).toList();
+    private final TransactionRules rules = new TransactionRules(NetworkType.TESTNET, FinalityWorld.CHAIN, keys);
     private final Map<OutPoint, Utxo> unspent = new HashMap<>();
-    private final Utxo coin =
-            Utxo.of(new OutPoint(Sha256.hash(Bytes.utf8("coin")), 0), new TxOutput(COIN, script));
+    private final Utxo coin = Utxo.of(new OutPoint(Sha256.hash(Bytes.utf8("coin")), 0), new TxOutput(COIN, script));
     private final List<List<Integer>> sets = new ArrayList<>(List.of(List.of(0, 1, 2, 3)));
     final MemoryFinalityStore disk = new MemoryFinalityStore();
 
@@ -99,13 +95,7 @@ final class OneApprover {
     }
 
     Finality restarted(Slices slices) {
-        return new Finality(
-                new Chain(),
-                rules,
-                Optional.of(signers.getFirst()),
-                disk,
-                slices,
-                Capacity.DEFAULT);
+        return new Finality(new Chain(), rules, Optional.of(signers.getFirst()), disk, slices, Capacity.DEFAULT);
     }
 
     FinalityChain chain() {
@@ -122,9 +112,7 @@ final class OneApprover {
                 payment.txid(),
                 set,
                 signers.subList(1, 5).stream()
-                        .map(signer ->
-                                ApprovalBatch.sign(
-                                        FinalityWorld.CHAIN, set, List.of(payment.txid()), signer))
+                        .map(signer -> ApprovalBatch.sign(FinalityWorld.CHAIN, set, List.of(payment.txid()), signer))
                         .map(batch -> new ApprovalBatch.Entry(batch, 0).approval())
                         .toList());
     }
@@ -171,10 +159,7 @@ final class OneApprover {
     static Block block(Instant slot, List<Transaction> payments) {
         List<Transaction> all = new ArrayList<>(payments);
         all.addFirst(new Transaction(1, List.of(), List.of(), 0, slot.getEpochSecond()));
-        return new Block(
-                new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, slot.getEpochSecond(), 0),
-                all,
-                List.of());
+        return new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, slot.getEpochSecond(), 0), all, List.of());
     }
 
     UtxoSource unspent() {
@@ -205,8 +190,7 @@ final class OneApprover {
             inputs.add(new TxInput(outpoint, Bytes.EMPTY, 0));
         }
         List<TxOutput> outputs = List.of(new TxOutput(coins * (COIN - COIN / 500), script));
-        return SpendProof.sign(
-                FinalityWorld.CHAIN, new Transaction(1, inputs, outputs, 0, 0), owner);
+        return SpendProof.sign(FinalityWorld.CHAIN, new Transaction(1, inputs, outputs, 0, 0), owner);
     }
 
     void createCoin() {
@@ -233,9 +217,7 @@ final class OneApprover {
         return signers.stream()
                 .skip(1)
                 .limit(others)
-                .map(signer ->
-                        ApprovalBatch.sign(
-                                FinalityWorld.CHAIN, set, List.of(transaction.txid()), signer))
+                .map(signer -> ApprovalBatch.sign(FinalityWorld.CHAIN, set, List.of(transaction.txid()), signer))
                 .toList();
     }
 
@@ -252,8 +234,7 @@ final class OneApprover {
     /** Returns a masternode's empty lock report for a set. The masternode under test has the number 0. */
     FinalityEvent report(int number, long set, boolean takenOver) {
         return new FinalityEvent.Reported(
-                LockReport.sign(FinalityWorld.CHAIN, set, List.of(), takenOver, signers.get(number))
-                        .getFirst());
+                LockReport.sign(FinalityWorld.CHAIN, set, List.of(), takenOver, signers.get(number)).getFirst());
     }
 
     /** The parts of a masternode's report about set 0. */
@@ -282,23 +263,20 @@ final class OneApprover {
 
     /** Creates a coin of the owner. */
     Utxo newCoin(long value) {
-        Utxo made =
-                Utxo.of(
-                        new OutPoint(Sha256.hash(Bytes.utf8("coin " + minted++)), 0),
-                        new TxOutput(value, script));
+        Utxo made = Utxo.of(new OutPoint(Sha256.hash(Bytes.utf8("coin " + minted++)), 0), new TxOutput(value, script));
         unspent.put(made.outpoint(), made);
         return made;
     }
 
-    /** Spends a coin with this fee. Outputs without value bring the payment to at most this size, and within 54 bytes of it. */
+    /**
+     * Spends a coin with this fee. Outputs without value bring the payment to at most this size, and within 54 bytes of
+     * it.
+     */
     Transaction padded(Utxo spent, long fee, int bytes) {
         Transaction small = signed(List.of(spent.outpoint()), 1, spent.value() - fee);
         List<TxOutput> outputs = new ArrayList<>(small.outputs());
-        outputs.addAll(
-                Collections.nCopies(
-                        (int) (bytes - Bincode.size(small)) / 54, new TxOutput(0, script)));
-        return SpendProof.sign(
-                FinalityWorld.CHAIN, new Transaction(1, small.inputs(), outputs, 0, 0), owner);
+        outputs.addAll(Collections.nCopies((int) (bytes - Bincode.size(small)) / 54, new TxOutput(0, script)));
+        return SpendProof.sign(FinalityWorld.CHAIN, new Transaction(1, small.inputs(), outputs, 0, 0), owner);
     }
 
     /** The same payment, validly signed by a key that owns nothing. */
@@ -363,9 +341,7 @@ final class OneApprover {
             return new MemberSet(
                     numbers.stream()
                             .map(signers::get)
-                            .map(signer ->
-                                    new Member(
-                                            signer.publicKey(), MasternodeTier.FREE, "", "member"))
+                            .map(signer -> new Member(signer.publicKey(), MasternodeTier.FREE, "", "member"))
                             .toList());
         }
 

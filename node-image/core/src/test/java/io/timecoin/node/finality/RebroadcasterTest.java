@@ -90,8 +90,7 @@ class RebroadcasterTest {
         Finality node = world.restarted();
         for (Transaction payment : world.payments(PAYMENTS)) {
             node.step(new FinalityEvent.Submitted(1, payment), now);
-            world.approvals(payment, 5)
-                    .forEach(batch -> node.step(new FinalityEvent.Approved(batch), now));
+            world.approvals(payment, 5).forEach(batch -> node.step(new FinalityEvent.Approved(batch), now));
         }
         for (int blocks = 0; blocks < 6; blocks++) {
             now = now.plusSeconds(2);
@@ -134,9 +133,7 @@ class RebroadcasterTest {
     }
 
     private List<Transaction> relayedNext() {
-        return resendNext(FinalityEffect.Relay.class)
-                .map(FinalityEffect.Relay::transaction)
-                .toList();
+        return resendNext(FinalityEffect.Relay.class).map(FinalityEffect.Relay::transaction).toList();
     }
 
     private void certify(Transaction payment) {

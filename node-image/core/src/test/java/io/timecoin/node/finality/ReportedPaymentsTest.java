@@ -96,8 +96,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
         take(new FinalityEvent.Gossiped(parent, false));
         take(new FinalityEvent.Gossiped(conflicting, false));
 
-        world.approvals(parent, 4)
-                .forEach(batch -> world.store(node.step(new FinalityEvent.Approved(batch), NOW)));
+        world.approvals(parent, 4).forEach(batch -> world.store(node.step(new FinalityEvent.Approved(batch), NOW)));
 
         assertThat(node.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), NOW))
                 .noneMatch(FinalityEffect.Approve.class::isInstance);
@@ -116,8 +115,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
         take(world.commit(NOW, parent));
 
         assertThat(approvedAfter(reported, world.paymentAfter(parent))).isEmpty();
-        assertThat(world.disk.lock(approved.spends().getFirst()).orElseThrow().txid())
-                .isEqualTo(approved.txid());
+        assertThat(world.disk.lock(approved.spends().getFirst()).orElseThrow().txid()).isEqualTo(approved.txid());
     }
 
     @Test
@@ -148,11 +146,8 @@ class ReportedPaymentsTest extends ScriptedVoters {
 
         List<FinalityEffect> effects = take(new FinalityEvent.Started());
 
-        assertThat(effects)
-                .containsOnlyOnce(
-                        new FinalityEffect.LateConflict(payment.txid(), conflicting.txid()));
-        assertThat(world.disk.lock(payment.spends().getFirst()).orElseThrow().txid())
-                .isEqualTo(conflicting.txid());
+        assertThat(effects).containsOnlyOnce(new FinalityEffect.LateConflict(payment.txid(), conflicting.txid()));
+        assertThat(world.disk.lock(payment.spends().getFirst()).orElseThrow().txid()).isEqualTo(conflicting.txid());
         assertThat(approvedAfter(payment)).doesNotContain(payment.txid());
     }
 
@@ -204,8 +199,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
 
         take(world.commit(NOW, parent));
 
-        assertThat(world.disk.lock(approved.spends().getFirst()).orElseThrow().txid())
-                .isEqualTo(approved.txid());
+        assertThat(world.disk.lock(approved.spends().getFirst()).orElseThrow().txid()).isEqualTo(approved.txid());
     }
 
     @Test
@@ -234,8 +228,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
 
     @Test
     void aChainIsLockedWholeAlthoughTheMempoolRefusesIt() {
-        List<Transaction> chain =
-                Stream.iterate(world.payment(), world::paymentAfter).limit(300).toList();
+        List<Transaction> chain = Stream.iterate(world.payment(), world::paymentAfter).limit(300).toList();
 
         handOver(chain);
 
@@ -287,13 +280,10 @@ class ReportedPaymentsTest extends ScriptedVoters {
     @Test
     @Tag("slow")
     void aHandoverThatWaitsForMoreThanTheLeastQuotaUsesAShareOfTheFreeDisk() {
-        List<Transaction> large =
-                IntStream.range(0, 75).mapToObj(i -> invented(i, 17_000)).toList();
+        List<Transaction> large = IntStream.range(0, 75).mapToObj(i -> invented(i, 17_000)).toList();
         world.disk.setFreeBytes(660_000_000);
         report(REPORTER, large);
-        assertThat(reportedBytes())
-                .as("before the set has ended")
-                .isBetween(63_000_000L, 64_000_000L);
+        assertThat(reportedBytes()).as("before the set has ended").isBetween(63_000_000L, 64_000_000L);
 
         changeSet();
         large.forEach(this::gossip);
@@ -306,11 +296,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
     }
 
     private long reportedBytes() {
-        return world.disk
-                .reportedPayments()
-                .map(ReportedPayment::transaction)
-                .mapToLong(Bincode::size)
-                .sum();
+        return world.disk.reportedPayments().map(ReportedPayment::transaction).mapToLong(Bincode::size).sum();
     }
 
     /** One test, because taking over the largest report is slow. */
@@ -347,8 +333,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
 
     @Test
     void aReportedPaymentThatOnlyALaterRuleSetAcceptsIsLockedAtItsActivation() {
-        Transaction toItself =
-                world.signed(world.payment().spends(), 1, OneApprover.COIN - Fees.MINIMUM);
+        Transaction toItself = world.signed(world.payment().spends(), 1, OneApprover.COIN - Fees.MINIMUM);
         handOver(List.of(toItself));
         assertThat(holderOfInput(toItself)).isEmpty();
 
@@ -363,9 +348,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
         Transaction parent = world.payment();
         List<Transaction> spends =
                 Stream.of(-1, 1)
-                        .map(vout ->
-                                world.signed(
-                                        List.of(new OutPoint(parent.txid(), vout)), 1, Fees.DUST))
+                        .map(vout -> world.signed(List.of(new OutPoint(parent.txid(), vout)), 1, Fees.DUST))
                         .toList();
         handOver(spends);
 
@@ -446,8 +429,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
         Transaction reported = join(new OutPoint(parent.txid(), 0), conflicting);
         report(REPORTER, List.of(reported));
         restart();
-        assertThat(world.disk.reportedPayments().map(ReportedPayment::awaited))
-                .containsExactly(parent.txid());
+        assertThat(world.disk.reportedPayments().map(ReportedPayment::awaited)).containsExactly(parent.txid());
         assertThat(approvedAfter(parent)).containsExactly(parent.txid());
 
         handOver(List.of(parent, reported));
@@ -498,8 +480,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
         world.beginSet(5);
         world.disk.adopt(1);
         for (Transaction payment : payments) {
-            world.disk.saveReported(
-                    new ReportedPayment(payment, reporter, ReportedPayment.UNCHECKED));
+            world.disk.saveReported(new ReportedPayment(payment, reporter, ReportedPayment.UNCHECKED));
         }
         node = world.restarted();
     }

@@ -36,9 +36,7 @@ abstract class ScriptedPayers extends ScriptedVoters {
     }
 
     SubmissionOutcome submit(Transaction payment) {
-        return only(FinalityEffect.Answer.class, take(new FinalityEvent.Submitted(0, payment)))
-                .getFirst()
-                .outcome();
+        return only(FinalityEffect.Answer.class, take(new FinalityEvent.Submitted(0, payment))).getFirst().outcome();
     }
 
     Optional<Reason> refusal(Transaction payment) {
@@ -70,8 +68,7 @@ abstract class ScriptedPayers extends ScriptedVoters {
     }
 
     Transaction ordinary(int bytes) {
-        return world.padded(
-                world.newCoin(STAKE), Math.max(Fees.least(STAKE), Fees.forSize(bytes)), bytes);
+        return world.padded(world.newCoin(STAKE), Math.max(Fees.least(STAKE), Fees.forSize(bytes)), bytes);
     }
 
     /** Takes more than 10,000 bytes, which the least fee covers. */
@@ -94,14 +91,10 @@ abstract class ScriptedPayers extends ScriptedVoters {
     }
 
     static List<Hash> relayed(List<FinalityEffect> effects) {
-        return only(FinalityEffect.Relay.class, effects).stream()
-                .map(relay -> relay.transaction().txid())
-                .toList();
+        return only(FinalityEffect.Relay.class, effects).stream().map(relay -> relay.transaction().txid()).toList();
     }
 
     static List<Hash> requested(List<FinalityEffect> effects) {
-        return only(FinalityEffect.Ask.class, effects).stream()
-                .flatMap(ask -> ask.txids().stream())
-                .toList();
+        return only(FinalityEffect.Ask.class, effects).stream().flatMap(ask -> ask.txids().stream()).toList();
     }
 }

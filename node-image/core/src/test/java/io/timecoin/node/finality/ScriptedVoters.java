@@ -49,8 +49,7 @@ abstract class ScriptedVoters {
 
     /** A peer sends the payment with a certificate of this set. */
     List<FinalityEffect> show(Transaction payment, long set) {
-        return take(
-                new FinalityEvent.Certified(world.certificate(payment, set), Optional.of(payment)));
+        return take(new FinalityEvent.Certified(world.certificate(payment, set), Optional.of(payment)));
     }
 
     /** Fires the timer for resends this long after {@link #NOW}. */
@@ -68,9 +67,7 @@ abstract class ScriptedVoters {
     }
 
     List<Transaction> includable() {
-        return node.contents()
-                .selectForBlock(NOW.plusSeconds(10), Long.MAX_VALUE, true)
-                .transactions();
+        return node.contents().selectForBlock(NOW.plusSeconds(10), Long.MAX_VALUE, true).transactions();
     }
 
     /** The payment with another timestamp, which its signatures do not cover. */

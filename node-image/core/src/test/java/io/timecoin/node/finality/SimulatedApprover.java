@@ -120,12 +120,7 @@ final class SimulatedApprover implements FinalityChain {
             finality =
                     Optional.of(
                             new Finality(
-                                    this,
-                                    world.rules(),
-                                    Optional.of(signer),
-                                    disk,
-                                    Slices.DEFAULT,
-                                    Capacity.DEFAULT));
+                                    this, world.rules(), Optional.of(signer), disk, Slices.DEFAULT, Capacity.DEFAULT));
             take(new FinalityEvent.Started());
         }
     }
@@ -173,13 +168,9 @@ final class SimulatedApprover implements FinalityChain {
     List<Transaction> includable() {
         List<Transaction> certified =
                 finality.map(machine ->
-                                machine.contents()
-                                        .selectForBlock(world.now(), Long.MAX_VALUE, true)
-                                        .transactions())
+                                machine.contents().selectForBlock(world.now(), Long.MAX_VALUE, true).transactions())
                         .orElse(List.of());
-        return defect == FinalityDefect.OLD_CERTIFICATES && certified.isEmpty()
-                ? certifiedBefore()
-                : certified;
+        return defect == FinalityDefect.OLD_CERTIFICATES && certified.isEmpty() ? certifiedBefore() : certified;
     }
 
     private List<Transaction> certifiedBefore() {
@@ -199,16 +190,13 @@ final class SimulatedApprover implements FinalityChain {
         lacking.forEach(this::askEveryone);
         return lacking.isEmpty()
                 || defect == FinalityDefect.UNCERTIFIED_SPENDS
-                || (defect == FinalityDefect.OLD_CERTIFICATES
-                        && disk.certificates().keySet().containsAll(lacking));
+                || (defect == FinalityDefect.OLD_CERTIFICATES && disk.certificates().keySet().containsAll(lacking));
     }
 
     private void askEveryone(Hash txid) {
         members()
                 .members()
-                .forEach(member ->
-                        world.answer(member.publicKey(), txid)
-                                .ifPresent(proof -> world.send(key(), proof)));
+                .forEach(member -> world.answer(member.publicKey(), txid).ifPresent(proof -> world.send(key(), proof)));
     }
 
     void catchUp() {
@@ -225,8 +213,7 @@ final class SimulatedApprover implements FinalityChain {
                     disk.commit(block);
                     for (Transaction transaction : block.transactions()) {
                         transaction.spends().forEach(unspent::remove);
-                        Utxo.createdBy(transaction)
-                                .forEach(utxo -> unspent.put(utxo.outpoint(), utxo));
+                        Utxo.createdBy(transaction).forEach(utxo -> unspent.put(utxo.outpoint(), utxo));
                     }
                     wasMember |= members().contains(key());
                     take(new FinalityEvent.Committed(block));
@@ -251,10 +238,8 @@ final class SimulatedApprover implements FinalityChain {
                 .map(known ->
                         known.certificate()
                                 .<FinalityEvent>map(certificate ->
-                                        new FinalityEvent.Certified(
-                                                certificate, Optional.of(known.transaction())))
-                                .orElseGet(() ->
-                                        new FinalityEvent.Gossiped(known.transaction(), false)));
+                                        new FinalityEvent.Certified(certificate, Optional.of(known.transaction())))
+                                .orElseGet(() -> new FinalityEvent.Gossiped(known.transaction(), false)));
     }
 
     /** Returns its report for an ended set. A faulty masternode reports no locks and claims a completed handover. */
@@ -271,8 +256,7 @@ final class SimulatedApprover implements FinalityChain {
     }
 
     private void store(FinalityEffect effect) {
-        if (!(effect instanceof FinalityEffect.Lock)
-                || defect != FinalityDefect.LOCKS_NOT_PERSISTED) {
+        if (!(effect instanceof FinalityEffect.Lock) || defect != FinalityDefect.LOCKS_NOT_PERSISTED) {
             Disks.write(disk, effect);
         }
     }
@@ -295,21 +279,17 @@ final class SimulatedApprover implements FinalityChain {
             case FinalityEffect.Keep(FinalityCertificate certificate) -> world.kept(certificate);
             case FinalityEffect.Report(LockReport report) ->
                     (world.isFaulty(this) ? reportOf(report.set()) : List.of(report))
-                            .forEach(said ->
-                                    world.broadcast(this, new FinalityEvent.Reported(said)));
+                            .forEach(said -> world.broadcast(this, new FinalityEvent.Reported(said)));
             case FinalityEffect.AskReports(long set) -> world.askReports(this, set);
             case FinalityEffect.Relay(Transaction transaction) ->
                     world.broadcast(this, new FinalityEvent.Gossiped(transaction, false));
             case FinalityEffect.Show(Transaction transaction, FinalityCertificate certificate) ->
-                    world.broadcast(
-                            this,
-                            new FinalityEvent.Certified(certificate, Optional.of(transaction)));
+                    world.broadcast(this, new FinalityEvent.Certified(certificate, Optional.of(transaction)));
             case FinalityEffect.Approve(ApprovalBatch batch) -> approve(batch);
             case FinalityEffect.Ask(List<Hash> txids, List<PublicKey> from) ->
                     txids.forEach(txid ->
-                            from.forEach(voter ->
-                                    world.answer(voter, txid)
-                                            .ifPresent(proof -> world.send(key(), proof))));
+                            from.forEach(
+                                    voter -> world.answer(voter, txid).ifPresent(proof -> world.send(key(), proof))));
             case FinalityEffect.Arm(FinalityTimer timer, _) -> armed.add(timer);
         }
     }

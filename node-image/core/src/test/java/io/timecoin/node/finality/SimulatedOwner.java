@@ -73,9 +73,7 @@ final class SimulatedOwner {
                 new Transaction(
                         1,
                         List.of(new TxInput(coin.outpoint(), Bytes.EMPTY, sequence)),
-                        List.of(
-                                new TxOutput(rest / 2, script()),
-                                new TxOutput(rest - rest / 2, script())),
+                        List.of(new TxOutput(rest / 2, script()), new TxOutput(rest - rest / 2, script())),
                         0,
                         0);
         return SpendProof.sign(FinalityWorld.CHAIN, bare, signer);

@@ -34,9 +34,7 @@ final class SimulatedSets {
     SimulatedSets(List<PublicKey> first, List<PublicKey> faulty, SignatureVerifier signatures) {
         this.signatures = signatures;
         this.faulty = new TreeSet<>(faulty);
-        memberships.add(
-                Membership.genesis(
-                        new MemberSet(first.stream().map(SimulatedSets::member).toList())));
+        memberships.add(Membership.genesis(new MemberSet(first.stream().map(SimulatedSets::member).toList())));
     }
 
     private static Member member(PublicKey key) {
@@ -69,9 +67,7 @@ final class SimulatedSets {
                         .map(Member::publicKey)
                         .filter(one -> isFaulty(one) || hasForgottenIn(one, set.number()))
                         .count();
-        boolean may =
-                hasForgottenIn(key, set.number())
-                        || (!isFaulty(key) && 3 * (wrong + 1) < set.set().size());
+        boolean may = hasForgottenIn(key, set.number()) || (!isFaulty(key) && 3 * (wrong + 1) < set.set().size());
         if (may) {
             forgetful.put(key, set.number());
         }
@@ -99,8 +95,7 @@ final class SimulatedSets {
             case FinalityEvent.Reported(LockReport report) ->
                     node.signersOf(report)
                             .map(signers ->
-                                    new FinalityVerifier(
-                                            FinalityWorld.CHAIN, report.set(), signers, signatures))
+                                    new FinalityVerifier(FinalityWorld.CHAIN, report.set(), signers, signatures))
                             .filter(verifier -> verifier.faultOf(report).isEmpty())
                             .isPresent();
             case FinalityEvent.Certified(FinalityCertificate certificate, _) ->
@@ -127,11 +122,7 @@ final class SimulatedSets {
     }
 
     private MemberSet setOf(long number) {
-        return memberships.stream()
-                .filter(one -> one.number() == number)
-                .findFirst()
-                .orElseThrow()
-                .set();
+        return memberships.stream().filter(one -> one.number() == number).findFirst().orElseThrow().set();
     }
 
     /** Adds or removes the masternode, unless that makes a third of the set faulty. */

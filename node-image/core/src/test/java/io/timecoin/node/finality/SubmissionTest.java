@@ -17,15 +17,16 @@ class SubmissionTest {
     private final Transaction first = world.payment();
     private final Transaction next = world.paymentAfter(first);
 
-    /** Another node may already have finalized the parent. A wallet that took the refusal as permanent would double-spend. */
+    /**
+     * Another node may already have finalized the parent. A wallet that took the refusal as permanent would
+     * double-spend.
+     */
     @Test
     void aPaymentWithACoinThatHasNotArrivedYetMayComeAgain() {
         assertThat(answer(next))
                 .isInstanceOfSatisfying(
                         SubmissionOutcome.Refused.class,
-                        refused ->
-                                assertThat(refused.reason())
-                                        .isEqualTo(SubmissionOutcome.Reason.UNKNOWN_INPUT));
+                        refused -> assertThat(refused.reason()).isEqualTo(SubmissionOutcome.Reason.UNKNOWN_INPUT));
 
         step(new FinalityEvent.Gossiped(first, false));
 

@@ -24,14 +24,12 @@ class TransactionFaultsTest {
 
     @Test
     void whatAClientSubmitsIsPassedOn() {
-        assertThat(step(new FinalityEvent.Submitted(1, payment)))
-                .contains(new FinalityEffect.Relay(payment));
+        assertThat(step(new FinalityEvent.Submitted(1, payment))).contains(new FinalityEffect.Relay(payment));
     }
 
     @Test
     void aTransactionIsPassedOnOnceHoweverOftenItComes() {
-        assertThat(step(new FinalityEvent.Gossiped(payment, true)))
-                .contains(new FinalityEffect.Relay(payment));
+        assertThat(step(new FinalityEvent.Gossiped(payment, true))).contains(new FinalityEffect.Relay(payment));
 
         for (int i = 0; i < 100; i++) {
             assertThat(step(new FinalityEvent.Gossiped(payment, true)))
@@ -42,21 +40,18 @@ class TransactionFaultsTest {
     @Test
     void whatWasRefusedOnceMayComeAgain() {
         world.loseCoin();
-        assertThat(step(new FinalityEvent.Submitted(1, payment)))
-                .noneMatch(FinalityEffect.Relay.class::isInstance);
+        assertThat(step(new FinalityEvent.Submitted(1, payment))).noneMatch(FinalityEffect.Relay.class::isInstance);
 
         world.createCoin();
 
-        assertThat(step(new FinalityEvent.Submitted(2, payment)))
-                .contains(new FinalityEffect.Relay(payment));
+        assertThat(step(new FinalityEvent.Submitted(2, payment))).contains(new FinalityEffect.Relay(payment));
     }
 
     @Test
     void aQuorumThatWasThereBeforeTheTransactionCounts() {
         world.approvals(payment, 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));
 
-        assertThat(step(new FinalityEvent.Gossiped(payment, false)))
-                .anyMatch(FinalityEffect.Keep.class::isInstance);
+        assertThat(step(new FinalityEvent.Gossiped(payment, false))).anyMatch(FinalityEffect.Keep.class::isInstance);
     }
 
     /** A certificate without its transaction would be useless after a restart. */
@@ -82,8 +77,7 @@ class TransactionFaultsTest {
         step(new FinalityEvent.Submitted(1, payment));
 
         for (ApprovalBatch batch : world.approvals(payment, 2)) {
-            assertThat(step(new FinalityEvent.Approved(batch)))
-                    .noneMatch(FinalityEffect.Keep.class::isInstance);
+            assertThat(step(new FinalityEvent.Approved(batch))).noneMatch(FinalityEffect.Keep.class::isInstance);
         }
     }
 
@@ -132,10 +126,7 @@ class TransactionFaultsTest {
     }
 
     private List<Transaction> includable() {
-        return world.finality
-                .contents()
-                .selectForBlock(NOW.plusSeconds(10), 1_000_000, true)
-                .transactions();
+        return world.finality.contents().selectForBlock(NOW.plusSeconds(10), 1_000_000, true).transactions();
     }
 
     private List<FinalityEffect> step(FinalityEvent event) {

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A payment that cannot become final stays locked on disk, and returns to the mempool only while somebody keeps sending it. */
+/**
+ * A payment that cannot become final stays locked on disk, and returns to the mempool only while somebody keeps sending
+ * it.
+ */
 class UnresolvedLocksTest extends ScriptedPayers {
     private static final Duration EXPIRY = Duration.ofSeconds(601);
 
@@ -132,15 +135,13 @@ class UnresolvedLocksTest extends ScriptedPayers {
         gossip(child);
 
         assertThat(approved()).contains(child.txid());
-        assertThat(world.disk.lock(child.spends().getFirst()).map(OutputLock::txid))
-                .contains(child.txid());
+        assertThat(world.disk.lock(child.spends().getFirst()).map(OutputLock::txid)).contains(child.txid());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aStartLeavesOutAPaymentThatHasLostOneOfItsLocks(int lost) {
-        List<OutPoint> coins =
-                List.of(world.newCoin(STAKE).outpoint(), world.newCoin(STAKE).outpoint());
+        List<OutPoint> coins = List.of(world.newCoin(STAKE).outpoint(), world.newCoin(STAKE).outpoint());
         Transaction both = world.signed(coins, 1, STAKE);
         assertThat(approvedAfter(both)).contains(both.txid());
         handOver(List.of(world.signed(List.of(coins.get(lost)), 1, STAKE / 2)));
@@ -166,10 +167,7 @@ class UnresolvedLocksTest extends ScriptedPayers {
     @Test
     void largeContestedPaymentsAreAskedAboutAtABoundedRate() {
         Utxo coin = world.newCoin(STAKE);
-        handOver(
-                List.of(
-                        world.padded(coin, STAKE / 2, 300_000),
-                        world.padded(coin, STAKE / 4, 300_000)));
+        handOver(List.of(world.padded(coin, STAKE / 2, 300_000), world.padded(coin, STAKE / 4, 300_000)));
 
         List<Hash> asked =
                 IntStream.range(0, 10)
@@ -188,8 +186,7 @@ class UnresolvedLocksTest extends ScriptedPayers {
         gossip(world.payment());
 
         assertThat(relayed(tick(Duration.ofSeconds(4))))
-                .containsExactly(
-                        unresolved.txid(), large.getFirst().txid(), world.payment().txid());
+                .containsExactly(unresolved.txid(), large.getFirst().txid(), world.payment().txid());
     }
 
     private void setHeadSlot(Instant slot) {

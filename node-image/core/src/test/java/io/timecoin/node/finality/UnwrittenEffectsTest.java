@@ -26,10 +26,8 @@ import org.junit.jupiter.api.Test;
 /** The event loop writes once for many steps, so no decision may wait for the store to show an earlier effect. */
 class UnwrittenEffectsTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
-    private static final FinalityEvent TAKEOVER =
-            new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER);
-    private static final FinalityEvent APPROVE =
-            new FinalityEvent.TimerFired(FinalityTimer.APPROVE);
+    private static final FinalityEvent TAKEOVER = new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER);
+    private static final FinalityEvent APPROVE = new FinalityEvent.TimerFired(FinalityTimer.APPROVE);
 
     private final OneApprover world = new OneApprover();
     private final Finality node = world.finality;
@@ -43,8 +41,7 @@ class UnwrittenEffectsTest {
         tick(world.commit(NOW), world.report(1, 0, false));
         tick(world.report(3, List.of(payment)).getFirst());
 
-        List<FinalityEffect> effects =
-                tick(new FinalityEvent.Gossiped(payment, false), TAKEOVER, APPROVE);
+        List<FinalityEffect> effects = tick(new FinalityEvent.Gossiped(payment, false), TAKEOVER, APPROVE);
 
         assertThat(node.hasTakenOver()).isTrue();
         assertThat(effects).noneMatch(approves(conflicting));
@@ -73,12 +70,10 @@ class UnwrittenEffectsTest {
 
         for (Transaction payment : payments) {
             node.step(new FinalityEvent.Submitted(0, payment), NOW);
-            world.approvals(payment, 3)
-                    .forEach(batch -> node.step(new FinalityEvent.Approved(batch), NOW));
+            world.approvals(payment, 3).forEach(batch -> node.step(new FinalityEvent.Approved(batch), NOW));
         }
 
-        assertThat(payments)
-                .allMatch(payment -> node.contents().certificate(payment.txid()).isPresent());
+        assertThat(payments).allMatch(payment -> node.contents().certificate(payment.txid()).isPresent());
     }
 
     @Test
@@ -93,15 +88,13 @@ class UnwrittenEffectsTest {
         store.saveLocks(payment);
         store.saveLocks(new Transaction(1, many, List.of(), 0, 0));
 
-        assertThat(store.lock(payment.spends().getFirst()).map(OutputLock::txid))
-                .contains(payment.txid());
+        assertThat(store.lock(payment.spends().getFirst()).map(OutputLock::txid)).contains(payment.txid());
     }
 
     @Test
     void readsShowTheSameBeforeAndAfterTheWrite() {
         List<Transaction> payments = world.payments(4);
-        List<ReportedPayment> reported =
-                payments.stream().map(UnwrittenEffectsTest::unchecked).toList();
+        List<ReportedPayment> reported = payments.stream().map(UnwrittenEffectsTest::unchecked).toList();
         world.disk.saveLocks(payments.get(0), 1);
         world.disk.saveReported(reported.get(0));
         Step<FinalityEffect> step = stepAtNow();
@@ -111,15 +104,9 @@ class UnwrittenEffectsTest {
                         List.of(
                                 store.pending().map(Transaction::txid).sorted().toList(),
                                 store.reportedPayments().toList(),
-                                payments.stream()
-                                        .map(payment -> store.reportedPayment(payment.txid()))
-                                        .toList(),
-                                payments.stream()
-                                        .map(payment -> store.transaction(payment.txid()))
-                                        .toList(),
-                                payments.stream()
-                                        .map(payment -> store.lock(payment.spends().getFirst()))
-                                        .toList());
+                                payments.stream().map(payment -> store.reportedPayment(payment.txid())).toList(),
+                                payments.stream().map(payment -> store.transaction(payment.txid())).toList(),
+                                payments.stream().map(payment -> store.lock(payment.spends().getFirst())).toList());
 
         store.saveLocks(payments.get(0));
         store.saveLocks(payments.get(1));
@@ -167,11 +154,7 @@ class UnwrittenEffectsTest {
         Transaction payment = world.payment();
         Transaction winner = world.payments(1).getFirst();
         world.disk.saveLocks(
-                world.signed(
-                        List.of(payment.spends().getFirst(), winner.spends().getFirst()),
-                        1,
-                        OneApprover.COIN),
-                1);
+                world.signed(List.of(payment.spends().getFirst(), winner.spends().getFirst()), 1, OneApprover.COIN), 1);
         world.beginSet(5);
 
         List<FinalityEffect> effects =
@@ -204,9 +187,7 @@ class UnwrittenEffectsTest {
                 new FinalityEvent.Recovered(1, List.of(child), List.of()),
                 new FinalityEvent.Recovered(2, List.of(), List.of()));
 
-        assertThat(world.disk.reportedPayments())
-                .extracting(ReportedPayment::transaction)
-                .containsExactly(child);
+        assertThat(world.disk.reportedPayments()).extracting(ReportedPayment::transaction).containsExactly(child);
     }
 
     private static ReportedPayment unchecked(Transaction payment) {
@@ -221,9 +202,7 @@ class UnwrittenEffectsTest {
     }
 
     private static Predicate<FinalityEffect> approves(Transaction payment) {
-        return effect ->
-                effect instanceof FinalityEffect.Approve(var batch)
-                        && batch.txids().contains(payment.txid());
+        return effect -> effect instanceof FinalityEffect.Approve(var batch) && batch.txids().contains(payment.txid());
     }
 
     private List<FinalityEffect> tick(FinalityEvent... events) {

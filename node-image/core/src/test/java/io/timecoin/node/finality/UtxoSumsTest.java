@@ -37,16 +37,14 @@ class UtxoSumsTest {
     void wholeGroupsAreSummedInAnyOrderOfTheBlock() {
         payments.forEach(this::certify);
 
-        assertThat(summed(payments.reversed()))
-                .containsExactlyInAnyOrderElementsOf(payments.subList(0, 2 * GROUP));
+        assertThat(summed(payments.reversed())).containsExactlyInAnyOrderElementsOf(payments.subList(0, 2 * GROUP));
     }
 
     @Test
     void aGroupThatLacksOnePaymentIsLeftOut() {
         payments.forEach(this::certify);
 
-        assertThat(summed(payments.subList(1, payments.size())))
-                .isEqualTo(payments.subList(GROUP, 2 * GROUP));
+        assertThat(summed(payments.subList(1, payments.size()))).isEqualTo(payments.subList(GROUP, 2 * GROUP));
     }
 
     @Test
@@ -85,18 +83,13 @@ class UtxoSumsTest {
         List<Transaction> transactions = new ArrayList<>(content);
         transactions.addFirst(new Transaction(1, List.of(), List.of(), 0, 0));
         BlockHeader header = new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0);
-        PartialSum partial =
-                node.finality.contents().sumOf(new Block(header, transactions, List.of()));
+        PartialSum partial = node.finality.contents().sumOf(new Block(header, transactions, List.of()));
         List<Transaction> included =
-                IntStream.range(0, transactions.size())
-                        .filter(partial.includes())
-                        .mapToObj(transactions::get)
-                        .toList();
+                IntStream.range(0, transactions.size()).filter(partial.includes()).mapToObj(transactions::get).toList();
         Block ofIncluded = new Block(header, included, List.of());
         assertThat(partial.sum())
                 .isEqualTo(
-                        UtxoAccumulator.EMPTY.apply(
-                                TransactionEffects.of(ofIncluded, node.unspent()).orElseThrow()));
+                        UtxoAccumulator.EMPTY.apply(TransactionEffects.of(ofIncluded, node.unspent()).orElseThrow()));
         return included;
     }
 

@@ -37,8 +37,7 @@ class WaitingPaymentsTest extends ScriptedPayers {
         gossip(parent);
 
         assertThat(refusal(world.forged(world.paymentAfter(parent)))).contains(Reason.INVALID);
-        assertThat(refusal(world.signed(List.of(new OutPoint(parent.txid(), 0)), 1, STAKE)))
-                .contains(Reason.INVALID);
+        assertThat(refusal(world.signed(List.of(new OutPoint(parent.txid(), 0)), 1, STAKE))).contains(Reason.INVALID);
         accept(world.paymentAfter(parent));
     }
 
@@ -76,8 +75,6 @@ class WaitingPaymentsTest extends ScriptedPayers {
     }
 
     private Transaction claimOnFutureCoin() {
-        return world.forged(
-                world.signed(
-                        List.of(new OutPoint(parent.txid(), 0), new OutPoint(Hash.ZERO, 0)), 1, 0));
+        return world.forged(world.signed(List.of(new OutPoint(parent.txid(), 0), new OutPoint(Hash.ZERO, 0)), 1, 0));
     }
 }

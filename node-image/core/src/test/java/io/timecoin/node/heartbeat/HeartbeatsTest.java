@@ -39,8 +39,7 @@ class HeartbeatsTest {
     }
 
     private static Member member(int masternode) {
-        return new Member(
-                signer(masternode).publicKey(), MasternodeTier.GOLD, "", "gold-" + masternode);
+        return new Member(signer(masternode).publicKey(), MasternodeTier.GOLD, "", "gold-" + masternode);
     }
 
     private static MemberSet members(int size) {
@@ -66,10 +65,7 @@ class HeartbeatsTest {
     }
 
     private static HeartbeatView view(Heartbeats of, int masternode) {
-        return of.view().stream()
-                .filter(view -> view.member().equals(member(masternode)))
-                .findFirst()
-                .orElseThrow();
+        return of.view().stream().filter(view -> view.member().equals(member(masternode))).findFirst().orElseThrow();
     }
 
     private static PublicKey key(int masternode) {
@@ -112,10 +108,7 @@ class HeartbeatsTest {
     void aHeartbeatIsAttestedOnlyWhileItIsTimely(JsonNode vector) {
         Heartbeat heartbeat =
                 new Heartbeat(
-                        "gold-0",
-                        7,
-                        now.getEpochSecond() + vector.required("offset_seconds").longValue(),
-                        key(0));
+                        "gold-0", 7, now.getEpochSecond() + vector.required("offset_seconds").longValue(), key(0));
 
         assertThat(of(1, 5).received(key(0), signed(heartbeat, signer(0)), now).isPresent())
                 .isEqualTo(vector.required("accepted").booleanValue());
@@ -137,10 +130,7 @@ class HeartbeatsTest {
         witness.received(key(0), heartbeat, now);
         Attestation extreme = new Attestation(heartbeat.heartbeat().hash(), "gold-2", time, key(2));
 
-        witness.received(
-                key(2),
-                new Attestation.Signed(extreme, signer(2).sign(extreme.signedBytes())),
-                now);
+        witness.received(key(2), new Attestation.Signed(extreme, signer(2).sign(extreme.signedBytes())), now);
 
         assertThat(witness.isRecorded(extreme)).isFalse();
     }
@@ -168,10 +158,7 @@ class HeartbeatsTest {
             List<Heartbeats.Turn> turns =
                     IntStream.range(1, up)
                             .mapToObj(i -> of(i, size))
-                            .map(witness ->
-                                    witness.turn(
-                                            heartbeat,
-                                            member -> connected.contains(member.publicKey())))
+                            .map(witness -> witness.turn(heartbeat, member -> connected.contains(member.publicKey())))
                             .toList();
 
             assertThat(turns).filteredOn(Heartbeats.Turn.FIRST::equals).hasSize(3);
@@ -290,8 +277,7 @@ class HeartbeatsTest {
                         inFlight.add(() ->
                                 nodes.get(receiver)
                                         .received(author, heartbeat.orElseThrow(), now)
-                                        .ifPresent(attestation ->
-                                                spread(nodes, receiver, attestation, inFlight)));
+                                        .ifPresent(attestation -> spread(nodes, receiver, attestation, inFlight)));
                     }
                 }
             }
@@ -302,11 +288,7 @@ class HeartbeatsTest {
         return nodes;
     }
 
-    private void spread(
-            List<Heartbeats> nodes,
-            int from,
-            Attestation.Signed attestation,
-            List<Runnable> inFlight) {
+    private void spread(List<Heartbeats> nodes, int from, Attestation.Signed attestation, List<Runnable> inFlight) {
         PublicKey sender = key(from);
         for (int to = 0; to < nodes.size(); to++) {
             int receiver = to;

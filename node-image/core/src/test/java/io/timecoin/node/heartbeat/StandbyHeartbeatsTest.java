@@ -29,8 +29,7 @@ class StandbyHeartbeatsTest {
     private final Map<PublicKey, Member> registered =
             new TreeMap<>(Map.of(key, new Member(key, MasternodeTier.FREE, "", "standby")));
     private final StandbyHeartbeats standbys =
-            new StandbyHeartbeats(
-                    keys, INTERVAL, found -> Optional.ofNullable(registered.get(found)));
+            new StandbyHeartbeats(keys, INTERVAL, found -> Optional.ofNullable(registered.get(found)));
 
     @Test
     void oneLostHeartbeatDoesNotBreakARunAndTwoDo() {

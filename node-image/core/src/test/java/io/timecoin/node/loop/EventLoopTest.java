@@ -89,12 +89,9 @@ class EventLoopTest {
                 }
             };
     private final Inbox inbox = new Inbox(clock, () -> {}, () -> {});
-    private final EventLoop loop =
-            new EventLoop(stub, done::add, done::addAll, inbox, clock, TickLimits.DEFAULT);
+    private final EventLoop loop = new EventLoop(stub, done::add, done::addAll, inbox, clock, TickLimits.DEFAULT);
     private final Thread owner =
-            Thread.ofPlatform()
-                    .uncaughtExceptionHandler((_, e) -> failure.set(e))
-                    .unstarted(this::run);
+            Thread.ofPlatform().uncaughtExceptionHandler((_, e) -> failure.set(e)).unstarted(this::run);
 
     private void run() {
         try {
@@ -129,8 +126,7 @@ class EventLoopTest {
     }
 
     private static NodeEvent closed(long connection) {
-        return new NodeEvent.Peers(
-                new PeerEvent.ConnectionClosed(new ConnectionId(connection), "test"));
+        return new NodeEvent.Peers(new PeerEvent.ConnectionClosed(new ConnectionId(connection), "test"));
     }
 
     @Test
@@ -169,8 +165,7 @@ class EventLoopTest {
 
         awaitDone(3);
 
-        assertThat(done)
-                .containsExactly(List.of(persist(closed(1)), persist(closed(2))), DIAL, DIAL);
+        assertThat(done).containsExactly(List.of(persist(closed(1)), persist(closed(2))), DIAL, DIAL);
     }
 
     @Test
@@ -190,9 +185,7 @@ class EventLoopTest {
 
         awaitDone(4);
 
-        assertThat(done)
-                .containsExactly(
-                        List.of(persist(closed(1))), DIAL, List.of(persist(closed(2))), DIAL);
+        assertThat(done).containsExactly(List.of(persist(closed(1))), DIAL, List.of(persist(closed(2))), DIAL);
     }
 
     @Test
@@ -217,13 +210,10 @@ class EventLoopTest {
 
     @Test
     void aBlockThatATimerCommitsIsStoredBeforeTheNextEvent() throws Exception {
-        Block block =
-                new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
+        Block block = new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
         Write commit =
                 new Write.Commit(
-                        new CertifiedBlock(
-                                block,
-                                new CommitCertificate(1, 0, block.hash(), Hash.ZERO, List.of())),
+                        new CertifiedBlock(block, new CommitCertificate(1, 0, block.hash(), Hash.ZERO, List.of())),
                         new ChainState(1, block.hash(), 0, UtxoAccumulator.EMPTY),
                         List.of(),
                         Optional.empty());
@@ -233,8 +223,7 @@ class EventLoopTest {
                     case NodeEvent.Started() ->
                             List.of(
                                     new NodeEffect.Arm(new NodeTimer.HeartbeatDue(), Duration.ZERO),
-                                    new NodeEffect.Arm(
-                                            new NodeTimer.ValidationDue(), Duration.ZERO));
+                                    new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
                     case NodeEvent.TimerFired(NodeTimer.HeartbeatDue()) -> List.of(commit);
                     default -> {
                         done.add(event);
@@ -250,14 +239,9 @@ class EventLoopTest {
     @Test
     void queuedEventsArePrefetchedOnceAndBeforeTheyAreHandled() throws Exception {
         List<NodeEvent> queued =
-                LongStream.range(0, 2L * Inbox.MAX_LOOK_AHEAD)
-                        .mapToObj(EventLoopTest::closed)
-                        .toList();
+                LongStream.range(0, 2L * Inbox.MAX_LOOK_AHEAD).mapToObj(EventLoopTest::closed).toList();
         queued.forEach(inbox::add);
-        start(event ->
-                event instanceof NodeEvent.Peers && prefetched.contains(event)
-                        ? List.of(DIAL)
-                        : List.of());
+        start(event -> event instanceof NodeEvent.Peers && prefetched.contains(event) ? List.of(DIAL) : List.of());
 
         awaitDone(queued.size() - 1);
 
@@ -304,9 +288,7 @@ class EventLoopTest {
                             List.of(
                                     persist("payment"),
                                     DIAL,
-                                    new NodeEffect.Arm(
-                                            new NodeTimer.Finality(FinalityTimer.APPROVE),
-                                            Duration.ZERO));
+                                    new NodeEffect.Arm(new NodeTimer.Finality(FinalityTimer.APPROVE), Duration.ZERO));
                     case NodeEvent.TimerFired _ -> List.of(persist("approval"));
                     default -> List.of();
                 });
@@ -326,13 +308,10 @@ class EventLoopTest {
                 event -> {
                     if (event instanceof NodeEvent.TimerFired(NodeTimer timer)) {
                         fired.add(timer);
-                        return timer.equals(earlier)
-                                ? List.of(new NodeEffect.Arm(rearmed, delay))
-                                : List.of();
+                        return timer.equals(earlier) ? List.of(new NodeEffect.Arm(rearmed, delay)) : List.of();
                     }
                     return List.of(
-                            new NodeEffect.Arm(earlier, Duration.ZERO),
-                            new NodeEffect.Arm(rearmed, Duration.ZERO));
+                            new NodeEffect.Arm(earlier, Duration.ZERO), new NodeEffect.Arm(rearmed, Duration.ZERO));
                 };
         inbox.add(closed(1));
 
@@ -347,9 +326,7 @@ class EventLoopTest {
     }
 
     static List<NodeTimer> quickAndSlowTimer() {
-        return List.of(
-                new NodeTimer.Shutdown(new ShutdownTimer.GrantExpired()),
-                new NodeTimer.SlotOpens(7));
+        return List.of(new NodeTimer.Shutdown(new ShutdownTimer.GrantExpired()), new NodeTimer.SlotOpens(7));
     }
 
     private static void await(CountDownLatch latch) {
@@ -365,9 +342,7 @@ class EventLoopTest {
         start(event ->
                 switch (event) {
                     case NodeEvent.Started() ->
-                            List.of(
-                                    new NodeEffect.Arm(
-                                            new NodeTimer.SlotOpens(7), Duration.ofNanos(5_000)));
+                            List.of(new NodeEffect.Arm(new NodeTimer.SlotOpens(7), Duration.ofNanos(5_000)));
                     case NodeEvent.TimerFired(NodeTimer timer) -> List.of(persist(timer));
                     default -> List.of();
                 });
@@ -411,8 +386,7 @@ class EventLoopTest {
             return List.of();
         });
 
-        assertThatThrownBy(() -> loop.query(() -> 1, Duration.ofMillis(1)))
-                .isInstanceOf(TimeoutException.class);
+        assertThatThrownBy(() -> loop.query(() -> 1, Duration.ofMillis(1))).isInstanceOf(TimeoutException.class);
 
         end.countDown();
     }
@@ -444,8 +418,7 @@ class EventLoopTest {
         inbox.add(closed(1));
         start(event ->
                 switch (event) {
-                    case NodeEvent.Peers _ ->
-                            List.of(persist("payment"), new NodeEffect.Arm(quick, Duration.ZERO));
+                    case NodeEvent.Peers _ -> List.of(persist("payment"), new NodeEffect.Arm(quick, Duration.ZERO));
                     case NodeEvent.TimerFired(NodeTimer timer) -> {
                         done.add(timer);
                         yield List.of();
@@ -462,13 +435,10 @@ class EventLoopTest {
 
     @Test
     void aBlockThatAnEventCommitsIsStoredBeforeTheNextEventOfItsTick() {
-        Block block =
-                new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
+        Block block = new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
         Write commit =
                 new Write.Commit(
-                        new CertifiedBlock(
-                                block,
-                                new CommitCertificate(1, 0, block.hash(), Hash.ZERO, List.of())),
+                        new CertifiedBlock(block, new CommitCertificate(1, 0, block.hash(), Hash.ZERO, List.of())),
                         new ChainState(1, block.hash(), 0, UtxoAccumulator.EMPTY),
                         List.of(),
                         Optional.empty());

@@ -10,8 +10,7 @@ public record InboxReader(Inbox inbox) {
     /** Waits for the next event and marks it as handled; fails if none comes. */
     public NodeEvent next() {
         try {
-            if (inbox.poll(PATIENCE.toNanos())
-                    instanceof Inbox.Entry.Event(NodeEvent event, Runnable handled)) {
+            if (inbox.poll(PATIENCE.toNanos()) instanceof Inbox.Entry.Event(NodeEvent event, Runnable handled)) {
                 handled.run();
                 return event;
             }

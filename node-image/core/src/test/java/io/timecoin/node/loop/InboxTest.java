@@ -24,8 +24,7 @@ class InboxTest {
                     return nanos;
                 }
             };
-    private final Inbox inbox =
-            new Inbox(clock, () -> reading.add("pause"), () -> reading.add("resume"));
+    private final Inbox inbox = new Inbox(clock, () -> reading.add("pause"), () -> reading.add("resume"));
 
     @Test
     void readingPausesAtTheHighWatermarkAndResumesAtTheLowOne() {

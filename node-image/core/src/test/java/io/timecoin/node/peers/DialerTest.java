@@ -41,8 +41,7 @@ class DialerTest {
     void theHigherIdRedialsOnlyAfterTheBackoffAndTheGracePeriod() {
         loseTheLowestAtTheHigher();
         Duration backoff =
-                new DialSchedule(actors.highest.id(), PeerSettings.defaults())
-                        .delay(lowest, Optional.empty(), 1);
+                new DialSchedule(actors.highest.id(), PeerSettings.defaults()).delay(lowest, Optional.empty(), 1);
 
         higher.pass(backoff.plus(GRACE).minusMillis(1));
         assertThat(higher.dials()).isEmpty();
@@ -96,9 +95,7 @@ class DialerTest {
 
     @Test
     void theOwnEntriesOfTheListAreNotDialled() {
-        lower.configure(
-                Actors.configured(actors.lowest),
-                new ConfiguredPeer(Optional.empty(), lowest, "me"));
+        lower.configure(Actors.configured(actors.lowest), new ConfiguredPeer(Optional.empty(), lowest, "me"));
         lower.pass(Duration.ofMinutes(1));
 
         assertThat(lower.dials()).isEmpty();
@@ -113,9 +110,7 @@ class DialerTest {
             assertRedialsAfterAbout(Duration.ofSeconds(seconds));
         }
         assertThat(lower.snapshot().missing())
-                .containsExactly(
-                        new MissingPeer(
-                                Actors.configured(actors.highest), 8, "connection refused"));
+                .containsExactly(new MissingPeer(Actors.configured(actors.highest), 8, "connection refused"));
     }
 
     @Test

@@ -30,9 +30,7 @@ class FlappingTest {
 
     private final Actors actors = new Actors();
     private final PeerSettings quick =
-            new PeerSettingsBuilder()
-                    .backoff(Duration.ofMillis(250), Duration.ofSeconds(2))
-                    .build();
+            new PeerSettingsBuilder().backoff(Duration.ofMillis(250), Duration.ofSeconds(2)).build();
     private final RunningTable table = actors.table(actors.lowest, quick, actors.ids());
 
     @Test
@@ -49,8 +47,7 @@ class FlappingTest {
                 .zipSatisfy(
                         List.of(0L, 15L, 30L, 60L, 120L, 240L, 480L, 600L, 600L),
                         (wait, least) -> assertThat(wait).isBetween(least, least + 3));
-        assertThat(table.flapping())
-                .containsExactly(new FlappingPeer(REFERENCE.toString(), "old", 9, "reset", true));
+        assertThat(table.flapping()).containsExactly(new FlappingPeer(REFERENCE.toString(), "old", 9, "reset", true));
     }
 
     @ParameterizedTest
@@ -58,10 +55,7 @@ class FlappingTest {
     void fourNodesBehindOneAddressStopPushingEachOtherOut(boolean defaults) {
         List<RunningTable> nodes =
                 Stream.generate(() ->
-                                actors.table(
-                                        actors.lowest,
-                                        defaults ? PeerSettings.defaults() : quick,
-                                        actors.ids()))
+                                actors.table(actors.lowest, defaults ? PeerSettings.defaults() : quick, actors.ids()))
                         .limit(4)
                         .toList();
         nodes.forEach(node -> node.configure(new ConfiguredPeer(Optional.empty(), REFERENCE, "")));

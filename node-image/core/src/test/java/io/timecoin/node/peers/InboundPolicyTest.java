@@ -76,8 +76,7 @@ class InboundPolicyTest {
                 "5, PT1H, PT0S, true",
                 "10, PT1H0.001S, PT0S, false"
             })
-    void fiveFaultsAtMostAnHourApartBanForFiveMinutes(
-            int faults, Duration apart, Duration since, boolean banned) {
+    void fiveFaultsAtMostAnHourApartBanForFiveMinutes(int faults, Duration apart, Duration since, boolean banned) {
         for (int i = 0; i < faults; i++) {
             table.pass(apart);
             table.receiveBadLine(table.accept(BAD_HOST + ":50000"), LineFault.NOT_JSON);
@@ -92,8 +91,7 @@ class InboundPolicyTest {
     @Test
     void byDefaultOneAddressHoldsEightUnknownPeersAndSixtyFourHandshakes() {
         for (int i = 1; i <= 9; i++) {
-            ConnectionId id =
-                    actors.dialIn(table, actors.node("stranger-" + i, 1), "10.0.0.1:" + i);
+            ConnectionId id = actors.dialIn(table, actors.node("stranger-" + i, 1), "10.0.0.1:" + i);
             assertThat(table.closed(id).isPresent()).as("unknown peer %d", i).isEqualTo(i == 9);
         }
         for (int i = 1; i <= 65; i++) {
@@ -201,8 +199,7 @@ class InboundPolicyTest {
     }
 
     private ConnectionId unknownPeer(RunningTable small, int number) {
-        return actors.dialIn(
-                small, actors.node("stranger-" + number, 1), "10.0.0." + number + ":50000");
+        return actors.dialIn(small, actors.node("stranger-" + number, 1), "10.0.0." + number + ":50000");
     }
 
     private RunningTable table(Slots slots) {

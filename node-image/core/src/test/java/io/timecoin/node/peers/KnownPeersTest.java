@@ -85,8 +85,7 @@ class KnownPeersTest {
         table.pass(Duration.ofSeconds(1));
         table.step(new PeerEvent.DialFailed(table.dials().getFirst(), "refused"));
         table.pass(Duration.ofSeconds(1));
-        assertThat(table.dials())
-                .containsExactlyInAnyOrder(verified.address(), at("announced").address());
+        assertThat(table.dials()).containsExactlyInAnyOrder(verified.address(), at("announced").address());
 
         actors.dialIn(table, announcing("another"));
         assertThat(saved()).containsExactly(verified, at("another"));
@@ -94,8 +93,7 @@ class KnownPeersTest {
 
     @Test
     void everyVoterOfALargeSetIsSaved() {
-        List<KnownPeer> voters =
-                IntStream.range(0, 300).mapToObj(i -> known(actors.node("voter-" + i, 1))).toList();
+        List<KnownPeer> voters = IntStream.range(0, 300).mapToObj(i -> known(actors.node("voter-" + i, 1))).toList();
         table.step(new PeerEvent.MembersChanged(voters.stream().map(KnownPeer::id).toList()));
         table.step(new PeerEvent.AddressesLoaded(voters));
 

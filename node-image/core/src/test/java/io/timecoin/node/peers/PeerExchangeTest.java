@@ -42,8 +42,7 @@ class PeerExchangeTest {
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
     void aSeedThatConnectsLateIsAskedForAMissingVoter(boolean isVoterConnected, int requests) {
-        RunningTable follower =
-                actors.table(actors.lowest, PeerSettings.defaults(), List.of(actors.highest.id()));
+        RunningTable follower = actors.table(actors.lowest, PeerSettings.defaults(), List.of(actors.highest.id()));
         follower.configure(Actors.configured(actors.middle));
         nodes("sibling-").forEach(node -> actors.dialIn(follower, node));
         if (isVoterConnected) {
@@ -106,9 +105,7 @@ class PeerExchangeTest {
 
     @Test
     void advertisedAddressesAreToldAtOnceInPlaceOfTheNamesOfTheCluster() {
-        table.configure(
-                new ConfiguredPeer(
-                        Optional.empty(), PeerAddress.parse("gold-0.net.svc:24100"), ""));
+        table.configure(new ConfiguredPeer(Optional.empty(), PeerAddress.parse("gold-0.net.svc:24100"), ""));
         ConnectionId id = actors.dialIn(table, actors.highest, "10.1.2.3:5000");
 
         for (String address : List.of("203.0.113.5:24100", "[2001:db8::7]:24100")) {
@@ -116,9 +113,7 @@ class PeerExchangeTest {
                     new PeerEvent.Advertised(
                             List.of(
                                     new ConfiguredPeer(
-                                            Optional.of(actors.lowest.id()),
-                                            PeerAddress.parse(address),
-                                            ""))));
+                                            Optional.of(actors.lowest.id()), PeerAddress.parse(address), ""))));
         }
 
         assertThat(table.sent(id, PeersResponse.class).getLast().peers())
@@ -141,8 +136,7 @@ class PeerExchangeTest {
         actors.answerDial(table, follower, actors.node("follower", 1));
 
         assertThat(table.entrances())
-                .containsExactly(
-                        Actors.address(actors.lowest), follower, Actors.address(actors.middle));
+                .containsExactly(Actors.address(actors.lowest), follower, Actors.address(actors.middle));
     }
 
     @Test
@@ -150,10 +144,7 @@ class PeerExchangeTest {
         PeerAddress external = PeerAddress.parse("203.0.113.5:24100");
         table.configure(Actors.configured(actors.middle));
         table.step(
-                new PeerEvent.Advertised(
-                        List.of(
-                                new ConfiguredPeer(
-                                        Optional.of(actors.middle.id()), external, ""))));
+                new PeerEvent.Advertised(List.of(new ConfiguredPeer(Optional.of(actors.middle.id()), external, ""))));
         table.lose(actors.answerDial(table, actors.middle));
         table.lose(actors.dialIn(table, actors.node("a-stranger", 1)));
         assertThat(table.entrances()).containsExactly(Actors.address(actors.lowest));
@@ -174,14 +165,10 @@ class PeerExchangeTest {
         table.configure(new ConfiguredPeer(Optional.of(actors.middle.id()), stale, ""));
         table.step(new PeerEvent.DialFailed(stale, "connection refused"));
 
-        ConnectionId id =
-                dialsIn
-                        ? actors.dialIn(table, actors.middle)
-                        : actors.answerDial(table, actors.middle);
+        ConnectionId id = dialsIn ? actors.dialIn(table, actors.middle) : actors.answerDial(table, actors.middle);
 
         assertThat(table.peer(id).orElseThrow().address()).isEqualTo(Actors.address(actors.middle));
-        assertThat(table.entrances())
-                .containsExactly(Actors.address(actors.lowest), Actors.address(actors.middle));
+        assertThat(table.entrances()).containsExactly(Actors.address(actors.lowest), Actors.address(actors.middle));
     }
 
     @Test
@@ -201,8 +188,7 @@ class PeerExchangeTest {
         PeerAddress own = PeerAddress.parse("203.0.113.5:24100");
         table.configure(new ConfiguredPeer(Optional.of(actors.lowest.id()), own, ""));
 
-        table.receive(
-                actors.dialIn(table, actors.highest), new PeersResponse(List.of(own.toString())));
+        table.receive(actors.dialIn(table, actors.highest), new PeersResponse(List.of(own.toString())));
         table.pass(Duration.ofMinutes(1));
 
         assertThat(table.dials()).isEmpty();
@@ -227,9 +213,7 @@ class PeerExchangeTest {
             table.receive(
                     id,
                     new PeersResponse(
-                            IntStream.range(1, 1_000)
-                                    .mapToObj(port -> "10.0.0." + part + ":" + port)
-                                    .toList()));
+                            IntStream.range(1, 1_000).mapToObj(port -> "10.0.0." + part + ":" + port).toList()));
         }
 
         assertThat(table.snapshot().knownAddresses()).isEqualTo(1_000);
@@ -268,18 +252,12 @@ class PeerExchangeTest {
     void aMasternodeLooksForAllOthersAndForNobodyElseOnceItHasPeersEnough() {
         List<LocalNode> masternodes = nodes("member-");
         List<LocalNode> followers = nodes("watch-");
-        List<NodeId> ids =
-                Stream.concat(Stream.of(actors.lowest), masternodes.stream())
-                        .map(LocalNode::id)
-                        .toList();
+        List<NodeId> ids = Stream.concat(Stream.of(actors.lowest), masternodes.stream()).map(LocalNode::id).toList();
         RunningTable member = actors.table(actors.lowest, PeerSettings.defaults(), ids);
         member.configure();
         ConnectionId first = actors.dialIn(member, masternodes.getFirst());
         List<LocalNode> all = Stream.concat(followers.stream(), masternodes.stream()).toList();
-        member.receive(
-                first,
-                new PeersResponse(
-                        all.stream().map(node -> Actors.address(node).toString()).toList()));
+        member.receive(first, new PeersResponse(all.stream().map(node -> Actors.address(node).toString()).toList()));
 
         for (int dialled = 0; dialled < 60; dialled++) {
             member.pass(Duration.ofSeconds(1));
@@ -291,8 +269,7 @@ class PeerExchangeTest {
             }
         }
 
-        List<String> names =
-                member.snapshot().peers().stream().map(peer -> peer.peer().name()).toList();
+        List<String> names = member.snapshot().peers().stream().map(peer -> peer.peer().name()).toList();
         assertThat(names).containsAll(masternodes.stream().map(LocalNode::name).toList());
         assertThat(names).filteredOn(name -> name.startsWith("watch-")).hasSizeLessThan(8);
         assertThat(member.dials()).doesNotHaveDuplicates();
@@ -309,10 +286,7 @@ class PeerExchangeTest {
 
         table.step(
                 new PeerEvent.MembersChanged(
-                        List.of(
-                                actors.lowest.id(),
-                                actors.highest.id(),
-                                actors.node("new-0", 1).id())));
+                        List.of(actors.lowest.id(), actors.highest.id(), actors.node("new-0", 1).id())));
 
         assertThat(table.sent(id, GetPeers.class)).hasSize(before + 1);
     }
@@ -352,9 +326,7 @@ class PeerExchangeTest {
     void anAnswerToAReferenceNodeHasAHundredAddressesAtMost() {
         table.configure(
                 IntStream.range(1, 200)
-                        .mapToObj(port ->
-                                new ConfiguredPeer(
-                                        Optional.empty(), new PeerAddress("10.0.0.1", port), ""))
+                        .mapToObj(port -> new ConfiguredPeer(Optional.empty(), new PeerAddress("10.0.0.1", port), ""))
                         .toArray(ConfiguredPeer[]::new));
         ConnectionId id = Actors.dialInAsReference(table, "10.0.0.9:50000");
 

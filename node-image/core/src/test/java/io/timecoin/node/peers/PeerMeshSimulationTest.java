@@ -66,9 +66,7 @@ class PeerMeshSimulationTest {
         simulation.startAll(Duration.ofNanos(1));
         simulation.run(TIME_TO_HEAL);
 
-        assertThat(simulation.readyLinks())
-                .hasSize(3)
-                .allMatch(PeerMeshSimulationTest::lowerDialled);
+        assertThat(simulation.readyLinks()).hasSize(3).allMatch(PeerMeshSimulationTest::lowerDialled);
     }
 
     @ParameterizedTest
@@ -113,9 +111,7 @@ class PeerMeshSimulationTest {
         simulation.run(TIME_TO_HEAL);
 
         assertIsOneSteadyMesh(simulation);
-        assertThat(simulation.nodes)
-                .flatMap(node -> node.snapshot().peers())
-                .allMatch(peer -> peer.peer().encrypted());
+        assertThat(simulation.nodes).flatMap(node -> node.snapshot().peers()).allMatch(peer -> peer.peer().encrypted());
     }
 
     @ParameterizedTest
@@ -135,8 +131,7 @@ class PeerMeshSimulationTest {
     @MethodSource("seeds")
     void pairsThatReachEachOtherOneWayOnlyAreConnected(long seed) {
         PeerSimulation simulation = simulation(seed, PeerSettings.defaults());
-        simulation.reachability(
-                (from, to) -> (from.name.compareTo(to.name) < 0) == oddPair(from, to));
+        simulation.reachability((from, to) -> (from.name.compareTo(to.name) < 0) == oddPair(from, to));
 
         simulation.startAll(Duration.ofSeconds(2));
         simulation.run(TIME_TO_HEAL);
@@ -200,10 +195,7 @@ class PeerMeshSimulationTest {
     }
 
     private static long sum(PeerSimulation simulation, ToLongFunction<PeerCounters> counter) {
-        return simulation.nodes.stream()
-                .map(node -> node.snapshot().counters())
-                .mapToLong(counter)
-                .sum();
+        return simulation.nodes.stream().map(node -> node.snapshot().counters()).mapToLong(counter).sum();
     }
 
     private static boolean lowerDialled(SimulatedLink link) {

@@ -89,10 +89,7 @@ final class PeerSimulation {
     List<ConfiguredPeer> configuration() {
         return nodes.stream()
                 .map(node ->
-                        new ConfiguredPeer(
-                                Optional.of(NodeId.of(node.signer.publicKey())),
-                                node.address,
-                                node.name))
+                        new ConfiguredPeer(Optional.of(NodeId.of(node.signer.publicKey())), node.address, node.name))
                 .toList();
     }
 
@@ -107,17 +104,11 @@ final class PeerSimulation {
     }
 
     void record(SimulatedNode node, PeerEffect effect) {
-        digest =
-                digest.map(before ->
-                        Sha256.hash(before.bytes(), Bytes.utf8(clock.now() + node.name + effect)));
+        digest = digest.map(before -> Sha256.hash(before.bytes(), Bytes.utf8(clock.now() + node.name + effect)));
     }
 
     void dial(SimulatedNode from, int life, PeerAddress address) {
-        SimulatedNode to =
-                nodes.stream()
-                        .filter(node -> node.address.equals(address))
-                        .findFirst()
-                        .orElseThrow();
+        SimulatedNode to = nodes.stream().filter(node -> node.address.equals(address)).findFirst().orElseThrow();
         if (!canDial.test(from, to)) {
             clock.after(UNREACHABLE, () -> from.dialFailed(life, address, "timed out"));
             return;

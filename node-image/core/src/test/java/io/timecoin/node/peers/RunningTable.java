@@ -44,11 +44,7 @@ public final class RunningTable {
     private Instant now = Instant.parse("2026-11-01T00:00:00Z");
     private long lastConnection;
 
-    public RunningTable(
-            PeerSettings settings,
-            LocalNode local,
-            StubSignatures keys,
-            Collection<NodeId> members) {
+    public RunningTable(PeerSettings settings, LocalNode local, StubSignatures keys, Collection<NodeId> members) {
         this.local = local;
         this.table = new PeerTable(settings, local, keys, members);
     }
@@ -131,8 +127,7 @@ public final class RunningTable {
     /** Everything sent on a connection so far. */
     public List<Message> sent(ConnectionId id) {
         return effects.stream()
-                .filter(effect ->
-                        effect instanceof PeerEffect.Send send && send.connection().equals(id))
+                .filter(effect -> effect instanceof PeerEffect.Send send && send.connection().equals(id))
                 .map(effect -> ((PeerEffect.Send) effect).message())
                 .toList();
     }

@@ -43,10 +43,7 @@ final class SimulatedLink {
 
     void open(PeerAddress dialled) {
         int ephemeralPort = 30_000 + simulation.random.nextInt(30_000);
-        acceptor.node.opened(
-                acceptor,
-                Direction.INBOUND,
-                new PeerAddress(dialer.node.address.host(), ephemeralPort));
+        acceptor.node.opened(acceptor, Direction.INBOUND, new PeerAddress(dialer.node.address.host(), ephemeralPort));
         deliver(dialer, () -> dialer.node.opened(dialer, Direction.OUTBOUND, dialled));
     }
 
@@ -90,9 +87,7 @@ final class SimulatedLink {
     /** Resets the connection; each side notices after a random delay. */
     void cut() {
         for (End end : List.of(dialer, acceptor)) {
-            simulation.clock.after(
-                    simulation.randomUpTo(Duration.ofSeconds(1)),
-                    () -> end.node.closed(end, "reset"));
+            simulation.clock.after(simulation.randomUpTo(Duration.ofSeconds(1)), () -> end.node.closed(end, "reset"));
         }
     }
 

@@ -85,9 +85,7 @@ final class SimulatedNode {
         List<ConfiguredPeer> all = simulation.configuration();
         step(
                 new PeerEvent.PeersConfigured(
-                        all.stream()
-                                .filter(peer -> own.compareTo(peer.id().orElseThrow()) < 0)
-                                .toList()));
+                        all.stream().filter(peer -> own.compareTo(peer.id().orElseThrow()) < 0).toList()));
         int started = life;
         simulation.clock.after(
                 simulation.settings().directionGrace(),

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Voters that start dial all their peers, and each pair keeps one connection. Settings are the defaults, and times are virtual. */
+/**
+ * Voters that start dial all their peers, and each pair keeps one connection. Settings are the defaults, and times are
+ * virtual.
+ */
 class StartingVotersTest {
     private static final Duration LATENCY = Duration.ofMillis(20);
     private static final Duration PROMPT = Duration.ofSeconds(1);
@@ -45,8 +48,7 @@ class StartingVotersTest {
         simulation.startAll(LATENCY);
         simulation.run(PROMPT.multipliedBy(2));
         assertIsOneSteadyMesh(simulation);
-        assertThat(simulation.nodes)
-                .allMatch(node -> node.snapshot().counters().connectionsLost() == 0);
+        assertThat(simulation.nodes).allMatch(node -> node.snapshot().counters().connectionsLost() == 0);
 
         List<SimulatedNode> wave = stopHighest(simulation, waveSize);
         wave.forEach(node -> simulation.clock.after(simulation.latency(), node::start));
@@ -89,7 +91,10 @@ class StartingVotersTest {
         assertIsOneSteadyMesh(simulation);
     }
 
-    /** No peer can dial the new Pod, because its name still leads to the old address, and its own first dials are rejected. */
+    /**
+     * No peer can dial the new Pod, because its name still leads to the old address, and its own first dials are
+     * rejected.
+     */
     @ParameterizedTest
     @MethodSource("seeds")
     void aVoterWhoseNetworkIsReadyLateConnectsSoonAfterwards(long seed) {

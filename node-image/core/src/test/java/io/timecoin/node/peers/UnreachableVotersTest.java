@@ -40,8 +40,7 @@ class UnreachableVotersTest {
         PeerEvent event = new PeerEvent.PathLost(actors.answerDial(higher, actors.lowest));
 
         for (int i = 0; i < 100; i++) {
-            assertThat(dialsSoonAfter(higher, event))
-                    .containsExactly(Actors.address(actors.lowest));
+            assertThat(dialsSoonAfter(higher, event)).containsExactly(Actors.address(actors.lowest));
             event = unanswered(Actors.address(actors.lowest));
         }
 
@@ -71,8 +70,7 @@ class UnreachableVotersTest {
     void aPathThatDiesDuringTheHandshakeCountsAsAnUnansweredDial() {
         table.configure(Actors.configured(actors.highest));
 
-        assertThat(dialsSoonAfter(table, new PeerEvent.PathLost(table.connected(voter))))
-                .containsExactly(voter);
+        assertThat(dialsSoonAfter(table, new PeerEvent.PathLost(table.connected(voter)))).containsExactly(voter);
     }
 
     @Test
@@ -111,8 +109,7 @@ class UnreachableVotersTest {
         ConfiguredPeer configured = new ConfiguredPeer(Optional.of(actors.highest.id()), stale, "");
         table.configure(configured);
         table.step(new PeerEvent.DialFailed(stale, "refused"));
-        table.receive(
-                actors.dialIn(table, actors.middle), new PeersResponse(List.of(voter.toString())));
+        table.receive(actors.dialIn(table, actors.middle), new PeersResponse(List.of(voter.toString())));
         table.pass(PAUSE);
         ConnectionId id = actors.answerDial(table, actors.highest);
         table.configure(configured);
@@ -123,13 +120,9 @@ class UnreachableVotersTest {
 
     @Test
     void manyUnreachableVotersAreDialledNoFasterThanTen() {
-        List<LocalNode> voters =
-                IntStream.range(0, 100).mapToObj(i -> actors.node("voter-" + i, 1)).toList();
+        List<LocalNode> voters = IntStream.range(0, 100).mapToObj(i -> actors.node("voter-" + i, 1)).toList();
         RunningTable large =
-                actors.table(
-                        voters.getFirst(),
-                        PeerSettings.defaults(),
-                        voters.stream().map(LocalNode::id).toList());
+                actors.table(voters.getFirst(), PeerSettings.defaults(), voters.stream().map(LocalNode::id).toList());
         actors.dialIn(large, voters.getLast());
         large.configure(voters.stream().map(Actors::configured).toArray(ConfiguredPeer[]::new));
 
@@ -192,10 +185,7 @@ class UnreachableVotersTest {
     @Test
     void inALargeSetTheHigherIdPostponesItsFirstDialOnlyUntilHandshakesAreQuickAgain() {
         RunningTable higher =
-                actors.table(
-                        actors.highest,
-                        PeerSettings.defaults(),
-                        hundredVoters(actors.highest, actors.lowest));
+                actors.table(actors.highest, PeerSettings.defaults(), hundredVoters(actors.highest, actors.lowest));
         LocalNode slow = actors.node("voter-2", 1);
         ConfiguredPeer first = new ConfiguredPeer(Optional.empty(), Actors.address(slow), "");
         higher.configure(first);
@@ -215,17 +205,14 @@ class UnreachableVotersTest {
 
     /** Returns a table that has met a voter, and then dialled its only configured peer. */
     private RunningTable amongHundredVoters(LocalNode local, LocalNode peer) {
-        RunningTable large =
-                actors.table(local, PeerSettings.defaults(), hundredVoters(local, peer));
+        RunningTable large = actors.table(local, PeerSettings.defaults(), hundredVoters(local, peer));
         actors.dialIn(large, actors.node("voter-2", 1));
         large.configure(Actors.configured(peer));
         return large;
     }
 
     private List<NodeId> hundredVoters(LocalNode one, LocalNode other) {
-        return Stream.concat(
-                        Stream.of(one, other),
-                        IntStream.range(2, 100).mapToObj(i -> actors.node("voter-" + i, 1)))
+        return Stream.concat(Stream.of(one, other), IntStream.range(2, 100).mapToObj(i -> actors.node("voter-" + i, 1)))
                 .map(LocalNode::id)
                 .toList();
     }

@@ -48,8 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Recovery records and their signatures, on a chain of four voters that halted at its genesis. */
 class RecoveryTrackerTest {
     private final StubSignatures keys = new StubSignatures();
-    private final List<Signer> voters =
-            IntStream.range(0, 4).mapToObj(i -> keys.signer("voter " + i)).toList();
+    private final List<Signer> voters = IntStream.range(0, 4).mapToObj(i -> keys.signer("voter " + i)).toList();
     private final Genesis genesis =
             new Genesis(
                     "halted",
@@ -81,22 +80,13 @@ class RecoveryTrackerTest {
         /** Every request goes to a node that has just restarted. */
         RecoveryTracker node() {
             return new RecoveryTracker(
-                    genesis,
-                    signer,
-                    keys,
-                    this,
-                    stored,
-                    state -> stored = RecoveryState.fromBytes(state.toBytes()));
+                    genesis, signer, keys, this, stored, state -> stored = RecoveryState.fromBytes(state.toBytes()));
         }
 
         Statement statement(int survivors, boolean intact, Optional<Statement.Prevoted> prevoted) {
             return new Statement(
                     signer.publicKey(),
-                    new TreeSet<>(
-                            voters.stream()
-                                    .limit(survivors)
-                                    .map(voter -> NodeId.of(voter.publicKey()))
-                                    .toList()),
+                    new TreeSet<>(voters.stream().limit(survivors).map(voter -> NodeId.of(voter.publicKey())).toList()),
                     intact,
                     genesis.block().header(),
                     membership,
@@ -125,8 +115,7 @@ class RecoveryTrackerTest {
 
         @Override
         public Optional<CertifiedBlock> block(long height) {
-            CommitCertificate none =
-                    new CommitCertificate(0, 0, genesis.hash(), Hash.ZERO, List.of());
+            CommitCertificate none = new CommitCertificate(0, 0, genesis.hash(), Hash.ZERO, List.of());
             return Optional.of(new CertifiedBlock(genesis.block(), none)).filter(_ -> height == 0);
         }
 
@@ -158,35 +147,24 @@ class RecoveryTrackerTest {
         CertifiedBlock block = plan.certify(List.of(one, second.sign(record)), keys).getFirst();
         CommitCertificate whole = block.certificate();
         CommitCertificate half =
-                new CommitCertificate(
-                        1,
-                        whole.round(),
-                        whole.block(),
-                        whole.utxo(),
-                        whole.signatures().subList(0, 1));
+                new CommitCertificate(1, whole.round(), whole.block(), whole.utxo(), whole.signatures().subList(0, 1));
         CommitCertificate otherOutputs =
-                new CommitCertificate(
-                        1, whole.round(), whole.block(), Hash.ZERO, whole.signatures());
-        MembershipProof client =
-                new MembershipProof(genesis, keys, List.of(RecoveryId.parse(plan.id().toString())));
+                new CommitCertificate(1, whole.round(), whole.block(), Hash.ZERO, whole.signatures());
+        MembershipProof client = new MembershipProof(genesis, keys, List.of(RecoveryId.parse(plan.id().toString())));
 
-        assertThatThrownBy(() -> plan.certify(List.of(one), keys))
-                .hasMessageContaining("has not signed");
+        assertThatThrownBy(() -> plan.certify(List.of(one), keys)).hasMessageContaining("has not signed");
         assertThat(new MembershipProof(genesis, keys).take(block)).isPresent();
         assertThat(client.take(new CertifiedBlock(block.block(), half))).isPresent();
         assertThat(client.take(new CertifiedBlock(block.block(), otherOutputs))).isPresent();
         assertThat(client.take(block)).isEmpty();
         assertThat(client.members().set().members()).hasSize(2).isEqualTo(plan.seated());
-        assertThat(plan.lost())
-                .extracting(Member::name)
-                .containsExactlyInAnyOrder("voter-2", "voter-3");
+        assertThat(plan.lost()).extracting(Member::name).containsExactlyInAnyOrder("voter-2", "voter-3");
     }
 
     @Test
     void consensusCannotDecideARecoveryBlock() {
         Block block = record(first.declare(1)).plan(genesis, keys).blocks().getLast();
-        TransactionRules rules =
-                new TransactionRules(genesis.type(), genesis.hash(), keys).under(RuleSet.THIRD);
+        TransactionRules rules = new TransactionRules(genesis.type(), genesis.hash(), keys).under(RuleSet.THIRD);
 
         assertThat(
                         new BlockRules(genesis, rules)
@@ -198,20 +176,14 @@ class RecoveryTrackerTest {
                                         _ -> false))
                 .isInstanceOfSatisfying(
                         BlockVerdict.Invalid.class,
-                        invalid ->
-                                assertThat(invalid.code())
-                                        .isEqualTo(BlockVerdict.Violation.INVALID_TRANSACTION));
+                        invalid -> assertThat(invalid.code()).isEqualTo(BlockVerdict.Violation.INVALID_TRANSACTION));
     }
 
     @Test
     void aSurvivorWithoutAnIntactStoreDoesNotCountAndTheLossMustBeAccepted() {
-        RecoveryRecord record =
-                record(
-                        first.declare(2),
-                        second.declare(second.statement(2, false, Optional.empty())));
+        RecoveryRecord record = record(first.declare(2), second.declare(second.statement(2, false, Optional.empty())));
 
-        assertThat(record.plan(genesis, keys).shortfalls())
-                .containsExactly(new RecoveryPlan.Shortfall(0, 4, 1, 2));
+        assertThat(record.plan(genesis, keys).shortfalls()).containsExactly(new RecoveryPlan.Shortfall(0, 4, 1, 2));
         assertThat(refusal(first.node().sign(record, false))).contains("may be lost");
         assertThat(first.node().sign(record, true)).isInstanceOf(RecoveryAnswer.Signed.class);
     }
@@ -240,18 +212,14 @@ class RecoveryTrackerTest {
     @Test
     void survivorsThatSignedDifferentRecordsAgreeOnAThird() {
         SignedStatement kept = first.declare(2);
-        first.sign(
-                record(kept, second.declare(second.statement(2, true, Optional.of(prevoted(3))))));
+        first.sign(record(kept, second.declare(second.statement(2, true, Optional.of(prevoted(3))))));
         RecoveryRecord other = record(kept, second.declare(2));
         second.sign(other);
         assertThat(refusal(first.node().sign(other, false))).contains("signed another record");
 
         RecoveryRecord third = record(first.declare(2), second.declare(2));
 
-        assertThat(
-                        third.plan(genesis, keys)
-                                .certify(List.of(first.sign(third), second.sign(third)), keys))
-                .hasSize(3);
+        assertThat(third.plan(genesis, keys).certify(List.of(first.sign(third), second.sign(third)), keys)).hasSize(3);
     }
 
     @Test
@@ -267,8 +235,7 @@ class RecoveryTrackerTest {
     void aRecordOfWithdrawnStatementsDoesNotReplaceABlockThatMayBeDecided() {
         first.sign(record(first.declare(2), second.declare(2)));
         second.node().withdraw();
-        SignedStatement votedOn =
-                second.declare(second.statement(2, true, Optional.of(prevoted(3))));
+        SignedStatement votedOn = second.declare(second.statement(2, true, Optional.of(prevoted(3))));
 
         assertThatThrownBy(() -> record(first.declare(2), votedOn).plan(genesis, keys))
                 .hasMessageContaining("a later prevote quorum");
@@ -294,9 +261,7 @@ class RecoveryTrackerTest {
 
     @Test
     void aRecordHoldsWhatAllSurvivorsStateOnlyOnce() {
-        Transaction large =
-                new Transaction(
-                        1, List.of(), List.of(new TxOutput(1, Bytes.of(new byte[100_000]))), 0, 0);
+        Transaction large = new Transaction(1, List.of(), List.of(new TxOutput(1, Bytes.of(new byte[100_000]))), 0, 0);
         List<SignedStatement> statements =
                 voters.stream()
                         .map(voter ->
@@ -344,17 +309,13 @@ class RecoveryTrackerTest {
     @Test
     void statementsThatDoNotFitAreRefused() {
         SignedStatement ofTwo = first.declare(2);
-        SignedStatement forged =
-                new SignedStatement(second.statement(2, true, Optional.empty()), ofTwo.signature());
-        SignedStatement fewPrevotes =
-                second.declare(second.statement(2, true, Optional.of(prevoted(2))));
+        SignedStatement forged = new SignedStatement(second.statement(2, true, Optional.empty()), ofTwo.signature());
+        SignedStatement fewPrevotes = second.declare(second.statement(2, true, Optional.of(prevoted(2))));
 
-        assertThatThrownBy(() -> record(ofTwo).plan(genesis, keys))
-                .hasMessageContaining("names the survivors");
+        assertThatThrownBy(() -> record(ofTwo).plan(genesis, keys)).hasMessageContaining("names the survivors");
         assertThatThrownBy(() -> record(ofTwo, ofTwo).plan(genesis, keys))
                 .hasMessageContaining("exactly one statement");
-        assertThatThrownBy(() -> record(ofTwo, forged).plan(genesis, keys))
-                .hasMessageContaining("damaged");
+        assertThatThrownBy(() -> record(ofTwo, forged).plan(genesis, keys)).hasMessageContaining("damaged");
         assertThatThrownBy(() -> record(ofTwo, fewPrevotes).plan(genesis, keys))
                 .hasMessageContaining("2 valid prevotes");
     }
@@ -362,20 +323,12 @@ class RecoveryTrackerTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "12", "12-", "12-abcd", "-1"})
     void aMalformedIdIsRefused(String text) {
-        assertThatThrownBy(() -> RecoveryId.parse(text))
-                .hasMessageContaining("expected HEIGHT-HASH");
+        assertThatThrownBy(() -> RecoveryId.parse(text)).hasMessageContaining("expected HEIGHT-HASH");
     }
 
     private Statement.Prevoted prevoted(int prevotes) {
         Block block = BlockBuilder.next(genesis, ChainState.genesis(genesis), genesis.memberSet());
-        Bytes prevote =
-                SignedBytes.vote(
-                        genesis.hash(),
-                        1,
-                        0,
-                        VoteStep.PREVOTE,
-                        Optional.of(block.hash()),
-                        Hash.ZERO);
+        Bytes prevote = SignedBytes.vote(genesis.hash(), 1, 0, VoteStep.PREVOTE, Optional.of(block.hash()), Hash.ZERO);
         return new Statement.Prevoted(
                 0,
                 block,

@@ -84,11 +84,7 @@ class MotionsTest {
                 "THIRD, 3, P30D, P30D,"
             })
     void silenceCostsASeatOnlyByBothTheClockAndTheBlocks(
-            RuleSet inForce,
-            int others,
-            Duration silent,
-            Duration unsigned,
-            @Nullable Kind motion) {
+            RuleSet inForce, int others, Duration silent, Duration unsigned, @Nullable Kind motion) {
         add(1, 1, false, silent, unsigned);
         addVoters(others, 0);
 
@@ -128,25 +124,15 @@ class MotionsTest {
         Motions motions = motions(RuleSet.THIRD, EARLY);
         Motion seat = new Motion(Kind.SEAT, standby.member().publicKey());
 
-        assertThat(motions.supports(new BlockTerms(RuleSet.THIRD, Optional.of(seat))))
-                .isEqualTo(waitsFor == null);
-        assertThat(motions.obstacle(standby).orElse("nothing"))
-                .startsWith(requireNonNullElse(waitsFor, "nothing"));
+        assertThat(motions.supports(new BlockTerms(RuleSet.THIRD, Optional.of(seat)))).isEqualTo(waitsFor == null);
+        assertThat(motions.obstacle(standby).orElse("nothing")).startsWith(requireNonNullElse(waitsFor, "nothing"));
     }
 
     @ParameterizedTest
     @CsvSource(
             useHeadersInDisplayName = true,
-            value = {
-                "live, down, departs",
-                "4, 0, true",
-                "3, 1, true",
-                "3, 0, false",
-                "4, 2, false",
-                "5, 2, true"
-            })
-    void aLiveVoterDepartsOnlyIfThreeSeatsAndALiveQuorumRemain(
-            int live, int down, boolean departs) {
+            value = {"live, down, departs", "4, 0, true", "3, 1, true", "3, 0, false", "4, 2, false", "5, 2, true"})
+    void aLiveVoterDepartsOnlyIfThreeSeatsAndALiveQuorumRemain(int live, int down, boolean departs) {
         addVoters(live, down);
         departing.add(voters.getFirst().member().publicKey());
 
@@ -157,8 +143,7 @@ class MotionsTest {
     void unseatingComesFirstAndDeregistrationLast() {
         addEveryCase();
 
-        assertThat(proposed(RuleSet.THIRD))
-                .containsExactly(Kind.UNSEAT, Kind.SEAT, Kind.DEPART, Kind.ABSENT);
+        assertThat(proposed(RuleSet.THIRD)).containsExactly(Kind.UNSEAT, Kind.SEAT, Kind.DEPART, Kind.ABSENT);
     }
 
     @Test
@@ -217,39 +202,26 @@ class MotionsTest {
 
     private void add(int count, int agreed, boolean live, Duration silent, Duration unsigned) {
         for (int i = 0; i < count; i++) {
-            voters.add(
-                    new Motions.Voter(
-                            member("voter-" + voters.size()), agreed, live, silent, unsigned));
+            voters.add(new Motions.Voter(member("voter-" + voters.size()), agreed, live, silent, unsigned));
         }
     }
 
     private Motions.Standby addStandby(boolean listed, Optional<Duration> atHead, Duration absent) {
-        standbys.add(
-                new Motions.Standby(member("standby-" + standbys.size()), listed, atHead, absent));
+        standbys.add(new Motions.Standby(member("standby-" + standbys.size()), listed, atHead, absent));
         return standbys.getLast();
     }
 
     private static Member member(String name) {
-        return new Member(
-                new StubSignatures().signer(name).publicKey(),
-                MasternodeTier.FREE,
-                "address",
-                name);
+        return new Member(new StubSignatures().signer(name).publicKey(), MasternodeTier.FREE, "address", name);
     }
 
     private List<Kind> proposed(RuleSet inForce) {
-        return motions(inForce, EARLY)
-                .proposals()
-                .flatMap(terms -> terms.motion().stream())
-                .map(Motion::kind)
-                .toList();
+        return motions(inForce, EARLY).proposals().flatMap(terms -> terms.motion().stream()).map(Motion::kind).toList();
     }
 
     private Motions motions(RuleSet inForce, Instant now) {
         List<Member> seated = voters.stream().map(Motions.Voter::member).toList();
-        List<Member> all =
-                Stream.concat(seated.stream(), standbys.stream().map(Motions.Standby::member))
-                        .toList();
+        List<Member> all = Stream.concat(seated.stream(), standbys.stream().map(Motions.Standby::member)).toList();
         Membership membership =
                 new Membership(
                         0,
@@ -261,15 +233,6 @@ class MotionsTest {
                         departing,
                         unseated,
                         Branch.ORIGINAL);
-        return new Motions(
-                SETTINGS,
-                inForce,
-                membership,
-                admission,
-                voters,
-                standbys,
-                tookOver,
-                lockedPayments,
-                now);
+        return new Motions(SETTINGS, inForce, membership, admission, voters, standbys, tookOver, lockedPayments, now);
     }
 }

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class ProposalBackoffTest {
     private static final BlockTerms REFUSED = new BlockTerms(RuleSet.SECOND);
 
-    private final ProposalBackoff backoff =
-            new ProposalBackoff(Duration.ofMinutes(1), Duration.ofHours(1));
+    private final ProposalBackoff backoff = new ProposalBackoff(Duration.ofMinutes(1), Duration.ofHours(1));
 
     @Test
     void thePauseDoublesUpToAnHour() {

@@ -67,8 +67,7 @@ class ShutdownCoordinatorTest {
 
         assertThat(sent(effects)).containsExactly(new StopWithdrawn(1));
         assertThat(effects).contains(new ShutdownEffect.Wait(1));
-        assertThat(sent(fire(new ShutdownTimer.Retry(), around(4))))
-                .containsExactly(new AskToStop(2, 3, 1));
+        assertThat(sent(fire(new ShutdownTimer.Retry(), around(4)))).containsExactly(new AskToStop(2, 3, 1));
     }
 
     @Test
@@ -78,8 +77,7 @@ class ShutdownCoordinatorTest {
 
         List<ShutdownEffect> effects =
                 Stream.of(1, 2)
-                        .flatMap(member ->
-                                step(received(member, answer(false, true)), around(4)).stream())
+                        .flatMap(member -> step(received(member, answer(false, true)), around(4)).stream())
                         .toList();
 
         assertThat(effects).contains(new ShutdownEffect.Wait(0));
@@ -96,13 +94,7 @@ class ShutdownCoordinatorTest {
                 .singleElement(InstanceOfAssertFactories.DURATION)
                 .isBetween(Duration.ofSeconds(45), Duration.ofSeconds(61));
 
-        assertThat(
-                        ahead.stream()
-                                .map(member ->
-                                        retryDelays(
-                                                step(
-                                                        received(member, new Goodbye()),
-                                                        around(100)))))
+        assertThat(ahead.stream().map(member -> retryDelays(step(received(member, new Goodbye()), around(100)))))
                 .containsExactly(List.of(), List.of(), List.of(Duration.ofMillis(50)));
     }
 
@@ -122,8 +114,7 @@ class ShutdownCoordinatorTest {
         }
 
         assertThat(delays.getFirst()).isBetween(Duration.ofMillis(500), Duration.ofMillis(1_100));
-        assertThat(Collections.max(delays))
-                .isBetween(Duration.ofSeconds(5), Duration.ofSeconds(16));
+        assertThat(Collections.max(delays)).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(16));
     }
 
     @Test
@@ -138,8 +129,7 @@ class ShutdownCoordinatorTest {
         }
 
         // Five collisions would give at most 3.5 s.
-        assertThat(Collections.max(delays))
-                .isBetween(Duration.ofSeconds(5), Duration.ofSeconds(16));
+        assertThat(Collections.max(delays)).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(16));
     }
 
     @Test
@@ -171,11 +161,7 @@ class ShutdownCoordinatorTest {
 
     /** Returns some of 100 members whose keys are lower than the own one. */
     private List<Integer> ahead(int count) {
-        return IntStream.range(1, 100)
-                .filter(member -> key(member).compareTo(own) < 0)
-                .limit(count)
-                .boxed()
-                .toList();
+        return IntStream.range(1, 100).filter(member -> key(member).compareTo(own) < 0).limit(count).boxed().toList();
     }
 
     private List<Duration> retryDelaysAfterTurnOf(int member) {
@@ -198,8 +184,7 @@ class ShutdownCoordinatorTest {
         sentOnStopRequest(4);
         answers(4, yes(1), yes(2));
 
-        assertThat(sent(fire(new ShutdownTimer.RequestExpired(), around(4))))
-                .containsExactly(new StopWithdrawn(1));
+        assertThat(sent(fire(new ShutdownTimer.RequestExpired(), around(4)))).containsExactly(new StopWithdrawn(1));
         assertThat(step(received(3, yes()), around(4))).isEmpty();
     }
 
@@ -210,8 +195,7 @@ class ShutdownCoordinatorTest {
         sentOnStopRequest(4);
         answers(4, yes(1), yes(2));
 
-        List<ShutdownEffect> effects =
-                coordinator.step(received(3, yes()), around(4), NOW.plusMillis(millis));
+        List<ShutdownEffect> effects = coordinator.step(received(3, yes()), around(4), NOW.plusMillis(millis));
 
         assertThat(sent(effects)).containsExactly(stops ? new Goodbye() : new StopWithdrawn(1));
     }
@@ -222,11 +206,7 @@ class ShutdownCoordinatorTest {
         sentOnStopRequest(4);
         answers(4, yes(1), yes(2));
 
-        assertThat(
-                        sent(
-                                step(
-                                        received(3, new StopAnswer(1, true, true, List.of(key(1)))),
-                                        around(4))))
+        assertThat(sent(step(received(3, new StopAnswer(1, true, true, List.of(key(1)))), around(4))))
                 .containsExactly(new StopWithdrawn(1));
     }
 
@@ -267,9 +247,7 @@ class ShutdownCoordinatorTest {
 
         SortedSet<PublicKey> two = new TreeSet<>(List.of(key(1), key(2)));
         StopAnswer answer =
-                (StopAnswer)
-                        sent(step(received(1, new AskToStop(1, 3, 0)), around(4, two, true, SOON)))
-                                .getFirst();
+                (StopAnswer) sent(step(received(1, new AskToStop(1, 3, 0)), around(4, two, true, SOON))).getFirst();
 
         assertThat(answer.stays()).isFalse();
     }
@@ -279,14 +257,12 @@ class ShutdownCoordinatorTest {
     void whereEveryoneIsNeededForeverNobodyIsAsked(int members) {
         settle(members);
 
-        assertThat(requestStop(members, true))
-                .contains(new ShutdownEffect.Stop(ShutdownReason.NOT_NEEDED));
+        assertThat(requestStop(members, true)).contains(new ShutdownEffect.Stop(ShutdownReason.NOT_NEEDED));
     }
 
     @Test
     void aNodeThatNoBlockDependsOnStopsAtOnce() {
-        assertThat(requestStop(4, false))
-                .contains(new ShutdownEffect.Stop(ShutdownReason.NOT_NEEDED));
+        assertThat(requestStop(4, false)).contains(new ShutdownEffect.Stop(ShutdownReason.NOT_NEEDED));
     }
 
     @Test
@@ -311,8 +287,7 @@ class ShutdownCoordinatorTest {
         fire(new ShutdownTimer.QuorumWaitExpired(), around(3));
 
         SortedSet<PublicKey> one = new TreeSet<>(List.of(key(1)));
-        List<ShutdownEffect> effects =
-                fire(new ShutdownTimer.Retry(), around(3, one, true, untilNextBlock));
+        List<ShutdownEffect> effects = fire(new ShutdownTimer.Retry(), around(3, one, true, untilNextBlock));
 
         assertThat(sent(effects)).first().isEqualTo(new AskToStop(2, staying, 0));
     }
@@ -330,10 +305,7 @@ class ShutdownCoordinatorTest {
         coordinator.step(new ShutdownEvent.Probed(key(2), true), mixed, NOW);
 
         assertThat(coordinator.step(new ShutdownEvent.Probed(key(3), keepsUp), mixed, NOW))
-                .contains(
-                        keepsUp
-                                ? new ShutdownEffect.Stop(ShutdownReason.SPARED)
-                                : new ShutdownEffect.Wait(1));
+                .contains(keepsUp ? new ShutdownEffect.Stop(ShutdownReason.SPARED) : new ShutdownEffect.Wait(1));
     }
 
     @Test
@@ -343,8 +315,7 @@ class ShutdownCoordinatorTest {
         sentOnStopRequest(4);
 
         assertThat(coordinator.waiting())
-                .containsExactlyInAnyOrder(
-                        new PendingShutdown(own, NOW, 0), new PendingShutdown(key(2), NOW, 1));
+                .containsExactlyInAnyOrder(new PendingShutdown(own, NOW, 0), new PendingShutdown(key(2), NOW, 1));
 
         step(new ShutdownEvent.Disconnected(key(2)), around(4));
         assertThat(coordinator.waiting()).extracting(PendingShutdown::member).containsExactly(own);
@@ -361,13 +332,11 @@ class ShutdownCoordinatorTest {
 
     private List<ShutdownEffect> requestStop(int members, boolean isNeeded) {
         return step(
-                new ShutdownEvent.Requested(GRACE),
-                around(members, new TreeSet<>(others(members)), isNeeded, SOON));
+                new ShutdownEvent.Requested(GRACE), around(members, new TreeSet<>(others(members)), isNeeded, SOON));
     }
 
     private StopAnswer asked(int member, int members) {
-        return (StopAnswer)
-                sent(step(received(member, new AskToStop(1, 3, 0)), around(members))).getFirst();
+        return (StopAnswer) sent(step(received(member, new AskToStop(1, 3, 0)), around(members))).getFirst();
     }
 
     private record Said(int member, StopAnswer answer) {}
@@ -386,8 +355,7 @@ class ShutdownCoordinatorTest {
 
     private List<ShutdownEffect> answers(int members, Said... said) {
         return Stream.of(said)
-                .flatMap(
-                        one -> step(received(one.member(), one.answer()), around(members)).stream())
+                .flatMap(one -> step(received(one.member(), one.answer()), around(members)).stream())
                 .toList();
     }
 
@@ -416,16 +384,14 @@ class ShutdownCoordinatorTest {
         return around(members, new TreeSet<>(others(members)), true, SOON);
     }
 
-    private PeerView around(
-            int members, SortedSet<PublicKey> connected, boolean isNeeded, Duration untilNext) {
+    private PeerView around(int members, SortedSet<PublicKey> connected, boolean isNeeded, Duration untilNext) {
         return new PeerView(set(members), true, isNeeded, connected, new TreeSet<>(), untilNext);
     }
 
     private MemberSet set(int size) {
         return new MemberSet(
                 IntStream.range(0, size)
-                        .mapToObj(i ->
-                                new Member(key(i), MasternodeTier.FREE, "address", "node-" + i))
+                        .mapToObj(i -> new Member(key(i), MasternodeTier.FREE, "address", "node-" + i))
                         .toList());
     }
 

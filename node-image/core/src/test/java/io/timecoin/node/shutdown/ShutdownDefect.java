@@ -24,8 +24,7 @@ enum ShutdownDefect {
         return switch (message) {
             case Goodbye _ when this == NO_GOODBYE -> Optional.empty();
             case StopAnswer answer when this == YES_TO_TWO ->
-                    Optional.of(
-                            new StopAnswer(answer.number(), true, answer.stays(), answer.gone()));
+                    Optional.of(new StopAnswer(answer.number(), true, answer.stays(), answer.gone()));
             default -> Optional.of(message);
         };
     }

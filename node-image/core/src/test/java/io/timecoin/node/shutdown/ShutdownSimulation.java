@@ -77,9 +77,7 @@ final class ShutdownSimulation {
         members =
                 new MemberSet(
                         nodes.stream()
-                                .map(node ->
-                                        new Member(
-                                                node.key, MasternodeTier.FREE, "address", "name"))
+                                .map(node -> new Member(node.key, MasternodeTier.FREE, "address", "name"))
                                 .toList());
     }
 
@@ -198,7 +196,10 @@ final class ShutdownSimulation {
         }
     }
 
-    /** Every third node retries as release 1.2.0 does: half a second after a goodbye, and else with the jitter of all voters. */
+    /**
+     * Every third node retries as release 1.2.0 does: half a second after a goodbye, and else with the jitter of all
+     * voters.
+     */
     private Duration inReleaseOf(Node node, ShutdownTimer timer, Duration after) {
         if (!(timer instanceof ShutdownTimer.Retry) || nodes.indexOf(node) % 3 != 0) {
             return after;
@@ -220,19 +221,15 @@ final class ShutdownSimulation {
             checkYes(from);
         }
         Stream<Node> receivers = nodes.stream().filter(node -> to.contains(node.key));
-        receivers.forEach(other ->
-                deliver(
-                        from,
-                        other,
-                        () -> step(other, new ShutdownEvent.Received(from.key, message))));
+        receivers.forEach(
+                other -> deliver(from, other, () -> step(other, new ShutdownEvent.Received(from.key, message))));
     }
 
     /** A new process cannot know which grants its predecessor has given. */
     private void checkYes(Node giver) {
         require(
                 giver.agreedInLife == giver.life
-                        || millis() - giver.agreedAt
-                                >= ShutdownCoordinator.REQUEST_TIMEOUT.toMillis(),
+                        || millis() - giver.agreedAt >= ShutdownCoordinator.REQUEST_TIMEOUT.toMillis(),
                 "a shutdown is granted while a grant from before the restart may be in use");
         giver.agreedAt = millis();
         giver.agreedInLife = giver.life;
@@ -243,8 +240,7 @@ final class ShutdownSimulation {
         long others =
                 nodes.stream()
                         .filter(node -> node != gone)
-                        .filter(node ->
-                                node.machine.isPresent() || node.diedAt >= millis() - A_MOMENT)
+                        .filter(node -> node.machine.isPresent() || node.diedAt >= millis() - A_MOMENT)
                         .count();
         require(others >= members.quorum(), others + " remain for a quorum of " + members.quorum());
     }

@@ -12,19 +12,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ShutdownSimulationTest {
     @Test
     void whoeverGoesLeavesAQuorumAndEverybodyGoesInTheEnd() {
-        Seeds.forEach(
-                "simulation.stops",
-                20,
-                seed -> new ShutdownSimulation(seed, ShutdownDefect.NONE).run());
+        Seeds.forEach("simulation.stops", 20, seed -> new ShutdownSimulation(seed, ShutdownDefect.NONE).run());
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag("slow")
     void aPlantedMistakeIsFound(ShutdownDefect defect) {
-        assertThat(
-                        Seeds.firstViolation(
-                                2_000, 0, seed -> new ShutdownSimulation(seed, defect).run()))
-                .isNotNull();
+        assertThat(Seeds.firstViolation(2_000, 0, seed -> new ShutdownSimulation(seed, defect).run())).isNotNull();
     }
 }

@@ -24,9 +24,7 @@ public final class Seeds {
                 run.accept(seed);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
-                        "seed %d: %s; repeat it with -Dsimulation.seed=%d"
-                                .formatted(seed, e.getMessage(), seed),
-                        e);
+                        "seed %d: %s; repeat it with -Dsimulation.seed=%d".formatted(seed, e.getMessage(), seed), e);
             }
         }
     }
@@ -34,7 +32,8 @@ public final class Seeds {
     /**
      * Returns the first violation that a planted defect causes, and fails if none of the seeds finds one.
      *
-     * @param hint the seed that found it last time; the search starts there and wraps around, so a stale hint only costs time
+     * @param hint the seed that found it last time; the search starts there and wraps around, so a stale hint only
+     *     costs time
      */
     public static Violation firstViolation(int seeds, int hint, LongConsumer run) {
         for (long tried = 0; tried < seeds; tried++) {

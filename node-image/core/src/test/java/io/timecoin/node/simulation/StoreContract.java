@@ -173,8 +173,7 @@ public abstract class StoreContract<S> {
 
         assertThat(finality.pending()).isEmpty();
         assertThat(finality.lock(loser.spends().getFirst())).isEmpty();
-        assertThat(finality.lock(loser.spends().getLast()).map(OutputLock::txid))
-                .contains(loser.txid());
+        assertThat(finality.lock(loser.spends().getLast()).map(OutputLock::txid)).contains(loser.txid());
     }
 
     @Test
@@ -231,8 +230,7 @@ public abstract class StoreContract<S> {
         StoredChain running = start(store);
         assertThat(running.blocks().lostChanges()).containsExactly(1L);
 
-        CertifiedBlock fetched =
-                new CertifiedBlock(writes.model().block(1).block(), writes.certificate(changed));
+        CertifiedBlock fetched = new CertifiedBlock(writes.model().block(1).block(), writes.certificate(changed));
         write(store, List.of(new Write.SaveLostChange(fetched)));
 
         assertThat(running.blocks().lostChanges()).isEmpty();
@@ -270,14 +268,9 @@ public abstract class StoreContract<S> {
         ChainState first = writes.model().head();
         commitEmpty(store, 2);
         pruneBelow(store, 3);
-        CertifiedBlock fetched =
-                new CertifiedBlock(writes.model().block(1).block(), writes.certificate(first));
+        CertifiedBlock fetched = new CertifiedBlock(writes.model().block(1).block(), writes.certificate(first));
 
-        write(
-                store,
-                List.of(
-                        new Write.SaveBackfilled(writes.model().block(2)),
-                        new Write.SaveBackfilled(fetched)));
+        write(store, List.of(new Write.SaveBackfilled(writes.model().block(2)), new Write.SaveBackfilled(fetched)));
 
         assertAsModel(start(store));
     }
@@ -353,8 +346,7 @@ public abstract class StoreContract<S> {
 
     @ParameterizedTest(name = "own {0}, backup {1}")
     @CsvSource({"0, 2, 0", "1, 2, 1", "2, 1, 1", "2, 2, 2"})
-    void afterARestoreOnlyTheLockHandoversThatBothStoresHadCompletedCount(
-            long own, long copied, long common) {
+    void afterARestoreOnlyTheLockHandoversThatBothStoresHadCompletedCount(long own, long copied, long common) {
         S store = started();
         S source = started();
         write(store, List.of(new Write.Adopted(own)));
@@ -389,21 +381,14 @@ public abstract class StoreContract<S> {
         assertThat(found.blocks().block(2)).contains(writes.model().block(2));
         assertThat(found.unspent().find(new OutPoint(old.txid(), 0))).isPresent();
         assertThat(found.unspent().find(old.spends().getFirst())).isEmpty();
-        assertThat(
-                        List.of(
-                                finality.isInBlock(old.txid()),
-                                finality.isSpent(old.spends().getFirst())))
+        assertThat(List.of(finality.isInBlock(old.txid()), finality.isSpent(old.spends().getFirst())))
                 .containsOnly(false);
-        assertThat(
-                        List.of(
-                                finality.isInBlock(last.txid()),
-                                finality.isSpent(last.spends().getFirst())))
+        assertThat(List.of(finality.isInBlock(last.txid()), finality.isSpent(last.spends().getFirst())))
                 .containsOnly(true);
         assertThat(finality.pending()).containsExactly(lockedPayment(own));
         assertThat(finality.lock(lockedPayment(own).spends().getLast())).isPresent();
         assertThat(finality.certificate(lockedPayment(own).txid())).isEmpty();
-        assertThat(finality.reportedPayments().map(ReportedPayment::transaction))
-                .containsExactly(lockedPayment(own));
+        assertThat(finality.reportedPayments().map(ReportedPayment::transaction)).containsExactly(lockedPayment(own));
 
         assertThat(finality.adopted()).isZero();
         assertThat(found.record()).isPresent();
@@ -446,8 +431,7 @@ public abstract class StoreContract<S> {
         rewind(store);
         assertThat(start(store).rewind()).contains(PendingRewind.declaredAt(2));
 
-        Optional<PendingRewind> begun =
-                Optional.of(new PendingRewind(2, Optional.of(Instant.ofEpochMilli(1_234))));
+        Optional<PendingRewind> begun = Optional.of(new PendingRewind(2, Optional.of(Instant.ofEpochMilli(1_234))));
         write(store, List.of(new Write.SaveRewind(begun)));
         assertThat(start(store).rewind()).isEqualTo(begun);
         write(store, List.of(new Write.SaveRewind(Optional.empty())));
@@ -462,8 +446,7 @@ public abstract class StoreContract<S> {
     void theWitnessesOfARewindLastUntilARepair() {
         S store = started();
         commitEmpty(store, 2);
-        RewindWitnesses witnesses =
-                new RewindWitnesses(List.of(PublicKey.fromHex("11".repeat(PublicKey.LENGTH))));
+        RewindWitnesses witnesses = new RewindWitnesses(List.of(PublicKey.fromHex("11".repeat(PublicKey.LENGTH))));
 
         write(store, List.of(new Write.SaveRewindWitnesses(witnesses)));
         assertThat(start(store).rewindWitnesses()).isEqualTo(witnesses);
@@ -483,8 +466,7 @@ public abstract class StoreContract<S> {
         commitEmpty(store, OLD);
 
         assertThat(finality.pending()).containsExactlyInAnyOrder(locked, winner);
-        assertThat(finality.lock(winner.spends().getFirst()).map(OutputLock::txid))
-                .contains(locked.txid());
+        assertThat(finality.lock(winner.spends().getFirst()).map(OutputLock::txid)).contains(locked.txid());
 
         Transaction atOnce = writes.payment();
         writes.add(new Write.SavePayment(atOnce));
@@ -500,10 +482,7 @@ public abstract class StoreContract<S> {
         others.commit(List.of());
         write(source, others.takeBatch());
         List<Consumer<S>> repairs =
-                List.of(
-                        this::resync,
-                        store -> restore(store, source),
-                        store -> importSnapshot(store, source));
+                List.of(this::resync, store -> restore(store, source), store -> importSnapshot(store, source));
         for (Consumer<S> repair : repairs) {
             S store = started();
             StoreWrites own = new StoreWrites(2);
@@ -531,9 +510,7 @@ public abstract class StoreContract<S> {
             assertThat(finality.repaired()).contains(reached);
             assertThat(finality.certificatesBeforeRepair().map(FinalityCertificate::txid))
                     .containsExactlyInAnyOrderElementsOf(
-                            Stream.concat(Stream.of(old, unlocked), recent.stream())
-                                    .map(Transaction::txid)
-                                    .toList());
+                            Stream.concat(Stream.of(old, unlocked), recent.stream()).map(Transaction::txid).toList());
             assertThat(finality.transaction(unlocked.txid())).contains(unlocked);
             assertThat(finality.certificate(old.txid())).isEmpty();
 
@@ -550,10 +527,7 @@ public abstract class StoreContract<S> {
         S source = started();
         commitEmpty(source, 1);
         List<Consumer<S>> repairs =
-                List.of(
-                        this::resync,
-                        store -> restore(store, source),
-                        store -> importSnapshot(store, source));
+                List.of(this::resync, store -> restore(store, source), store -> importSnapshot(store, source));
         Hash parent = writes.payment().txid();
         ReportedPayment waiting = new ReportedPayment(writes.payment(), StoreWrites.KEY, parent);
         for (Consumer<S> repair : repairs) {
@@ -586,10 +560,7 @@ public abstract class StoreContract<S> {
         S source = started();
         commitEmpty(source, 1);
         List<Consumer<S>> repairs =
-                List.of(
-                        this::resync,
-                        store -> restore(store, source),
-                        store -> importSnapshot(store, source));
+                List.of(this::resync, store -> restore(store, source), store -> importSnapshot(store, source));
         for (Consumer<S> repair : repairs) {
             S store = started();
             write(store, List.of(new Write.Adopted(3)));
@@ -626,26 +597,20 @@ public abstract class StoreContract<S> {
     void aSecondRepairBelowTheRewindBlockCountsTheLocksAsLost() {
         S source = started();
         List<Consumer<S>> repairs =
-                List.of(
-                        this::resync,
-                        store -> restore(store, source),
-                        store -> importSnapshot(store, source));
+                List.of(this::resync, store -> restore(store, source), store -> importSnapshot(store, source));
         commitEmpty(source, 1);
         for (Consumer<S> repair : repairs) {
             S store = started();
             write(store, List.of(new Write.Adopted(SET_OF_A_REWIND)));
             // The backup's block may be of a branch that the rewind has dropped.
             restore(store, source);
-            assertThat(start(store).finality().repaired())
-                    .map(RepairedStore::adopted)
-                    .contains(SET_OF_A_REWIND);
+            assertThat(start(store).finality().repaired()).map(RepairedStore::adopted).contains(SET_OF_A_REWIND);
             long due = Abstention.heightDue(GENESIS, Instant.now());
 
             repair.accept(store);
 
             FinalityStore finality = start(store).finality();
-            assertThat(finality.abstainsThrough())
-                    .isGreaterThanOrEqualTo(Abstention.afterLoss(0, due));
+            assertThat(finality.abstainsThrough()).isGreaterThanOrEqualTo(Abstention.afterLoss(0, due));
             assertThat(finality.repaired()).map(RepairedStore::adopted).contains(0L);
         }
     }
@@ -666,14 +631,7 @@ public abstract class StoreContract<S> {
                         first.unseated(),
                         new Branch(1, SET_OF_A_REWIND));
         Write.Commit commit = writes.nextCommit(List.of());
-        write(
-                store,
-                List.of(
-                        new Write.Commit(
-                                commit.block(),
-                                commit.after(),
-                                commit.changes(),
-                                Optional.of(rewound))));
+        write(store, List.of(new Write.Commit(commit.block(), commit.after(), commit.changes(), Optional.of(rewound))));
 
         resync(store);
 
@@ -690,9 +648,7 @@ public abstract class StoreContract<S> {
                         "free-1");
         Membership changed = Membership.genesis(new MemberSet(List.of(other)));
         Write.Commit commit = writes.nextCommit(List.of());
-        writes.add(
-                new Write.Commit(
-                        commit.block(), commit.after(), commit.changes(), Optional.of(changed)));
+        writes.add(new Write.Commit(commit.block(), commit.after(), commit.changes(), Optional.of(changed)));
         return changed;
     }
 
@@ -712,10 +668,7 @@ public abstract class StoreContract<S> {
     private static void assertInNoBlock(List<Write> dropped, FinalityStore finality) {
         for (Write write : dropped) {
             if (write instanceof Write.Commit commit) {
-                assertThat(
-                                finality.isInBlock(
-                                        commit.block().block().transactions().getLast().txid()))
-                        .isFalse();
+                assertThat(finality.isInBlock(commit.block().block().transactions().getLast().txid())).isFalse();
             }
         }
     }

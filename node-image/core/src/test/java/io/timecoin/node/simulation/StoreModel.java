@@ -86,13 +86,10 @@ final class StoreModel {
             case Write.Lock(var payment, long at) -> {
                 named.add(payment);
                 pending.put(payment.txid(), payment);
-                payment.spends()
-                        .forEach(spend -> locks.put(spend, new OutputLock(payment.txid(), at)));
+                payment.spends().forEach(spend -> locks.put(spend, new OutputLock(payment.txid(), at)));
             }
-            case Write.Contest(var outpoint, long at) ->
-                    locks.put(outpoint, OutputLock.contested(outpoint, at));
-            case Write.SaveCertificate(var certificate) ->
-                    certificates.put(certificate.txid(), certificate);
+            case Write.Contest(var outpoint, long at) -> locks.put(outpoint, OutputLock.contested(outpoint, at));
+            case Write.SaveCertificate(var certificate) -> certificates.put(certificate.txid(), certificate);
             case Write.SaveReported(var payment) -> {
                 named.add(payment.transaction());
                 parents.add(payment.awaited());
@@ -141,8 +138,7 @@ final class StoreModel {
             pending.remove(payment.txid());
             for (OutPoint spend : payment.spends()) {
                 spent.add(spend);
-                Optional.ofNullable(locks.remove(spend))
-                        .ifPresent(lock -> pending.remove(lock.txid()));
+                Optional.ofNullable(locks.remove(spend)).ifPresent(lock -> pending.remove(lock.txid()));
             }
         }
     }
@@ -208,23 +204,19 @@ final class StoreModel {
         assertThat(found.blocks().lowest()).isOne();
     }
 
-    /** A payment that had lost its lock to a conflicting spend or a contest may stay after a block has spent that input. The order is open. */
+    /**
+     * A payment that had lost its lock to a conflicting spend or a contest may stay after a block has spent that input.
+     * The order is open.
+     */
     private void assertPending(FinalityStore store) {
         List<Transaction> stored = store.pending().toList();
         Set<Transaction> required =
-                pending.values().stream()
-                        .filter(payment -> !isDecided(payment))
-                        .collect(Collectors.toSet());
-        assertThat(Set.copyOf(stored).containsAll(required))
-                .as("all locked payments are pending")
-                .isTrue();
-        assertThat(stored)
-                .doesNotHaveDuplicates()
-                .allMatch(payment -> pending.containsKey(payment.txid()));
+                pending.values().stream().filter(payment -> !isDecided(payment)).collect(Collectors.toSet());
+        assertThat(Set.copyOf(stored).containsAll(required)).as("all locked payments are pending").isTrue();
+        assertThat(stored).doesNotHaveDuplicates().allMatch(payment -> pending.containsKey(payment.txid()));
         assertThat(store.pendingCount()).isEqualTo(stored.size());
         for (Transaction payment : named) {
-            assertThat(store.transaction(payment.txid()))
-                    .isEqualTo(Optional.of(payment).filter(stored::contains));
+            assertThat(store.transaction(payment.txid())).isEqualTo(Optional.of(payment).filter(stored::contains));
         }
     }
 
@@ -251,9 +243,7 @@ final class StoreModel {
 
     private void assertPayment(FinalityStore store, Hash txid) {
         Optional<FinalityCertificate> certificate = Optional.ofNullable(certificates.get(txid));
-        assertThat(store.isInBlock(txid))
-                .as("%s is in a block", txid)
-                .isEqualTo(inBlocks.contains(txid));
+        assertThat(store.isInBlock(txid)).as("%s is in a block", txid).isEqualTo(inBlocks.contains(txid));
         assertThat(store.certificate(txid)).isEqualTo(certificate);
         if (!inBlocks.contains(txid)) {
             assertThat(store.pendingCertificate(txid)).isEqualTo(certificate);
@@ -272,13 +262,10 @@ final class StoreModel {
                         .toList();
         assertThat(Set.copyOf(found.unspent().findAll(outpoints)))
                 .isEqualTo(
-                        outpoints.stream()
-                                .flatMap(outpoint -> unspent(outpoint).stream())
-                                .collect(Collectors.toSet()));
+                        outpoints.stream().flatMap(outpoint -> unspent(outpoint).stream()).collect(Collectors.toSet()));
         for (OutPoint outpoint : outpoints) {
             assertThat(found.unspent().find(outpoint)).isEqualTo(unspent(outpoint));
-            assertThat(found.finality().lock(outpoint))
-                    .isEqualTo(Optional.ofNullable(locks.get(outpoint)));
+            assertThat(found.finality().lock(outpoint)).isEqualTo(Optional.ofNullable(locks.get(outpoint)));
             assertThat(found.finality().isSpent(outpoint))
                     .as("%s is spent", outpoint)
                     .isEqualTo(spent.contains(outpoint));

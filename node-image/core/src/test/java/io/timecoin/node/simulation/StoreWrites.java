@@ -48,7 +48,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Generates writes that a core could return, and applies them to its {@link StoreModel}. Payments are valid but for their signatures, and no signature is valid. */
+/**
+ * Generates writes that a core could return, and applies them to its {@link StoreModel}. Payments are valid but for
+ * their signatures, and no signature is valid.
+ */
 final class StoreWrites {
     static final PublicKey KEY = new PublicKey(Bytes.fromHex("11".repeat(PublicKey.LENGTH)));
 
@@ -108,17 +111,11 @@ final class StoreWrites {
     /** Adds the writes of one step of a node. */
     void addRandom() {
         switch (random.nextInt(13)) {
-            case 0, 1 ->
-                    Stream.generate(this::payment)
-                            .limit(random.nextInt(1, 4))
-                            .toList()
-                            .forEach(this::lock);
+            case 0, 1 -> Stream.generate(this::payment).limit(random.nextInt(1, 4)).toList().forEach(this::lock);
             case 2 -> some(4).forEach(this::certify);
             case 3 -> some(6).stream().map(this::conflictingWith).forEach(this::lock);
             case 4 -> some(6).forEach(this::conflictingWith);
-            case 5 ->
-                    some(8).forEach(payment ->
-                            add(new Write.Contest(payment.spends().getLast(), number())));
+            case 5 -> some(8).forEach(payment -> add(new Write.Contest(payment.spends().getLast(), number())));
             case 6 -> some(3).forEach(this::report);
             case 7 -> changeReported();
             case 8 -> add(randomValue());
@@ -180,16 +177,12 @@ final class StoreWrites {
         add(
                 new Write.SaveCertificate(
                         new FinalityCertificate(
-                                payment.txid(),
-                                set,
-                                List.of(new ApprovalBatch.Entry(approved, 0).approval()))));
+                                payment.txid(), set, List.of(new ApprovalBatch.Entry(approved, 0).approval()))));
     }
 
     void report(Transaction payment) {
         if (model.reported().stream().noneMatch(known -> known.txid().equals(payment.txid()))) {
-            add(
-                    new Write.SaveReported(
-                            new ReportedPayment(payment, KEY, ReportedPayment.UNCHECKED)));
+            add(new Write.SaveReported(new ReportedPayment(payment, KEY, ReportedPayment.UNCHECKED)));
         }
     }
 
@@ -204,10 +197,7 @@ final class StoreWrites {
                 add(new Write.DeleteReported(payment.txid(), payment.awaited()));
             }
             if (fate > 1) {
-                add(
-                        new Write.SaveReported(
-                                payment.awaiting(
-                                        payment.transaction().spends().getFirst().txid())));
+                add(new Write.SaveReported(payment.awaiting(payment.transaction().spends().getFirst().txid())));
             }
         }
     }
@@ -221,8 +211,7 @@ final class StoreWrites {
     List<Write> values() {
         ChainState head = model.head();
         Evidence.SignedBlock signed =
-                new Evidence.SignedBlock(
-                        head.hash(), head.hash(), OptionalInt.empty(), signature());
+                new Evidence.SignedBlock(head.hash(), head.hash(), OptionalInt.empty(), signature());
         RecoveryId recovery = new RecoveryId(number(), List.of(head.hash()));
         return List.of(
                 new Write.SaveRecord(ConsensusRecord.committed(number()).toBytes()),
@@ -230,8 +219,7 @@ final class StoreWrites {
                 new Write.Abstain(number()),
                 new Write.SaveMissedSlots(number()),
                 new Write.SaveAbsences(new TreeMap<>(Map.of(KEY, Duration.ofMillis(number())))),
-                new Write.SaveRecovery(
-                        new RecoveryState(Optional.empty(), Optional.empty(), List.of(recovery))),
+                new Write.SaveRecovery(new RecoveryState(Optional.empty(), Optional.empty(), List.of(recovery))),
                 new Write.SaveEvidence(new Evidence.TwoProposals(KEY, number(), 0, signed, signed)),
                 new Write.ReplaceCertificate(certificate(head)));
     }
@@ -259,26 +247,16 @@ final class StoreWrites {
     Write.Commit nextCommit(List<Transaction> payments) {
         Block block =
                 BlockBuilder.next(
-                        GENESIS,
-                        model.head(),
-                        model.membership(),
-                        new BlockTerms(RuleSet.FIRST),
-                        payments,
-                        0);
+                        GENESIS, model.head(), model.membership(), new BlockTerms(RuleSet.FIRST), payments, 0);
         List<UtxoChange> changes = TransactionEffects.of(block, model::unspent).orElseThrow();
         ChainState after = model.head().after(block, changes);
-        return new Write.Commit(
-                new CertifiedBlock(block, certificate(after)), after, changes, Optional.empty());
+        return new Write.Commit(new CertifiedBlock(block, certificate(after)), after, changes, Optional.empty());
     }
 
     /** Returns a certificate that differs from every earlier one. */
     CommitCertificate certificate(ChainState state) {
         return new CommitCertificate(
-                state.height(),
-                0,
-                state.hash(),
-                state.utxo().digest(),
-                List.of(new CommitSignature(KEY, signature())));
+                state.height(), 0, state.hash(), state.utxo().digest(), List.of(new CommitSignature(KEY, signature())));
     }
 
     private List<Transaction> some(int oneIn) {

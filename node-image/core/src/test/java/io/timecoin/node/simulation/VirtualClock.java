@@ -10,8 +10,7 @@ public final class VirtualClock {
     private record Scheduled(Instant at, long order, Runnable action) {}
 
     private final PriorityQueue<Scheduled> queue =
-            new PriorityQueue<>(
-                    Comparator.comparing(Scheduled::at).thenComparingLong(Scheduled::order));
+            new PriorityQueue<>(Comparator.comparing(Scheduled::at).thenComparingLong(Scheduled::order));
     private Instant now;
     private long scheduled;
 

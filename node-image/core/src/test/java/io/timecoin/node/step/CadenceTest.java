@@ -9,14 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CadenceTest {
     @ParameterizedTest
-    @CsvSource({
-        "1000, 30000",
-        "31040, 29960",
-        "30999, 30001",
-        "16000, 15000",
-        "16001, 44999",
-        "-9000, 40000"
-    })
+    @CsvSource({"1000, 30000", "31040, 29960", "30999, 30001", "16000, 15000", "16001, 44999", "-9000, 40000"})
     void theNextTimeIsAMultipleWithinHalfAnIntervalOfOneInterval(long now, long delay) {
         Cadence cadence = new Cadence(1_000, Duration.ofSeconds(30));
 

@@ -34,10 +34,7 @@ class BackfillTest {
             BlockHeader header = new BlockHeader(1, height, previous, Hash.ZERO, height, 0);
             Block block = new Block(header, List.of(), List.of());
             previous = block.hash();
-            chain.add(
-                    new CertifiedBlock(
-                            block,
-                            new CommitCertificate(height, 0, previous, Hash.ZERO, List.of())));
+            chain.add(new CertifiedBlock(block, new CommitCertificate(height, 0, previous, Hash.ZERO, List.of())));
         }
         return chain;
     }
@@ -47,14 +44,7 @@ class BackfillTest {
         Hash below = chain.get(LOWEST - 1).block().hash();
         Backfill backfill = new Backfill(settings, LOWEST, below, _ -> fault);
         BlockSync sync =
-                new BlockSync(
-                        settings,
-                        HEAD,
-                        2,
-                        false,
-                        _ -> Optional.empty(),
-                        backfill,
-                        SyncFixture.nothingLost());
+                new BlockSync(settings, HEAD, 2, false, _ -> Optional.empty(), backfill, SyncFixture.nothingLost());
         sync.peerReady(FIRST, SyncFixture.NODE_ONE, true);
         sync.peerReady(SECOND, SyncFixture.NODE_TWO, true);
         sync.prunedBelow(FIRST, firstFrom);
@@ -146,8 +136,7 @@ class BackfillTest {
         BlockSync sync = backfill();
         BlockHeader header = new BlockHeader(1, 299, Hash.ZERO, Hash.ZERO, 7, 0);
         CertifiedBlock other =
-                new CertifiedBlock(
-                        new Block(header, List.of(), List.of()), chain.get(299).certificate());
+                new CertifiedBlock(new Block(header, List.of(), List.of()), chain.get(299).certificate());
 
         List<CertifiedBlock> answer = new ArrayList<>(blocks(199, 298));
         answer.add(other);
@@ -155,14 +144,12 @@ class BackfillTest {
         receive(sync, FIRST, answer);
 
         assertThat(kept()).isEmpty();
-        assertThat(effects)
-                .contains(new Disconnect(FIRST, "block 299 is not the parent of block 300"));
+        assertThat(effects).contains(new Disconnect(FIRST, "block 299 is not the parent of block 300"));
         assertThat(effects)
                 .anySatisfy(effect ->
                         assertThat(effect)
                                 .isInstanceOfSatisfying(
-                                        RequestBlocks.class,
-                                        ask -> assertThat(ask.peer()).isEqualTo(SECOND)));
+                                        RequestBlocks.class, ask -> assertThat(ask.peer()).isEqualTo(SECOND)));
     }
 
     @Test

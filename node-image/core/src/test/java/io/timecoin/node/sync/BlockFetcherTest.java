@@ -40,9 +40,7 @@ class BlockFetcherTest extends SyncFixture {
         sync.peerReady(FIRST, NODE_ONE, false);
         sync.claimed(FIRST, 1_000);
 
-        assertThat(sync.received(FIRST, blocks(2, 2)))
-                .singleElement()
-                .isInstanceOf(SyncEffect.Disconnect.class);
+        assertThat(sync.received(FIRST, blocks(2, 2))).singleElement().isInstanceOf(SyncEffect.Disconnect.class);
     }
 
     @Test
@@ -111,8 +109,7 @@ class BlockFetcherTest extends SyncFixture {
         assertThat(appended).isEmpty();
 
         receive(FIRST, blocks(1, 101));
-        assertThat(appended)
-                .containsExactlyElementsOf(LongStream.rangeClosed(1, 150).boxed().toList());
+        assertThat(appended).containsExactlyElementsOf(LongStream.rangeClosed(1, 150).boxed().toList());
         assertThat(sync.isBehind()).isFalse();
     }
 
@@ -162,8 +159,7 @@ class BlockFetcherTest extends SyncFixture {
         RequestExpired expiry = new RequestExpired(FIRST, 1);
 
         for (int seconds : new int[] {5, 10, 20, 40, 80, 80}) {
-            assertThat(sync.proved(FIRST, 5))
-                    .contains(new SyncEffect.Arm(expiry, Duration.ofSeconds(seconds)));
+            assertThat(sync.proved(FIRST, 5)).contains(new SyncEffect.Arm(expiry, Duration.ofSeconds(seconds)));
             sync.timerFired(expiry);
         }
     }
@@ -314,10 +310,7 @@ class BlockFetcherTest extends SyncFixture {
         // Both requests for these blocks are answered, and both answers count as the kept
         // connection's.
         assertThat(receive(kept, blocks(1, 101)))
-                .contains(
-                        new Arm(
-                                new RequestExpired(kept, 102),
-                                SyncSettings.DEFAULT.requestTimeout()));
+                .contains(new Arm(new RequestExpired(kept, 102), SyncSettings.DEFAULT.requestTimeout()));
         assertThat(receive(kept, blocks(1, 101))).isEmpty();
 
         receive(kept, blocks(102, 150));
@@ -365,8 +358,7 @@ class BlockFetcherTest extends SyncFixture {
 
         assertThat(receive(FIRST, blocks(100, 100))).isEmpty();
 
-        assertThat(sync.timerFired(new RequestExpired(FIRST, 1)))
-                .contains(new RequestBlocks(SECOND, 1, 100));
+        assertThat(sync.timerFired(new RequestExpired(FIRST, 1))).contains(new RequestBlocks(SECOND, 1, 100));
     }
 
     @Test
@@ -395,15 +387,13 @@ class BlockFetcherTest extends SyncFixture {
     @Test
     void rewardsCountTowardsTheByteBudget() {
         connectBothAt(110);
-        List<MasternodeReward> rewards =
-                Collections.nCopies(10_000, new MasternodeReward("x".repeat(84), 0));
+        List<MasternodeReward> rewards = Collections.nCopies(10_000, new MasternodeReward("x".repeat(84), 0));
         receive(
                 SECOND,
                 blocks(102, 110).stream()
                         .map(empty ->
                                 new CertifiedBlock(
-                                        new Block(empty.block().header(), List.of(), rewards),
-                                        empty.certificate()))
+                                        new Block(empty.block().header(), List.of(), rewards), empty.certificate()))
                         .toList());
 
         receive(FIRST, blocks(1, 101));

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 class MembershipBackfillTest {
     private static final ConnectionId FIRST = SyncFixture.FIRST;
     private static final ConnectionId SECOND = SyncFixture.SECOND;
-    private static final Signature VALID =
-            new Signature(Bytes.fromHex("22".repeat(Signature.LENGTH)));
+    private static final Signature VALID = new Signature(Bytes.fromHex("22".repeat(Signature.LENGTH)));
     private static final long HEAD = 50;
     private static final long LOWEST = 41;
 
@@ -64,9 +63,7 @@ class MembershipBackfillTest {
         Genesis genesis = SyncFixture.GENESIS;
         Block block =
                 BlockBuilder.next(
-                        genesis,
-                        new ChainState(height - 1, parent, 0, UtxoAccumulator.EMPTY),
-                        genesis.memberSet());
+                        genesis, new ChainState(height - 1, parent, 0, UtxoAccumulator.EMPTY), genesis.memberSet());
         return new CertifiedBlock(
                 block,
                 new CommitCertificate(
@@ -92,8 +89,7 @@ class MembershipBackfillTest {
                                 settings,
                                 new Stored(),
                                 new MembershipProof(
-                                        SyncFixture.GENESIS,
-                                        (_, _, signature) -> signature.equals(VALID))));
+                                        SyncFixture.GENESIS, (_, _, signature) -> signature.equals(VALID))));
         sync.peerReady(FIRST, SyncFixture.NODE_ONE, true);
         sync.peerReady(SECOND, SyncFixture.NODE_TWO, true);
         sync.prunedBelow(FIRST, firstFrom);
@@ -201,10 +197,7 @@ class MembershipBackfillTest {
         keepsCertificates = false;
         BlockSync sync = start(1, 1);
 
-        answer(
-                sync,
-                FIRST,
-                block(4, Hash.ZERO, new Signature(Bytes.of(new byte[Signature.LENGTH]))));
+        answer(sync, FIRST, block(4, Hash.ZERO, new Signature(Bytes.of(new byte[Signature.LENGTH]))));
         assertThat(effects).isEmpty();
 
         timeOut(sync);

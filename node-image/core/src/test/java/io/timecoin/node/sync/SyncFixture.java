@@ -42,25 +42,15 @@ abstract class SyncFixture {
                     List.of(new Member(VOTER, MasternodeTier.FREE, "TIME0reward", "free-0")),
                     List.of());
 
-    static final Backfill NOTHING_BELOW =
-            new Backfill(SyncSettings.DEFAULT, 1, Hash.ZERO, _ -> Optional.empty());
+    static final Backfill NOTHING_BELOW = new Backfill(SyncSettings.DEFAULT, 1, Hash.ZERO, _ -> Optional.empty());
 
     final List<Long> appended = new ArrayList<>();
     final BlockSync sync =
-            new BlockSync(
-                    SyncSettings.DEFAULT,
-                    0,
-                    QUORUM_OF_FOUR,
-                    true,
-                    this::append,
-                    NOTHING_BELOW,
-                    nothingLost());
+            new BlockSync(SyncSettings.DEFAULT, 0, QUORUM_OF_FOUR, true, this::append, NOTHING_BELOW, nothingLost());
 
     static MembershipBackfill nothingLost() {
         return new MembershipBackfill(
-                SyncSettings.DEFAULT,
-                _ -> Optional.empty(),
-                new MembershipProof(GENESIS, (_, _, _) -> true));
+                SyncSettings.DEFAULT, _ -> Optional.empty(), new MembershipProof(GENESIS, (_, _, _) -> true));
     }
 
     Optional<String> append(CertifiedBlock block) {
@@ -83,8 +73,7 @@ abstract class SyncFixture {
         Transaction payment = new Transaction(1, List.of(), List.of(large), 0, 0);
         CertifiedBlock empty = block(height, 0);
         return new CertifiedBlock(
-                new Block(empty.block().header(), Collections.nCopies(4, payment), List.of()),
-                empty.certificate());
+                new Block(empty.block().header(), Collections.nCopies(4, payment), List.of()), empty.certificate());
     }
 
     /** Returns the effects of receiving the blocks and appending them. */
@@ -102,12 +91,7 @@ abstract class SyncFixture {
     }
 
     static CertifiedBlock block(long height, long reward) {
-        Block block =
-                new Block(
-                        new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, height, reward),
-                        List.of(),
-                        List.of());
-        return new CertifiedBlock(
-                block, new CommitCertificate(height, 0, block.hash(), Hash.ZERO, List.of()));
+        Block block = new Block(new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, height, reward), List.of(), List.of());
+        return new CertifiedBlock(block, new CommitCertificate(height, 0, block.hash(), Hash.ZERO, List.of()));
     }
 }

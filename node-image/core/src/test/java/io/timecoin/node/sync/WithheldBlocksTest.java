@@ -54,8 +54,7 @@ class WithheldBlocksTest extends SyncFixture {
         connectBothAt(0);
         sync.proved(FAULTY, 2);
 
-        assertThat(sync.stillLacksBlocks(0))
-                .contains(new RequestStatus(FIRST), new RequestStatus(SECOND));
+        assertThat(sync.stillLacksBlocks(0)).contains(new RequestStatus(FIRST), new RequestStatus(SECOND));
         assertThat(sync.mayDecideNext()).isFalse();
     }
 

@@ -37,8 +37,7 @@ class CborMessagesTest {
     void numbersOf64BitsKeepTheirFullRange() {
         Message message = new GetBlocks(-1, Long.MIN_VALUE);
 
-        assertThat(codec.parse(codec.encode(message, Encoding.CBOR)))
-                .isEqualTo(new Parsed.Ok(message));
+        assertThat(codec.parse(codec.encode(message, Encoding.CBOR))).isEqualTo(new Parsed.Ok(message));
     }
 
     @ParameterizedTest(name = "{3}")

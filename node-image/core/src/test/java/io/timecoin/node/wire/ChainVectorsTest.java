@@ -47,11 +47,7 @@ class ChainVectorsTest {
         assertThat(header.toHex()).isEqualTo(text(vector, "header_bincode_hex"));
         assertThat(block.hash().toHex()).isEqualTo(text(vector, "hash_hex"));
         assertThat(block.transactions().stream().map(Transaction::txid).map(Hash::toHex))
-                .isEqualTo(
-                        vector.required("txids_hex")
-                                .valueStream()
-                                .map(JsonNode::textValue)
-                                .toList());
+                .isEqualTo(vector.required("txids_hex").valueStream().map(JsonNode::textValue).toList());
         assertThat(Merkle.rootOf(block.transactions()).toHex())
                 .isEqualTo(text(vector, "merkle_root_of_all_transactions_hex"));
         assertThat(Bincode.decodeBlock(image)).isEqualTo(block);
@@ -63,8 +59,7 @@ class ChainVectorsTest {
     void aBlockThatAReferenceNodeProducedHasTheHashThatItPrinted(JsonNode vector) {
         Block block = block(text(vector, "line"));
 
-        assertThat(Bincode.encode(block.header()).toHex())
-                .isEqualTo(text(vector, "header_bincode_hex"));
+        assertThat(Bincode.encode(block.header()).toHex()).isEqualTo(text(vector, "header_bincode_hex"));
         assertThat(block.hash().toHex()).isEqualTo(text(vector, "hash_hex"));
         assertThat(Merkle.rootOf(block.transactions())).isEqualTo(block.header().merkleRoot());
     }
@@ -97,8 +92,7 @@ class ChainVectorsTest {
 
     private static Stream<JsonNode> transactions() {
         return Stream.concat(
-                Vectors.list("transactions.json", "transactions"),
-                Vectors.list("merkle.json", "leaf_transactions"));
+                Vectors.list("transactions.json", "transactions"), Vectors.list("merkle.json", "leaf_transactions"));
     }
 
     private static Stream<JsonNode> blocks() {

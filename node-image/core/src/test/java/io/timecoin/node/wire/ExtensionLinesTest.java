@@ -75,8 +75,7 @@ class ExtensionLinesTest {
                     7,
                     List.of(new CommitSignature(KEY.toHex(), SIGNATURE)),
                     Optional.of(new CommitExtension(2, HASH)));
-    private static final Block BLOCK =
-            new Block(new BlockHeader(1, 7, HASH, HASH, 1, 2), List.of(), List.of());
+    private static final Block BLOCK = new Block(new BlockHeader(1, 7, HASH, HASH, 1, 2), List.of(), List.of());
     private static final Transaction PAYMENT =
             new Transaction(
                     1,
@@ -109,8 +108,7 @@ class ExtensionLinesTest {
     @MethodSource("ourMessages")
     void ourMessagesAreReadAsTheyWereWritten(Message message) {
         assertThat(codec.parse(codec.encode(message))).isEqualTo(new Parsed.Ok(message));
-        assertThat(codec.parse(codec.encode(message, Encoding.CBOR)))
-                .isEqualTo(new Parsed.Ok(message));
+        assertThat(codec.parse(codec.encode(message, Encoding.CBOR))).isEqualTo(new Parsed.Ok(message));
     }
 
     @Test
@@ -174,9 +172,7 @@ class ExtensionLinesTest {
 
     @Test
     void aRepeatedFieldOfOursIsRefused() {
-        String line =
-                written(VOTE)
-                        .replace("\"phase\":\"Precommit\"", "\"round\":2,\"phase\":\"Precommit\"");
+        String line = written(VOTE).replace("\"phase\":\"Precommit\"", "\"round\":2,\"phase\":\"Precommit\"");
 
         assertThat(refusal(line).detail()).contains("repeated field");
     }
@@ -190,8 +186,7 @@ class ExtensionLinesTest {
     }
 
     private static Message lockReports(Optional<Signature> takenOver) {
-        return new LockReports(
-                2, HASH, 0, 1, List.of(HASH), KEY, new Signature(SIGNATURE), takenOver);
+        return new LockReports(2, HASH, 0, 1, List.of(HASH), KEY, new Signature(SIGNATURE), takenOver);
     }
 
     /** Returns every extension message, and every v1 message with extension fields. */

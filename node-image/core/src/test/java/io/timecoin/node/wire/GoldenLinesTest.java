@@ -35,8 +35,7 @@ class GoldenLinesTest {
     void everyGoldenLineIsTheSameMessageInCbor(String name, String kind, String line) {
         Message message = accepted(line);
 
-        assertThat(codec.parse(codec.encode(message, Encoding.CBOR)))
-                .isEqualTo(new Parsed.Ok(message));
+        assertThat(codec.parse(codec.encode(message, Encoding.CBOR))).isEqualTo(new Parsed.Ok(message));
     }
 
     @Test
@@ -50,8 +49,7 @@ class GoldenLinesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("acceptedLines")
-    void whatTheReferenceAcceptsIsAcceptedAndWrittenAsItDoes(
-            String name, String line, String canonical) {
+    void whatTheReferenceAcceptsIsAcceptedAndWrittenAsItDoes(String name, String line, String canonical) {
         assertThat(written(accepted(line))).isEqualTo(canonical);
     }
 
@@ -89,9 +87,7 @@ class GoldenLinesTest {
     private static Stream<Arguments> acceptedLines() {
         return Vectors.list("message_parsing.json", "cases")
                 .filter(one -> one.required("accepted").booleanValue())
-                .map(one ->
-                        Arguments.of(
-                                text(one, "name"), text(one, "line"), text(one, "reserialised")));
+                .map(one -> Arguments.of(text(one, "name"), text(one, "line"), text(one, "reserialised")));
     }
 
     private static Stream<Arguments> refusedLines() {
@@ -108,9 +104,7 @@ class GoldenLinesTest {
                                 .required("events")
                                 .valueStream()
                                 .filter(event -> event.hasNonNull("line"))
-                                .filter(event ->
-                                        isWellBehaved(text(transcript, "name"))
-                                                || isFromNode(event)))
+                                .filter(event -> isWellBehaved(text(transcript, "name")) || isFromNode(event)))
                 .map(event -> text(event, "line"));
     }
 

@@ -40,8 +40,7 @@ class HostileLinesTest {
     }
 
     @Property
-    void aGoldenLineWithoutItsEndIsRefused(
-            @ForAll("goldenLines") String line, @ForAll int position) {
+    void aGoldenLineWithoutItsEndIsRefused(@ForAll("goldenLines") String line, @ForAll int position) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         byte[] cut = Arrays.copyOf(bytes, Math.floorMod(position, bytes.length));
 
@@ -69,8 +68,7 @@ class HostileLinesTest {
     void nestingAboveTheLimitIsRefusedEvenInAnIgnoredField() {
         String nested = "[".repeat(WireLimits.NESTING) + "]".repeat(WireLimits.NESTING);
 
-        assertThat(fault("{\"Ack\":{\"message_type\":\"x\",\"z\":" + nested + "}}"))
-                .isEqualTo(LineFault.TOO_LONG);
+        assertThat(fault("{\"Ack\":{\"message_type\":\"x\",\"z\":" + nested + "}}")).isEqualTo(LineFault.TOO_LONG);
     }
 
     @Test
@@ -94,8 +92,7 @@ class HostileLinesTest {
 
     @Test
     void aRefusalRepeatsLittleOfWhatThePeerSent() {
-        byte[] line =
-                ("{\"" + "x".repeat(WireLimits.TEXT) + "\":1}").getBytes(StandardCharsets.UTF_8);
+        byte[] line = ("{\"" + "x".repeat(WireLimits.TEXT) + "\":1}").getBytes(StandardCharsets.UTF_8);
 
         Parsed.Refused refused = (Parsed.Refused) codec.parse(line);
 
@@ -113,9 +110,7 @@ class HostileLinesTest {
     @Provide
     Arbitrary<String> goldenLines() {
         return Arbitraries.of(
-                Vectors.list("messages.json", "messages")
-                        .map(one -> one.required("line").textValue())
-                        .toList());
+                Vectors.list("messages.json", "messages").map(one -> one.required("line").textValue()).toList());
     }
 
     private LineFault fault(String line) {

@@ -30,20 +30,12 @@ class ReleasedMessagesTest {
     void everyReleasedMessageIsReadAndWrittenAsItWas() throws IOException {
         if (Boolean.getBoolean("released.update")) {
             List<String> earlier = Files.readAllLines(RELEASED);
-            Stream<Message> all =
-                    Stream.concat(earlier.stream().map(line -> parse(json(line))), samples());
-            Files.write(
-                    RELEASED,
-                    Stream.concat(earlier.stream(), all.map(this::line)).distinct().toList());
+            Stream<Message> all = Stream.concat(earlier.stream().map(line -> parse(json(line))), samples());
+            Files.write(RELEASED, Stream.concat(earlier.stream(), all.map(this::line)).distinct().toList());
         }
         List<String> lines = Files.readAllLines(RELEASED);
         Map<String, String> newest =
-                lines.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        ReleasedMessagesTest::json,
-                                        line -> line,
-                                        (_, later) -> later));
+                lines.stream().collect(Collectors.toMap(ReleasedMessagesTest::json, line -> line, (_, later) -> later));
 
         assertThat(lines)
                 .hasSizeGreaterThan(60)
@@ -82,9 +74,7 @@ class ReleasedMessagesTest {
 
     private Stream<Message> samples() {
         Stream<Message> protocol =
-                Vectors.list("messages.json", "messages")
-                        .map(one -> one.required("line").textValue())
-                        .map(this::parse);
+                Vectors.list("messages.json", "messages").map(one -> one.required("line").textValue()).map(this::parse);
         return Stream.concat(protocol, ExtensionLinesTest.ourMessages());
     }
 }

@@ -24,10 +24,7 @@ class UtxoVectorsTest {
     @MethodSource("sets")
     void theHashOfASetIsThatOfTheReference(JsonNode set) {
         UtxoStateHash hash = new UtxoStateHash();
-        utxos(set)
-                .map(UtxoVectorsTest::utxo)
-                .sorted(Comparator.comparing(Utxo::outpoint))
-                .forEach(hash::add);
+        utxos(set).map(UtxoVectorsTest::utxo).sorted(Comparator.comparing(Utxo::outpoint)).forEach(hash::add);
 
         assertThat(hash.end().toHex()).isEqualTo(set.required("state_hash_hex").textValue());
     }
@@ -59,16 +56,12 @@ class UtxoVectorsTest {
         Parsed parsed = codec.parse(line.getBytes(StandardCharsets.UTF_8));
 
         assertThat(parsed).isInstanceOf(Parsed.Ok.class);
-        assertThat(codec.encode(((Parsed.Ok) parsed).message()))
-                .asString(StandardCharsets.UTF_8)
-                .isEqualTo(line);
+        assertThat(codec.encode(((Parsed.Ok) parsed).message())).asString(StandardCharsets.UTF_8).isEqualTo(line);
     }
 
     private static Utxo utxo(JsonNode vector) {
         return new Utxo(
-                new OutPoint(
-                        Hash.fromHex(vector.required("txid_hex").textValue()),
-                        vector.required("vout").intValue()),
+                new OutPoint(Hash.fromHex(vector.required("txid_hex").textValue()), vector.required("vout").intValue()),
                 vector.required("value").bigIntegerValue().longValue(),
                 Bytes.fromHex(vector.required("script_pubkey_hex").textValue()),
                 vector.required("address").textValue());

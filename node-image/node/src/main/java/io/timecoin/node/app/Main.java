@@ -116,15 +116,12 @@ public final class Main {
      * one-second startup budget because the startup cache cannot hold its old class files in a verified form.
      */
     private static boolean isPlainRun(String[] arguments) {
-        return arguments.length == 3
-                && arguments[0].equals("run")
-                && arguments[1].equals("--config");
+        return arguments.length == 3 && arguments[0].equals("run") && arguments[1].equals("--config");
     }
 
     private static int run(String configFile) {
         try {
-            return RunCommand.run(
-                    ConfigReader.read(Path.of(configFile), System.getenv(), Map.of()));
+            return RunCommand.run(ConfigReader.read(Path.of(configFile), System.getenv(), Map.of()));
         } catch (Exception e) {
             StringWriter text = new StringWriter();
             OptionalInt code = reportFailure(e, new PrintWriter(text));
@@ -139,10 +136,7 @@ public final class Main {
     /** A node that has failed must exit, and so be restarted, even if nobody reads its output. */
     private static void printLastError(String text) {
         try {
-            Thread.ofPlatform()
-                    .daemon()
-                    .start(() -> System.err.print(text))
-                    .join(LAST_ERROR_TIMEOUT);
+            Thread.ofPlatform().daemon().start(() -> System.err.print(text)).join(LAST_ERROR_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -150,8 +144,8 @@ public final class Main {
 
     public static CommandLine commandLine() {
         return new CommandLine(new Main())
-                .setExecutionExceptionHandler((failure, command, _) ->
-                        reportFailure(failure, command.getErr()).orElseThrow(() -> failure));
+                .setExecutionExceptionHandler(
+                        (failure, command, _) -> reportFailure(failure, command.getErr()).orElseThrow(() -> failure));
     }
 
     /** Prints an expected failure and returns its exit code; empty for a bug, which keeps its stack trace. */

@@ -54,8 +54,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
             queued.setContext(logs);
             queued.setEncoder(encoder.get());
             queued.setOutputStream(
-                    QueuedOutput.start(
-                            System.out, count -> encoder.get().encode(gapNotice(logs, count))));
+                    QueuedOutput.start(System.out, count -> encoder.get().encode(gapNotice(logs, count))));
             attach(logs, queued);
         }
     }
@@ -120,8 +119,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         root.addAppender(appender);
     }
 
-    private static Encoder<ILoggingEvent> encoder(
-            LoggerContext logs, Layout<ILoggingEvent> layout) {
+    private static Encoder<ILoggingEvent> encoder(LoggerContext logs, Layout<ILoggingEvent> layout) {
         layout.setContext(logs);
         layout.start();
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();

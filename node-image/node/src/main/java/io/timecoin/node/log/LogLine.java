@@ -15,8 +15,7 @@ final class LogLine {
     static final int MAX_TEXT = 200;
 
     /** Characters that could end a line, control a terminal or change the text direction. */
-    private static final Pattern UNPRINTABLE =
-            Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
     private final LoggingEventBuilder event;
 

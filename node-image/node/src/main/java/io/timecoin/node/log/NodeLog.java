@@ -43,7 +43,9 @@ public final class NodeLog {
     private final PeerLog peers;
     private final LogRateLimiter refusedMessages = new LogRateLimiter();
 
-    /** @param clock used to rate-limit the lines that peers can trigger */
+    /**
+     * @param clock used to rate-limit the lines that peers can trigger
+     */
     public NodeLog(InstantSource clock) {
         this.clock = clock;
         this.peers = new PeerLog(clock);
@@ -96,9 +98,7 @@ public final class NodeLog {
             case BlockSynced block -> write(block);
             case BlockBackfilled block -> write(block);
             case SyncFinished sync ->
-                    LogLine.at(Level.INFO, CHAIN)
-                            .with("height", sync.head())
-                            .log("caught up with the peers");
+                    LogLine.at(Level.INFO, CHAIN).with("height", sync.head()).log("caught up with the peers");
             case EvidenceFound(Evidence evidence) -> write(evidence);
             case NodeReport.LockConflict conflict ->
                     LogLine.at(Level.WARN, CONSENSUS)
@@ -171,16 +171,13 @@ public final class NodeLog {
 
     private static void write(BlockBackfilled block) {
         boolean milestone = block.height() % SYNC_LINE_EVERY == 1;
-        LogLine.at(milestone ? Level.INFO : Level.DEBUG, CHAIN)
-                .with("height", block.height())
-                .log("old block fetched");
+        LogLine.at(milestone ? Level.INFO : Level.DEBUG, CHAIN).with("height", block.height()).log("old block fetched");
     }
 
     private static void write(Evidence evidence) {
         String what =
                 switch (evidence) {
-                    case Evidence.TwoVotes(Vote first, _) ->
-                            "two votes at height " + first.height();
+                    case Evidence.TwoVotes(Vote first, _) -> "two votes at height " + first.height();
                     case Evidence.TwoProposals two -> "two proposals at height " + two.height();
                     case Evidence.TwoApprovals two -> "approvals of two spends of " + two.output();
                 };

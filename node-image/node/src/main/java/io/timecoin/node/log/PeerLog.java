@@ -70,9 +70,7 @@ final class PeerLog {
                     limited(
                             "address banned",
                             Level.WARN,
-                            line ->
-                                    line.with("host", banned.host())
-                                            .with("seconds", banned.duration().toSeconds()));
+                            line -> line.with("host", banned.host()).with("seconds", banned.duration().toSeconds()));
             case DialFailed failed -> write(failed);
         }
     }

@@ -12,7 +12,8 @@ import java.util.function.LongFunction;
 
 /**
  * Writes log lines from a thread of its own, so that a reader that stalls cannot stall the event loop. Each call of
- * {@link #write(byte[], int, int)} is one line. A full queue drops its oldest lines, so the last ones before an exit are kept.
+ * {@link #write(byte[], int, int)} is one line. A full queue drops its oldest lines, so the last ones before an exit
+ * are kept.
  */
 final class QueuedOutput extends OutputStream {
     /** About 6,000 lines, or three hours of 2 s blocks. */
@@ -34,7 +35,9 @@ final class QueuedOutput extends OutputStream {
         this.gapNotice = gapNotice;
     }
 
-    /** @param gapNotice encodes the line that stands in the place of this many dropped ones */
+    /**
+     * @param gapNotice encodes the line that stands in the place of this many dropped ones
+     */
     static QueuedOutput start(PrintStream target, LongFunction<byte[]> gapNotice) {
         QueuedOutput output = new QueuedOutput(target, gapNotice);
         Thread.ofPlatform().name("log").daemon().start(output::writeAll);
@@ -82,7 +85,9 @@ final class QueuedOutput extends OutputStream {
         notifyAll();
     }
 
-    /** @param after how many lines were dropped just before it */
+    /**
+     * @param after how many lines were dropped just before it
+     */
     private record Line(Bytes text, long after) {}
 
     private void writeAll() {

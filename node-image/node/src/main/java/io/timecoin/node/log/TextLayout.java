@@ -12,11 +12,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.event.KeyValuePair;
 
-/** Formats text lines, in UTC: {@code 2026-11-20T10:00:02.031Z INFO  chain block committed height=5 hash=9f…}. */
+/** Formats text lines, in UTC: {@code 2026-11-20T10:00:02.031Z INFO chain block committed height=5 hash=9f…}. */
 final class TextLayout extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     @Override
     public String doLayout(ILoggingEvent event) {

@@ -11,7 +11,9 @@ import java.util.function.Function;
 final class CountersByKind<E extends Enum<E>> {
     private final Map<E, Counter> counters;
 
-    /** @param counter creates the counter for a tag value */
+    /**
+     * @param counter creates the counter for a tag value
+     */
     CountersByKind(Class<E> kinds, Function<String, Counter> counter) {
         counters = new EnumMap<>(kinds);
         for (E kind : kinds.getEnumConstants()) {

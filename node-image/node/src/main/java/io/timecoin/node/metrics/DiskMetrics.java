@@ -12,13 +12,9 @@ public final class DiskMetrics {
     /** Registers the metrics. The supplier must be cheap and thread-safe. */
     public static void register(MeterRegistry registry, Supplier<DiskSpace> disk) {
         MetricFactory metrics = new MetricFactory(registry);
+        metrics.functionGauge("data", "Size of the data directory", "bytes", () -> disk.get().dataBytes());
         metrics.functionGauge(
-                "data", "Size of the data directory", "bytes", () -> disk.get().dataBytes());
-        metrics.functionGauge(
-                "disk.size",
-                "Size of the file system of the data directory",
-                "bytes",
-                () -> disk.get().totalBytes());
+                "disk.size", "Size of the file system of the data directory", "bytes", () -> disk.get().totalBytes());
         metrics.functionGauge(
                 "disk.free",
                 "Free space on the file system of the data directory",

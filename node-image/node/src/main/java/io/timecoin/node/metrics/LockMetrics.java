@@ -29,8 +29,7 @@ public final class LockMetrics {
      * @param store called on a scraping thread
      * @param nanoTime a monotonic clock
      */
-    public static void register(
-            MeterRegistry registry, Supplier<LockedPayments> store, LongSupplier nanoTime) {
+    public static void register(MeterRegistry registry, Supplier<LockedPayments> store, LongSupplier nanoTime) {
         LockMetrics locks = new LockMetrics(store, nanoTime);
         MetricFactory metrics = new MetricFactory(registry);
         metrics.functionGauge(

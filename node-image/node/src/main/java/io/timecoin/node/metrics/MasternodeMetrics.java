@@ -26,26 +26,14 @@ final class MasternodeMetrics {
         MetricFactory metrics = new MetricFactory(registry);
         waitingToStop =
                 metrics.gauge(
-                        "masternodes.waiting.to.stop",
-                        "Masternodes delaying their shutdown to protect the quorum");
+                        "masternodes.waiting.to.stop", "Masternodes delaying their shutdown to protect the quorum");
         rulesInForce = metrics.gauge("rules.in.force", "Active rule set");
         rulesKnown = metrics.gauge("rules.known", "Newest rule set that this node supports");
-        rulesAwaited =
-                metrics.gauge(
-                        "rules.waiting.for",
-                        "Masternodes that have not signalled the next rule set");
-        active =
-                new SeriesGauge(
-                        registry,
-                        "masternodes.active",
-                        "Masternodes with a recent heartbeat, by tier",
-                        TIER);
+        rulesAwaited = metrics.gauge("rules.waiting.for", "Masternodes that have not signalled the next rule set");
+        active = new SeriesGauge(registry, "masternodes.active", "Masternodes with a recent heartbeat, by tier", TIER);
         uptime =
                 new SeriesGauge(
-                        registry,
-                        "masternodes.uptime.ratio",
-                        "Mean uptime from verified heartbeats, by tier",
-                        TIER);
+                        registry, "masternodes.uptime.ratio", "Mean uptime from verified heartbeats, by tier", TIER);
         witnesses =
                 new SeriesGauge(
                         registry,
@@ -54,10 +42,7 @@ final class MasternodeMetrics {
                         TIER);
         belowUptime =
                 new SeriesGauge(
-                        registry,
-                        "masternodes.below.uptime",
-                        "Masternodes below the expected uptime, by tier",
-                        TIER);
+                        registry, "masternodes.below.uptime", "Masternodes below the expected uptime, by tier", TIER);
     }
 
     void update(NodeStatus status) {
@@ -72,12 +57,7 @@ final class MasternodeMetrics {
         update(belowUptime, tiers, TierActivity::belowUptime);
     }
 
-    private static void update(
-            SeriesGauge gauge, List<TierActivity> tiers, ToDoubleFunction<TierActivity> figure) {
-        gauge.set(
-                tiers.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        tier -> List.of(tier.tier()), figure::applyAsDouble)));
+    private static void update(SeriesGauge gauge, List<TierActivity> tiers, ToDoubleFunction<TierActivity> figure) {
+        gauge.set(tiers.stream().collect(Collectors.toMap(tier -> List.of(tier.tier()), figure::applyAsDouble)));
     }
 }

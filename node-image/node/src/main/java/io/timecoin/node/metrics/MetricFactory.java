@@ -29,15 +29,9 @@ final class MetricFactory {
     }
 
     /** Registers one counter per enum constant, distinguished by a tag. */
-    <E extends Enum<E>> CountersByKind<E> counters(
-            String name, String help, String tag, Class<E> kinds) {
+    <E extends Enum<E>> CountersByKind<E> counters(String name, String help, String tag, Class<E> kinds) {
         return new CountersByKind<>(
-                kinds,
-                value ->
-                        Counter.builder(PREFIX + name)
-                                .description(help)
-                                .tag(tag, value)
-                                .register(registry));
+                kinds, value -> Counter.builder(PREFIX + name).description(help).tag(tag, value).register(registry));
     }
 
     /** Registers a gauge, and returns the thread-safe holder of its value. */
@@ -53,11 +47,7 @@ final class MetricFactory {
 
     /** Registers a gauge that is sampled at each scrape; the supplier must be cheap and thread-safe. */
     void functionGauge(String name, String help, String unit, Supplier<Number> figure) {
-        Gauge.builder(PREFIX + name, figure)
-                .description(help)
-                .baseUnit(unit)
-                .strongReference(true)
-                .register(registry);
+        Gauge.builder(PREFIX + name, figure).description(help).baseUnit(unit).strongReference(true).register(registry);
     }
 
     /** Registers a counter with a unit that is sampled at each scrape. */
@@ -73,19 +63,12 @@ final class MetricFactory {
      *
      * @param owner the source of the count; the registry holds it weakly, so the caller must keep it alive
      */
-    <T> void functionCounter(
-            String name, String help, T owner, ToDoubleFunction<T> total, String... tags) {
-        FunctionCounter.builder(PREFIX + name, owner, total)
-                .description(help)
-                .tags(tags)
-                .register(registry);
+    <T> void functionCounter(String name, String help, T owner, ToDoubleFunction<T> total, String... tags) {
+        FunctionCounter.builder(PREFIX + name, owner, total).description(help).tags(tags).register(registry);
     }
 
     /** Registers a histogram of durations with these upper bucket bounds. */
     Timer timer(String name, String help, Duration... buckets) {
-        return Timer.builder(PREFIX + name)
-                .description(help)
-                .serviceLevelObjectives(buckets)
-                .register(registry);
+        return Timer.builder(PREFIX + name).description(help).serviceLevelObjectives(buckets).register(registry);
     }
 }

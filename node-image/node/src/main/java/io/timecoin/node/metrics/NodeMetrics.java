@@ -75,12 +75,10 @@ public final class NodeMetrics {
      * @param clock timestamps the arrival of blocks
      * @param blockIntervalSeconds the time between two slots
      */
-    public NodeMetrics(
-            PrometheusMeterRegistry registry, InstantSource clock, int blockIntervalSeconds) {
+    public NodeMetrics(PrometheusMeterRegistry registry, InstantSource clock, int blockIntervalSeconds) {
         this.clock = clock;
         MetricFactory metrics = new MetricFactory(registry);
-        metrics.gauge("block.interval.seconds", "Block interval of the chain")
-                .set(blockIntervalSeconds);
+        metrics.gauge("block.interval.seconds", "Block interval of the chain").set(blockIntervalSeconds);
         metrics.gauge("start.timestamp.seconds", "Unix time at which this node started")
                 .set(clock.instant().getEpochSecond());
         peers = new PeerMetrics(registry);
@@ -90,8 +88,7 @@ public final class NodeMetrics {
         height = metrics.gauge("height", "Height of the newest block");
         lastBlock =
                 metrics.gauge(
-                        "last.block.timestamp.seconds",
-                        "Unix time at which the newest block was committed or fetched");
+                        "last.block.timestamp.seconds", "Unix time at which the newest block was committed or fetched");
         committed = metrics.counter("blocks.committed", "Blocks committed through consensus");
         synced = metrics.counter("blocks.synced", "Blocks fetched from peers");
         oldBlocks = metrics.counter("blocks.backfilled", "Old blocks backfilled");
@@ -101,24 +98,13 @@ public final class NodeMetrics {
                         "Time from the start of a slot to the commit of its block",
                         COMMIT_BUCKETS);
         metrics.functionCounter(
-                "slots.missed",
-                "Blocks committed after the next slot had opened",
-                missedSlots,
-                AtomicLong::get);
-        extraRounds =
-                metrics.counter("rounds.extra", "Consensus rounds beyond the first of a height");
-        timeouts =
-                metrics.counters(
-                        "timeouts",
-                        "Consensus timeouts, by step",
-                        "awaited",
-                        ConsensusTimeout.Kind.class);
+                "slots.missed", "Blocks committed after the next slot had opened", missedSlots, AtomicLong::get);
+        extraRounds = metrics.counter("rounds.extra", "Consensus rounds beyond the first of a height");
+        timeouts = metrics.counters("timeouts", "Consensus timeouts, by step", "awaited", ConsensusTimeout.Kind.class);
         round = metrics.gauge("round", "Current consensus round; above 0, an earlier round failed");
         syncing = metrics.gauge("syncing", "1 while the node is behind its peers");
         evidence = metrics.counter("evidence", "Evidence of double-signing");
-        refusedMessages =
-                metrics.counter(
-                        "messages.refused", "Messages from connected peers that were rejected");
+        refusedMessages = metrics.counter("messages.refused", "Messages from connected peers that were rejected");
         heldBack =
                 metrics.counter(
                         "transactions.held.back",

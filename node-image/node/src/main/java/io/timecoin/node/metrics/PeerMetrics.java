@@ -83,20 +83,10 @@ final class PeerMetrics {
                         "direction",
                         "encrypted",
                         "version");
-        begun =
-                metrics.counters(
-                        "handshakes.begun",
-                        "Handshakes started, by direction",
-                        "direction",
-                        Direction.class);
-        completed =
-                metrics.timer("handshake", "Duration of completed handshakes", HANDSHAKE_BUCKETS);
+        begun = metrics.counters("handshakes.begun", "Handshakes started, by direction", "direction", Direction.class);
+        completed = metrics.timer("handshake", "Duration of completed handshakes", HANDSHAKE_BUCKETS);
         failed =
-                metrics.counters(
-                        "handshakes.failed",
-                        "Handshakes that failed, by reason",
-                        "reason",
-                        CloseReason.class);
+                metrics.counters("handshakes.failed", "Handshakes that failed, by reason", "reason", CloseReason.class);
         refused =
                 metrics.counters(
                         "connections.refused",
@@ -111,9 +101,7 @@ final class PeerMetrics {
                         "reason",
                         CloseReason.class);
         missedPongs = metrics.counter("pongs.missed", "Ping intervals without any traffic");
-        refusedLines =
-                metrics.counters(
-                        "lines.refused", "Malformed messages, by fault", "fault", LineFault.class);
+        refusedLines = metrics.counters("lines.refused", "Malformed messages, by fault", "fault", LineFault.class);
         bans = metrics.counter("bans", "Peer addresses banned");
         failedDials = metrics.counter("dials.failed", "Failed outbound connection attempts");
     }
@@ -149,17 +137,12 @@ final class PeerMetrics {
 
     private void updateConnected() {
         peers.forEach((direction, figure) ->
-                figure.set(
-                        ready.values().stream()
-                                .filter(peer -> peer.direction() == direction)
-                                .count()));
+                figure.set(ready.values().stream().filter(peer -> peer.direction() == direction).count()));
         encrypted.set(ready.values().stream().filter(PeerInfo::encrypted).count());
         SortedMap<String, PeerInfo> byName = new TreeMap<>();
         ready.values().forEach(peer -> byName.put(peer.name(), peer));
         matrix.set(
-                byName.values().stream()
-                        .limit(MATRIX_ROWS)
-                        .collect(Collectors.toMap(PeerMetrics::labels, _ -> 1.0)));
+                byName.values().stream().limit(MATRIX_ROWS).collect(Collectors.toMap(PeerMetrics::labels, _ -> 1.0)));
     }
 
     private static List<String> labels(PeerInfo peer) {

@@ -27,10 +27,8 @@ public final class ProcessMetrics {
                 "Heap in use, garbage included",
                 "bytes",
                 () -> runtime.totalMemory() - runtime.freeMemory());
-        metrics.functionGauge(
-                "heap.committed", "Committed heap memory", "bytes", runtime::totalMemory);
-        metrics.functionCounterWithUnit(
-                "cpu", "CPU time of the process", "seconds", ProcessMetrics::cpuSeconds);
+        metrics.functionGauge("heap.committed", "Committed heap memory", "bytes", runtime::totalMemory);
+        metrics.functionCounterWithUnit("cpu", "CPU time of the process", "seconds", ProcessMetrics::cpuSeconds);
         metrics.functionCounterWithUnit(
                 "log.dropped",
                 "Log lines dropped because the output was not read",
@@ -38,16 +36,12 @@ public final class ProcessMetrics {
                 LogConfigurator::droppedLines);
         if (Files.isReadable(MEMORY)) {
             metrics.functionGauge(
-                    "resident.memory",
-                    "Resident memory of the process",
-                    "bytes",
-                    ProcessMetrics::residentBytes);
+                    "resident.memory", "Resident memory of the process", "bytes", ProcessMetrics::residentBytes);
         }
     }
 
     private static double cpuSeconds() {
-        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis()
-                / 1e3;
+        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis() / 1e3;
     }
 
     private static long residentBytes() {

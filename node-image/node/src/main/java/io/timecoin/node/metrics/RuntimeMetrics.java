@@ -22,11 +22,7 @@ public final class RuntimeMetrics {
 
     /** A synced write takes about a millisecond on a fast disk and tens on a slow one. */
     private static final Duration[] WRITE_BUCKETS = {
-        Duration.ofMillis(1),
-        Duration.ofMillis(5),
-        Duration.ofMillis(20),
-        Duration.ofMillis(100),
-        Duration.ofSeconds(1)
+        Duration.ofMillis(1), Duration.ofMillis(5), Duration.ofMillis(20), Duration.ofMillis(100), Duration.ofSeconds(1)
     };
 
     /** A verification takes a few hundred microseconds on an idle CPU. */
@@ -50,14 +46,8 @@ public final class RuntimeMetrics {
         metrics = new MetricFactory(registry);
         steps = metrics.timer("step", "Time that the core spends on one event", STEP_BUCKETS);
         writes = metrics.timer("store.write", "Duration of synced store writes", WRITE_BUCKETS);
-        checks =
-                metrics.timer(
-                        "signature.check", "Duration of signature verifications", CHECK_BUCKETS);
-        finality =
-                metrics.timer(
-                        "finality",
-                        "Time to finality of payments submitted to this node",
-                        FINALITY_BUCKETS);
+        checks = metrics.timer("signature.check", "Duration of signature verifications", CHECK_BUCKETS);
+        finality = metrics.timer("finality", "Time to finality of payments submitted to this node", FINALITY_BUCKETS);
         busy =
                 metrics.counters(
                         "payments.busy",
@@ -73,8 +63,7 @@ public final class RuntimeMetrics {
                 "How long the oldest queued event has waited",
                 "seconds",
                 () -> (double) delay.get().toMillis() / Duration.ofSeconds(1).toMillis());
-        metrics.functionGauge(
-                "inbox", "Events queued for the event loop", "events", depth::getAsInt);
+        metrics.functionGauge("inbox", "Events queued for the event loop", "events", depth::getAsInt);
     }
 
     /** Exports the expiry of the RPC port's certificate. The supplier must be thread-safe. */

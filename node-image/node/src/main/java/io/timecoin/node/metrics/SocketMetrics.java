@@ -18,22 +18,12 @@ public final class SocketMetrics {
     public static void register(MeterRegistry registry, SocketStats stats) {
         MetricFactory metrics = new MetricFactory(registry);
         metrics.functionCounter(
-                "connections.turned.away",
-                "Connections rejected by a socket limit",
-                stats,
-                SocketStats::rejected);
+                "connections.turned.away", "Connections rejected by a socket limit", stats, SocketStats::rejected);
         metrics.functionCounter(
-                "reading.paused",
-                "Times that reading paused for backpressure",
-                stats,
-                SocketStats::pauses);
+                "reading.paused", "Times that reading paused for backpressure", stats, SocketStats::pauses);
+        metrics.functionGauge("queued", "Bytes queued for sending to peers", "bytes", stats::queuedBytes);
         metrics.functionGauge(
-                "queued", "Bytes queued for sending to peers", "bytes", stats::queuedBytes);
-        metrics.functionGauge(
-                "unfinished.lines",
-                "Bytes of partially received messages",
-                "bytes",
-                stats::unfinishedBytes);
+                "unfinished.lines", "Bytes of partially received messages", "bytes", stats::unfinishedBytes);
         metrics.functionCounter(
                 "parsing.seconds",
                 "Time spent parsing peer messages",
@@ -51,8 +41,7 @@ public final class SocketMetrics {
     }
 
     /** Registers the configured limits, so that usage can be compared with them. */
-    public static void registerLimits(
-            MeterRegistry registry, NetworkSettings sockets, PeerSettings peers) {
+    public static void registerLimits(MeterRegistry registry, NetworkSettings sockets, PeerSettings peers) {
         MetricFactory metrics = new MetricFactory(registry);
         limit(metrics, "inbound", sockets.maxInbound());
         limit(metrics, "inbound_per_address", sockets.maxInboundPerAddress());
@@ -77,11 +66,7 @@ public final class SocketMetrics {
     }
 
     private static void limit(MetricFactory metrics, String name, long value) {
-        metrics.gauge(
-                        "limit",
-                        "Configured connection limits, message size limits and timeouts",
-                        "limit",
-                        name)
+        metrics.gauge("limit", "Configured connection limits, message size limits and timeouts", "limit", name)
                 .set(value);
     }
 }

@@ -26,9 +26,7 @@ final class TransactionMetrics {
                         Fate.class);
         pending = metrics.gauge("transactions.pending", "Transactions in the mempool");
         pendingBytes =
-                metrics.gauge(
-                        "transactions.pending.bytes",
-                        "Serialized size of the transactions in the mempool");
+                metrics.gauge("transactions.pending.bytes", "Serialized size of the transactions in the mempool");
     }
 
     void update(MempoolSize size) {

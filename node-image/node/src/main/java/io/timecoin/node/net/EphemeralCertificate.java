@@ -65,25 +65,13 @@ final class EphemeralCertificate extends X509ExtendedKeyManager {
         Bytes name =
                 der(
                         SEQUENCE,
-                        der(
-                                SET,
-                                der(
-                                        SEQUENCE,
-                                        der(OBJECT_ID, COMMON_NAME_ID),
-                                        der(UTF8_STRING, Bytes.utf8("node")))));
+                        der(SET, der(SEQUENCE, der(OBJECT_ID, COMMON_NAME_ID), der(UTF8_STRING, Bytes.utf8("node")))));
         Bytes always =
                 der(
                         SEQUENCE,
                         der(UTC_TIME, Bytes.utf8("200101000000Z")),
                         der(GENERALIZED_TIME, Bytes.utf8("99991231235959Z")));
-        return der(
-                SEQUENCE,
-                der(INTEGER, Bytes.of((byte) 1)),
-                algorithm(),
-                name,
-                always,
-                name,
-                publicKey);
+        return der(SEQUENCE, der(INTEGER, Bytes.of((byte) 1)), algorithm(), name, always, name, publicKey);
     }
 
     private static Bytes algorithm() {
@@ -115,8 +103,7 @@ final class EphemeralCertificate extends X509ExtendedKeyManager {
     }
 
     @Override
-    public @Nullable String chooseEngineServerAlias(
-            String type, Principal @Nullable [] issuers, SSLEngine engine) {
+    public @Nullable String chooseEngineServerAlias(String type, Principal @Nullable [] issuers, SSLEngine engine) {
         return type.equals(KEY_TYPE) ? ALIAS : null;
     }
 
@@ -131,20 +118,17 @@ final class EphemeralCertificate extends X509ExtendedKeyManager {
     }
 
     @Override
-    public @Nullable String chooseEngineClientAlias(
-            String[] types, Principal @Nullable [] issuers, SSLEngine engine) {
+    public @Nullable String chooseEngineClientAlias(String[] types, Principal @Nullable [] issuers, SSLEngine engine) {
         return null;
     }
 
     @Override
-    public @Nullable String chooseServerAlias(
-            String type, Principal @Nullable [] issuers, Socket socket) {
+    public @Nullable String chooseServerAlias(String type, Principal @Nullable [] issuers, Socket socket) {
         return null;
     }
 
     @Override
-    public @Nullable String chooseClientAlias(
-            String[] types, Principal @Nullable [] issuers, Socket socket) {
+    public @Nullable String chooseClientAlias(String[] types, Principal @Nullable [] issuers, Socket socket) {
         return null;
     }
 

@@ -16,8 +16,7 @@ final class Framing {
     /** Returns the framed message. */
     static byte[] frame(byte[] message, Encoding encoding) {
         return switch (encoding) {
-            case JSON ->
-                    ByteBuffer.allocate(message.length + 1).put(message).put((byte) '\n').array();
+            case JSON -> ByteBuffer.allocate(message.length + 1).put(message).put((byte) '\n').array();
             case CBOR ->
                     ByteBuffer.allocate(HEADER_BYTES + message.length)
                             .put(MARK)

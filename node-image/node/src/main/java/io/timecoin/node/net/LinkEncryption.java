@@ -51,9 +51,7 @@ final class LinkEncryption {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
             context.init(
-                    new KeyManager[] {EphemeralCertificate.create()},
-                    new TrustManager[] {new TrustAllManager()},
-                    null);
+                    new KeyManager[] {EphemeralCertificate.create()}, new TrustManager[] {new TrustAllManager()}, null);
             context.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
             context.getClientSessionContext().setSessionCacheSize(CACHED_SESSIONS);
             context.getServerSessionContext().setSessionTimeout((int) SESSION_LIFETIME.toSeconds());
@@ -79,8 +77,7 @@ final class LinkEncryption {
     /** Returns the channel binding, a value known only to both ends. The TLS handshake must be complete. */
     static Bytes binding(SslHandler handler) throws SSLException {
         ExtendedSSLSession session = (ExtendedSSLSession) handler.engine().getSession();
-        return Bytes.of(
-                session.exportKeyingMaterialData(BINDING_LABEL, new byte[0], BINDING_LENGTH));
+        return Bytes.of(session.exportKeyingMaterialData(BINDING_LABEL, new byte[0], BINDING_LENGTH));
     }
 
     /** Accepts every certificate, because authentication does not rely on them. */

@@ -39,7 +39,9 @@ final class MessageDecoder extends ByteToMessageDecoder {
         }
     }
 
-    /** @param waits whether decoding is paused; the caller must trigger a read when it resumes */
+    /**
+     * @param waits whether decoding is paused; the caller must trigger a read when it resumes
+     */
     MessageDecoder(BooleanSupplier waits) {
         this.waits = waits;
     }

@@ -25,8 +25,7 @@ final class NetworkErrors {
             case UnknownHostException _ -> "the host name is unknown";
             case NoRouteToHostException _ -> "no route to the host";
             case ConnectException _ -> "connection refused";
-            case DecoderException decoding when decoding.getCause() != null ->
-                    describe(decoding.getCause());
+            case DecoderException decoding when decoding.getCause() != null -> describe(decoding.getCause());
             case SSLException tls -> "TLS: " + tls.getMessage();
             default -> Objects.requireNonNullElse(cause.getMessage(), cause.toString());
         };

@@ -37,17 +37,11 @@ final class OpenConnections {
         this.unfinished =
                 new SharedByteLimit(
                         settings.maxUnfinishedBytes(),
-                        dropping(
-                                DropReason.UNFINISHED_LINES,
-                                "unfinished lines",
-                                settings.maxUnfinishedBytes()));
+                        dropping(DropReason.UNFINISHED_LINES, "unfinished lines", settings.maxUnfinishedBytes()));
         this.answers =
                 new SharedByteLimit(
                         settings.maxAnswerBytes(),
-                        dropping(
-                                DropReason.QUEUE_FULL,
-                                "unread answers",
-                                settings.maxAnswerBytes()));
+                        dropping(DropReason.QUEUE_FULL, "unread answers", settings.maxAnswerBytes()));
         this.listener = listener;
     }
 
@@ -59,8 +53,7 @@ final class OpenConnections {
         }
         open.put(connection.id, connection);
         connection.setPaused(paused);
-        listener.connectionOpened(
-                connection.id, connection.direction, connection.remote, newNonce());
+        listener.connectionOpened(connection.id, connection.direction, connection.remote, newNonce());
         return true;
     }
 
@@ -98,8 +91,7 @@ final class OpenConnections {
                 find(id).ifPresent(greatest ->
                         greatest.drop(
                                 reason,
-                                "%s of all peers exceed %d bytes, and this peer holds the most"
-                                        .formatted(what, max)));
+                                "%s of all peers exceed %d bytes, and this peer holds the most".formatted(what, max)));
     }
 
     Optional<PeerConnection> find(ConnectionId id) {
@@ -167,7 +159,9 @@ final class OpenConnections {
         private final Consumer<ConnectionId> giveWay;
         private long total;
 
-        /** @param giveWay drops a connection, which releases its bytes */
+        /**
+         * @param giveWay drops a connection, which releases its bytes
+         */
         SharedByteLimit(long max, Consumer<ConnectionId> giveWay) {
             this.max = max;
             this.giveWay = giveWay;
@@ -178,10 +172,7 @@ final class OpenConnections {
             Long before = bytes == 0 ? held.remove(connection) : held.put(connection, bytes);
             total += bytes - (before == null ? 0 : before);
             if (total > max) {
-                held.entrySet().stream()
-                        .max(Map.Entry.comparingByValue())
-                        .map(Map.Entry::getKey)
-                        .ifPresent(giveWay);
+                held.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey).ifPresent(giveWay);
             }
         }
 

@@ -197,9 +197,7 @@ final class OutboundQueue {
             return;
         }
         if (queuedBytes > 0 && written == before) {
-            drop.accept(
-                    DropReason.NOT_READING,
-                    "the peer has not read for " + settings.writeDeadline());
+            drop.accept(DropReason.NOT_READING, "the peer has not read for " + settings.writeDeadline());
         } else {
             scheduleWriteDeadline();
         }

@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Handles one peer socket from open to close, with one writer and one close path. Confined to the I/O thread. */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
     /** Backpressure weight of an unhandled message; a small payment weighs 1 while few are queued. */
-    private static final int WEIGHT =
-            PeerNetwork.MAX_UNHANDLED_PAYMENTS / PeerNetwork.MAX_UNHANDLED;
+    private static final int WEIGHT = PeerNetwork.MAX_UNHANDLED_PAYMENTS / PeerNetwork.MAX_UNHANDLED;
 
     /** Maximum size of a small payment's message, which has one or two signatures to verify. */
     private static final int SMALL_PAYMENT_BYTES = 512;
@@ -164,9 +163,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (lines.unfinishedBytes() > 0) {
-            drop(
-                    DropReason.NOT_ENCRYPTED,
-                    "the peer sent data before the connection was encrypted");
+            drop(DropReason.NOT_ENCRYPTED, "the peer sent data before the connection was encrypted");
             return;
         }
         lastInTheClear.ifPresent(queue::write);
@@ -207,10 +204,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         queue.finish(this::halfClose);
         var _ =
                 channel.eventLoop()
-                        .schedule(
-                                this::closeNow,
-                                settings.closeDeadline().toMillis(),
-                                TimeUnit.MILLISECONDS);
+                        .schedule(this::closeNow, settings.closeDeadline().toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -271,10 +265,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         switch (parsed) {
             case Parsed.Ok ok -> {
                 int weight =
-                        isSmallPayment(ok.message(), line)
-                                        && connections.tryAcquireSmallPaymentPermit()
-                                ? 1
-                                : WEIGHT;
+                        isSmallPayment(ok.message(), line) && connections.tryAcquireSmallPaymentPermit() ? 1 : WEIGHT;
                 if (unhandled.addAndGet(weight) >= PeerNetwork.MAX_UNHANDLED_PAYMENTS) {
                     full = true;
                     // Recheck: messages handled before the flag was set will not trigger a resume.
@@ -283,8 +274,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                 }
                 listener.messageReceived(id, ok.message(), () -> onHandled(weight));
             }
-            case Parsed.Refused refused ->
-                    listener.lineRefused(id, refused.fault(), refused.detail());
+            case Parsed.Refused refused -> listener.lineRefused(id, refused.fault(), refused.detail());
         }
     }
 
@@ -321,9 +311,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                 held = true;
                 updateAutoRead();
             }
-            case TOO_LONG ->
-                    listener.lineRefused(
-                            id, LineFault.TOO_LONG, "a line exceeds " + lines.limit() + " bytes");
+            case TOO_LONG -> listener.lineRefused(id, LineFault.TOO_LONG, "a line exceeds " + lines.limit() + " bytes");
         }
     }
 

@@ -170,8 +170,7 @@ public final class PeerNetwork {
                                 send(
                                         peer,
                                         message,
-                                        encoded.computeIfAbsent(
-                                                peer.encoding(), form -> encode(message, form)),
+                                        encoded.computeIfAbsent(peer.encoding(), form -> encode(message, form)),
                                         targets.size()));
             }
         });
@@ -186,9 +185,7 @@ public final class PeerNetwork {
                 connections
                         .find(connection)
                         .ifPresent(peer ->
-                                peer.encrypt(
-                                        lastInTheClear.map(last -> encode(last, Encoding.JSON)),
-                                        encryption())));
+                                peer.encrypt(lastInTheClear.map(last -> encode(last, Encoding.JSON)), encryption())));
     }
 
     /** Initializes TLS in the background, so that the first connection need not wait for it. */
@@ -212,10 +209,7 @@ public final class PeerNetwork {
      * @param encoding the encoding of messages to the peer
      */
     public void handshakeDone(ConnectionId connection, int lineBytes, Encoding encoding) {
-        onLoop(() ->
-                connections
-                        .find(connection)
-                        .ifPresent(peer -> peer.allowLines(lineBytes, encoding)));
+        onLoop(() -> connections.find(connection).ifPresent(peer -> peer.allowLines(lineBytes, encoding)));
     }
 
     /** Flushes the queue and closes the connection gracefully; the listener gets no further events for it. */
@@ -246,8 +240,7 @@ public final class PeerNetwork {
         channels.close(ChannelMatchers.isServerChannel()).awaitUninterruptibly();
         // Queued in two hops like the calls of the last tick, so as not to overtake them.
         batch(() -> connections.all().forEach(peer -> close(peer.id)));
-        channels.newCloseFuture()
-                .awaitUninterruptibly(settings.closeDeadline().toMillis() + SHUTDOWN_MILLIS);
+        channels.newCloseFuture().awaitUninterruptibly(settings.closeDeadline().toMillis() + SHUTDOWN_MILLIS);
         group.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 
@@ -263,9 +256,7 @@ public final class PeerNetwork {
         new Bootstrap()
                 .group(loop)
                 .channel(transport.channel())
-                .option(
-                        ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                        (int) settings.connectTimeout().toMillis())
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) settings.connectTimeout().toMillis())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.ALLOCATOR, allocator)

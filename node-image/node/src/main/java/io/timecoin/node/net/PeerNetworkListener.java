@@ -18,8 +18,7 @@ public interface PeerNetworkListener {
      * @param remote the dialled address, or the socket address of an inbound peer
      * @param nonce 32 random bytes, unique to this connection
      */
-    void connectionOpened(
-            ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce);
+    void connectionOpened(ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce);
 
     /**
      * Reports that {@link PeerNetwork#encrypt} has completed; all later messages arrived encrypted.

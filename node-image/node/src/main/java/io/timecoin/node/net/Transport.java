@@ -24,14 +24,8 @@ public record Transport(
         Class<? extends SocketChannel> channel) {
     public static Transport best() {
         return Epoll.isAvailable()
-                ? new Transport(
-                        EpollIoHandler.newFactory(),
-                        EpollServerSocketChannel.class,
-                        EpollSocketChannel.class)
-                : new Transport(
-                        NioIoHandler.newFactory(),
-                        NioServerSocketChannel.class,
-                        NioSocketChannel.class);
+                ? new Transport(EpollIoHandler.newFactory(), EpollServerSocketChannel.class, EpollSocketChannel.class)
+                : new Transport(NioIoHandler.newFactory(), NioServerSocketChannel.class, NioSocketChannel.class);
     }
 
     /** Creates a single I/O thread: it parses about 100 MB a second, and each extra thread costs memory. */

@@ -21,7 +21,9 @@ final class CallRateLimiter {
     /** Ordered by the time of the last call. */
     private final Map<InetAddress, Bucket> buckets = new BoundedMap<>(MAX_CLIENTS);
 
-    /** @param nanoTime a monotonic clock */
+    /**
+     * @param nanoTime a monotonic clock
+     */
     CallRateLimiter(int callsPerSecond, LongSupplier nanoTime) {
         this.callsPerSecond = callsPerSecond;
         this.nanoTime = nanoTime;

@@ -49,10 +49,6 @@ public final class Cookie {
     private static void write(Path folder, String name, String text) throws IOException {
         Path fresh = Files.createTempFile(folder, FILE_NAME, ".new", OWNER_ONLY);
         Files.writeString(fresh, text);
-        Files.move(
-                fresh,
-                folder.resolve(name),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        Files.move(fresh, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -45,9 +45,7 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                         Response.json(
                                         503,
                                         Json.object()
-                                                .put(
-                                                        "error",
-                                                        "the node is starting: " + reason.get())
+                                                .put("error", "the node is starting: " + reason.get())
                                                 .put("starting", reason.get()))
                                 // Tells a client that its call had no effect.
                                 .with("Retry-After", "10");
@@ -55,12 +53,7 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                 probe("/health/live", _ -> Response.json(200, Json.object().put("live", true))),
                 probe(
                         "/health/ready",
-                        _ ->
-                                Response.json(
-                                        503,
-                                        Json.object()
-                                                .put("ready", false)
-                                                .put("reason", reason.get()))),
+                        _ -> Response.json(503, Json.object().put("ready", false).put("reason", reason.get()))),
                 open("/", starting),
                 open("/status", starting),
                 open("/metrics", starting),
@@ -92,14 +85,9 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
 
     private Response status(Request request) throws InterruptedException {
         boolean isMinimal =
-                request.header("prefer")
-                        .filter(wish -> wish.contains(StatusCodec.PREFER_MINIMAL))
-                        .isPresent();
+                request.header("prefer").filter(wish -> wish.contains(StatusCodec.PREFER_MINIMAL)).isPresent();
         ObjectNode status =
-                (ObjectNode)
-                        (isMinimal
-                                ? StatusCodec.toMinimalTree(node.status())
-                                : StatusCodec.toTree(node.status()));
+                (ObjectNode) (isMinimal ? StatusCodec.toMinimalTree(node.status()) : StatusCodec.toTree(node.status()));
         node.housekeepingFailure().ifPresent(cause -> status.put("housekeepingFailure", cause));
         return Response.json(200, status).varyingWith("Prefer");
     }
@@ -121,8 +109,7 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
     /** A node is live if its event loop responds; otherwise only a restart helps. */
     private Response live() throws InterruptedException {
         NodeStatus status = node.status();
-        return Response.json(
-                200, Json.object().put("live", true).put("uptimeSeconds", status.uptimeSeconds()));
+        return Response.json(200, Json.object().put("live", true).put("uptimeSeconds", status.uptimeSeconds()));
     }
 
     private Response ready() throws InterruptedException {
@@ -151,8 +138,7 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                         .put(
                                 "message",
                                 done.changed()
-                                        ? "storage formats and the rule set may now advance to "
-                                                + done.version()
+                                        ? "storage formats and the rule set may now advance to " + done.version()
                                         : done.version() + " is already final: nothing to do"));
     }
 }

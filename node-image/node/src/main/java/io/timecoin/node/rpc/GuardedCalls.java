@@ -32,9 +32,7 @@ final class GuardedCalls {
             if (!administrator && method.access() == Method.Access.ADMINISTRATOR) {
                 throw new CallException(
                         ErrorCode.FORBIDDEN,
-                        "a client token cannot call "
-                                + method.name()
-                                + ": present the node's own token or cookie");
+                        "a client token cannot call " + method.name() + ": present the node's own token or cookie");
             }
             if (method.body() instanceof Method.Pipelined pipelined) {
                 Method.Result begun = orBusy(() -> pipelined.begin(parameters));

@@ -49,8 +49,7 @@ final class JsonRpcEndpoint {
     /** Handles an HTTP request regardless of its content type, because few clients declare JSON. */
     Response call(Request request) throws InterruptedException {
         Optional<String> encoding =
-                request.header(HttpHeaderNames.CONTENT_ENCODING)
-                        .filter(given -> !given.equalsIgnoreCase("identity"));
+                request.header(HttpHeaderNames.CONTENT_ENCODING).filter(given -> !given.equalsIgnoreCase("identity"));
         if (encoding.isPresent()) {
             return Response.error(415, "unsupported Content-Encoding: " + encoding.get())
                     .with("Accept-Encoding", "identity");
@@ -73,17 +72,11 @@ final class JsonRpcEndpoint {
     }
 
     private record Session(
-            JsonRpc rpc,
-            CallBudget budget,
-            GuardedCalls calls,
-            boolean administrator,
-            SubscribedClient subscribed)
+            JsonRpc rpc, CallBudget budget, GuardedCalls calls, boolean administrator, SubscribedClient subscribed)
             implements SocketEndpoint.Session {
         @Override
-        public Optional<Payload> answer(String message, MemoryBudget.Lease memory)
-                throws InterruptedException {
-            return rpc.answer(message, budget, calls.invoker(administrator, memory))
-                    .map(Payload::of);
+        public Optional<Payload> answer(String message, MemoryBudget.Lease memory) throws InterruptedException {
+            return rpc.answer(message, budget, calls.invoker(administrator, memory)).map(Payload::of);
         }
 
         @Override

@@ -30,8 +30,7 @@ import java.util.stream.Stream;
  *
  * @param blocks looks up a committed block by height; called on the event loop
  */
-public record NotificationPublisher(
-        NoticeFeed feed, NetworkType network, LongFunction<Optional<Block>> blocks) {
+public record NotificationPublisher(NoticeFeed feed, NetworkType network, LongFunction<Optional<Block>> blocks) {
     /** Called on the event loop for each report. */
     public void publish(NodeReport report) {
         switch (report) {
@@ -72,21 +71,17 @@ public record NotificationPublisher(
         return switch (notice) {
             case FinalityNotice.OutputChanged _ -> Topic.UTXOS;
             case FinalityNotice.Finalized _ -> Topic.FINALITY;
-            case FinalityNotice.Accepted _, FinalityNotice.Dropped _, FinalityNotice.Confirmed _ ->
-                    Topic.TRANSACTIONS;
+            case FinalityNotice.Accepted _, FinalityNotice.Dropped _, FinalityNotice.Confirmed _ -> Topic.TRANSACTIONS;
         };
     }
 
     private void publishToFeed(FinalityNotice notice) {
         switch (notice) {
             case FinalityNotice.Accepted(Transaction accepted) ->
-                    transaction(
-                            Topic.TRANSACTIONS, accepted, event -> event.put("kind", "accepted"));
+                    transaction(Topic.TRANSACTIONS, accepted, event -> event.put("kind", "accepted"));
             case FinalityNotice.Dropped(Transaction dropped, String reason) ->
                     transaction(
-                            Topic.TRANSACTIONS,
-                            dropped,
-                            event -> event.put("kind", "dropped").put("reason", reason));
+                            Topic.TRANSACTIONS, dropped, event -> event.put("kind", "dropped").put("reason", reason));
             case FinalityNotice.Confirmed(Transaction confirmed, long height) ->
                     transaction(
                             Topic.TRANSACTIONS,
@@ -97,10 +92,7 @@ public record NotificationPublisher(
                             Topic.FINALITY,
                             finalized,
                             event -> event.put("approvals", votes).put("masternodes", masternodes));
-            case FinalityNotice.OutputChanged(
-                            OutPoint outpoint,
-                            UtxoState state,
-                            Transaction cause) ->
+            case FinalityNotice.OutputChanged(OutPoint outpoint, UtxoState state, Transaction cause) ->
                     feed.publish(
                             Topic.UTXOS,
                             () ->
@@ -109,21 +101,16 @@ public record NotificationPublisher(
                                             Set.of(outpoint.toString()),
                                             Json.object()
                                                     .put("outpoint", outpoint.toString())
-                                                    .put(
-                                                            "state",
-                                                            state.getClass().getSimpleName())),
+                                                    .put("state", state.getClass().getSimpleName())),
                             () -> owner(outpoint, cause));
         }
     }
 
-    private void transaction(
-            Topic topic, Transaction transaction, UnaryOperator<ObjectNode> fields) {
+    private void transaction(Topic topic, Transaction transaction, UnaryOperator<ObjectNode> fields) {
         String txid = transaction.txid().toHex();
         feed.publish(
                 topic,
-                () ->
-                        new Notice(
-                                topic, Set.of(txid), fields.apply(Json.object().put("txid", txid))),
+                () -> new Notice(topic, Set.of(txid), fields.apply(Json.object().put("txid", txid))),
                 () -> addresses(transaction));
     }
 
@@ -152,9 +139,7 @@ public record NotificationPublisher(
         return outpoint.txid().equals(cause.txid())
                 ? Stream.of(recipient(cause.outputs().get(outpoint.vout())))
                 : LedgerView.senders(
-                        cause.inputs().stream()
-                                .filter(input -> input.previousOutput().equals(outpoint)),
-                        network);
+                        cause.inputs().stream().filter(input -> input.previousOutput().equals(outpoint)), network);
     }
 
     private static String recipient(TxOutput output) {
@@ -172,9 +157,7 @@ public record NotificationPublisher(
                             Json.object()
                                     .put("kind", "signed-twice")
                                     .put("node_id", node)
-                                    .put(
-                                            "signed",
-                                            evidence.kind().name().toLowerCase(Locale.ROOT)));
+                                    .put("signed", evidence.kind().name().toLowerCase(Locale.ROOT)));
                 },
                 Stream::empty);
     }

@@ -52,32 +52,20 @@ public final class RpcServer {
      * @throws IOException as {@link #start}
      */
     public static HttpServer startWaiting(
-            InetSocketAddress listen,
-            Supplier<Optional<ServerCertificate>> tls,
-            Supplier<String> reason)
+            InetSocketAddress listen, Supplier<Optional<ServerCertificate>> tls, Supplier<String> reason)
             throws IOException {
         AccessControl nobody = new AccessControl(List.of(), Set.of());
-        return listen(
-                listen,
-                HttpLimits.DEFAULT,
-                new Router(Endpoints.waiting(reason), List.of(), nobody),
-                tls);
+        return listen(listen, HttpLimits.DEFAULT, new Router(Endpoints.waiting(reason), List.of(), nobody), tls);
     }
 
     private static HttpServer listen(
-            InetSocketAddress address,
-            HttpLimits limits,
-            Router router,
-            Supplier<Optional<ServerCertificate>> tls)
+            InetSocketAddress address, HttpLimits limits, Router router, Supplier<Optional<ServerCertificate>> tls)
             throws IOException {
         try {
             return HttpServer.start(address, limits, router, tls);
         } catch (IOException e) {
             throw new IOException(
-                    "RPC "
-                            + e.getMessage()
-                            + ". Stop the program that holds the port, or configure another.",
-                    e);
+                    "RPC " + e.getMessage() + ". Stop the program that holds the port, or configure another.", e);
         }
     }
 }

@@ -38,8 +38,7 @@ final class BackfillIndexer {
     private record Spender(TransactionLocation location, Supplier<Hash> txid) {}
 
     /** Creates an indexer that leaves the undo data above the height {@code completeAbove} as it is. */
-    BackfillIndexer(
-            TransactionIndex index, RowWriter writes, LedgerStore ledger, long completeAbove) {
+    BackfillIndexer(TransactionIndex index, RowWriter writes, LedgerStore ledger, long completeAbove) {
         this.completeAbove = completeAbove;
         this.index = index;
         this.writes = writes;
@@ -52,8 +51,7 @@ final class BackfillIndexer {
         for (int at = 0; at < transactions.size(); at++) {
             index.put(writes, block, at, Optional.empty());
             Transaction transaction = transactions.get(at);
-            Spender spender =
-                    new Spender(new TransactionLocation(block.height(), at), transaction::txid);
+            Spender spender = new Spender(new TransactionLocation(block.height(), at), transaction::txid);
             transaction.spends().forEach(outpoint -> spenders.put(outpoint, spender));
         }
         putOutputs(block);
@@ -74,19 +72,16 @@ final class BackfillIndexer {
     /** Writes the undo data last, because several blocks of the batch may add to the same row. */
     void finish() {
         undo.forEach((height, spent) ->
-                writes.put(
-                        Column.UNDO, StoreCodec.key(height), LedgerCodec.undo(List.copyOf(spent))));
+                writes.put(Column.UNDO, StoreCodec.key(height), LedgerCodec.undo(List.copyOf(spent))));
     }
 
     private void putSpending(Utxo created) {
         spender(created.outpoint())
                 .filter(spender -> spender.location().height() <= completeAbove)
                 .ifPresent(spender -> {
-                    index.putHistory(
-                            writes, created.scriptPubkey(), spender.location(), spender.txid());
+                    index.putHistory(writes, created.scriptPubkey(), spender.location(), spender.txid());
                     undo.computeIfAbsent(
-                                    spender.location().height(),
-                                    height -> new LinkedHashSet<>(ledger.spentBy(height)))
+                                    spender.location().height(), height -> new LinkedHashSet<>(ledger.spentBy(height)))
                             .add(created);
                 });
     }

@@ -60,11 +60,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private boolean wasRebuiltAtOpen;
 
     private ChainStore(
-            Path directory,
-            Database database,
-            StorageFormats formats,
-            ProgressListener progress,
-            Runnable release) {
+            Path directory, Database database, StorageFormats formats, ProgressListener progress, Runnable release) {
         this.directory = directory;
         this.database = database;
         this.rows = database.rows();
@@ -114,8 +110,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         try {
             Database database = StoreFiles.openOrCreate(directory, identity, formats, memory);
             try {
-                return new ChainStore(directory, database, formats, progress, lock::close)
-                        .prepare(identity.genesis());
+                return new ChainStore(directory, database, formats, progress, lock::close).prepare(identity.genesis());
             } catch (RuntimeException e) {
                 database.close();
                 throw e;
@@ -141,8 +136,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     private void indexHashes() {
-        hashes.indexMissing(
-                baseHeight(), height(), done -> progress.report("the index of block hashes", done));
+        hashes.indexMissing(baseHeight(), height(), done -> progress.report("the index of block hashes", done));
     }
 
     /** Whether opening the store ran a rebuild that was due, or finished an interrupted one. */
@@ -152,8 +146,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Wraps a database that the caller opens and closes. */
     public static ChainStore wrap(Path directory, Database database) {
-        return new ChainStore(
-                directory, database, StorageFormats.KNOWN, ProgressListener.NONE, () -> {});
+        return new ChainStore(directory, database, StorageFormats.KNOWN, ProgressListener.NONE, () -> {});
     }
 
     /** Returns the head, the masternodes and the consensus record, as far as they are stored. */
@@ -181,13 +174,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     private ChainState writeGenesis(Genesis genesis) {
         ChainState state = ChainState.genesis(genesis);
-        write(
-                List.of(
-                        new Write.Commit(
-                                CertifiedBlock.genesis(genesis),
-                                state,
-                                genesis.changes(),
-                                Optional.empty())));
+        write(List.of(new Write.Commit(CertifiedBlock.genesis(genesis), state, genesis.changes(), Optional.empty())));
         return state;
     }
 
@@ -203,8 +190,9 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /**
-     * Returns a task that stores the next block and encodes its other rows, so that {@link #write} of its commit is brief. Call it on the
-     * writing thread, and run the task on another. The commit has the same result whether or not the task has run.
+     * Returns a task that stores the next block and encodes its other rows, so that {@link #write} of its commit is
+     * brief. Call it on the writing thread, and run the task on another. The commit has the same result whether or not
+     * the task has run.
      */
     public Runnable prepareCommit(Block block, List<UtxoChange> changes) {
         return writer.prepareCommit(this, block, changes);
@@ -233,8 +221,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         if (height < 0 || height > height()) {
             return Optional.empty();
         }
-        return ledger.block(height)
-                .map(block -> new CertifiedBlock(block, existingCertificate(height)));
+        return ledger.block(height).map(block -> new CertifiedBlock(block, existingCertificate(height)));
     }
 
     /** Returns the height of the block with this hash, even if the block was pruned. */
@@ -248,17 +235,13 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     CommitCertificate existingCertificate(long height) {
-        return certificate(height)
-                .orElseThrow(() -> rows.corrupt("certificate " + height + " is missing"));
+        return certificate(height).orElseThrow(() -> rows.corrupt("certificate " + height + " is missing"));
     }
 
     @Override
     public Optional<CommitCertificate> certificate(long height) {
         return rows.get(
-                Column.CERTIFICATES,
-                StoreCodec.key(height),
-                () -> "certificate " + height,
-                StoreCodec::toCertificate);
+                Column.CERTIFICATES, StoreCodec.key(height), () -> "certificate " + height, StoreCodec::toCertificate);
     }
 
     /**
@@ -271,17 +254,14 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 .map(CommitCertificate::block)
                 .filter(found -> !found.equals(trusted.hash()))
                 .ifPresent(found -> {
-                    throw StoreException.untrusted(
-                            directory, trusted.height(), found.toHex(), trusted.hash().toHex());
+                    throw StoreException.untrusted(directory, trusted.height(), found.toHex(), trusted.hash().toHex());
                 });
     }
 
     /** Returns the evidence of misbehaviour: the newest of each kind for each masternode. */
     public List<Evidence> evidence() {
         return rows.scan(Column.EVIDENCE, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
-                .map(row ->
-                        rows.decode(
-                                () -> "evidence " + row.key(), row.value(), Evidence::fromBytes))
+                .map(row -> rows.decode(() -> "evidence " + row.key(), row.value(), Evidence::fromBytes))
                 .toList();
     }
 
@@ -294,13 +274,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     @Override
     public List<Long> lostChanges() {
-        return rows
-                .keys(
-                        Column.CHANGES,
-                        StoreCodec.key(1),
-                        StoreCodec.key(lowest()),
-                        Integer.MAX_VALUE)
-                .stream()
+        return rows.keys(Column.CHANGES, StoreCodec.key(1), StoreCodec.key(lowest()), Integer.MAX_VALUE).stream()
                 .filter(key -> rows.keys(Column.BLOCKS, key, LedgerCodec.after(key), 1).isEmpty())
                 .map(StoreCodec::toHeight)
                 .toList();
@@ -374,15 +348,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Returns how long each masternode had been silent, as last stored. */
     public Map<PublicKey, Duration> absences() {
-        return rows.get(
-                        Column.META,
-                        MetaKeys.ABSENCES,
-                        () -> "the absences",
-                        StoreCodec::toAbsences)
-                .orElse(Map.of());
+        return rows.get(Column.META, MetaKeys.ABSENCES, () -> "the absences", StoreCodec::toAbsences).orElse(Map.of());
     }
 
-    /** Returns the lowest height above genesis from which all certificates are stored; above 1 after a snapshot restore. */
+    /**
+     * Returns the lowest height above genesis from which all certificates are stored; above 1 after a snapshot restore.
+     */
     public long baseHeight() {
         return number(MetaKeys.BASE_HEIGHT, "the lowest height").orElse(1L);
     }
@@ -398,8 +369,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
             return;
         }
         if (lowest() > 1) {
-            throw rows.corrupt(
-                    "cannot rebuild the UTXO set: blocks below %d are pruned".formatted(lowest()));
+            throw rows.corrupt("cannot rebuild the UTXO set: blocks below %d are pruned".formatted(lowest()));
         }
         backlog.catchUp();
         new Reindexer(database, this, genesis, head.get(), progress).run();
@@ -436,8 +406,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Returns the membership after the head; empty while it is that of the genesis. */
     public Optional<Membership> membership() {
-        return rows.get(
-                Column.META, MetaKeys.MEMBERSHIP, () -> "the masternodes", MembershipCodec::read);
+        return rows.get(Column.META, MetaKeys.MEMBERSHIP, () -> "the masternodes", MembershipCodec::read);
     }
 
     private Optional<ConsensusRecord> consensusRecord() {

@@ -27,10 +27,7 @@ public record ChainVerifier(
 
     /** Trusts no voters that a copy does not prove. */
     public ChainVerifier(
-            Genesis genesis,
-            SignatureVerifier signatures,
-            Optional<Checkpoint> trusted,
-            List<RecoveryId> recoveries) {
+            Genesis genesis, SignatureVerifier signatures, Optional<Checkpoint> trusted, List<RecoveryId> recoveries) {
         this(genesis, signatures, trusted, recoveries, false);
     }
 
@@ -48,7 +45,6 @@ public record ChainVerifier(
 
     /** Returns the rules of the newest rule set, which accept every payment that an earlier one did. */
     public TransactionRules paymentRules() {
-        return new TransactionRules(
-                genesis.type(), genesis.hash(), genesis.admission(), signatures, RuleSet.NEWEST);
+        return new TransactionRules(genesis.type(), genesis.hash(), genesis.admission(), signatures, RuleSet.NEWEST);
     }
 }

@@ -83,9 +83,7 @@ final class CoinCounter {
 
     private CoinCount step(CoinCount count) {
         CoinCount current =
-                isAtHead(count)
-                        ? count
-                        : follow(count).orElse(CoinCount.NONE.at(head.height(), head.hash()));
+                isAtHead(count) ? count : follow(count).orElse(CoinCount.NONE.at(head.height(), head.hash()));
         if (!isAtHead(current) || current.isComplete()) {
             return current;
         }
@@ -99,9 +97,7 @@ final class CoinCounter {
         }
         List<TransactionLocation> entries =
                 ledger.historyAfter(
-                        owner,
-                        Optional.of(new TransactionLocation(count.height(), Integer.MAX_VALUE)),
-                        HISTORY_PAGE);
+                        owner, Optional.of(new TransactionLocation(count.height(), Integer.MAX_VALUE)), HISTORY_PAGE);
         CoinCount reached = count;
         long costBefore = replayCost;
         for (TransactionLocation entry : entries) {
@@ -117,8 +113,7 @@ final class CoinCounter {
                 }
             }
         }
-        return Optional.of(
-                entries.size() < HISTORY_PAGE ? reached.at(head.height(), head.hash()) : reached);
+        return Optional.of(entries.size() < HISTORY_PAGE ? reached.at(head.height(), head.hash()) : reached);
     }
 
     /** Whether the count's block is in this chain, and no later one is pruned. */
@@ -139,15 +134,12 @@ final class CoinCounter {
     }
 
     private CoinCount apply(CoinCount count, long height) {
-        Block block =
-                ledger.block(height)
-                        .orElseThrow(() -> rows.corrupt("block " + height + " is missing"));
+        Block block = ledger.block(height).orElseThrow(() -> rows.corrupt("block " + height + " is missing"));
         replayCost += cost(block.transactions().size());
         Stream<Utxo> created =
                 block.transactions().stream()
                         .filter(transaction ->
-                                transaction.outputs().stream()
-                                        .anyMatch(output -> isOwned(output.scriptPubkey())))
+                                transaction.outputs().stream().anyMatch(output -> isOwned(output.scriptPubkey())))
                         .flatMap(transaction -> Utxo.createdBy(transaction).stream());
         LongSummaryStatistics gained = covered(created, count);
         LongSummaryStatistics lost = covered(ledger.spentBy(height).stream(), count);

@@ -35,9 +35,7 @@ record CompactIndex(RowReader rows) implements TransactionIndex {
             }
             return new Entry(
                     LedgerCodec.toLocation(image.slice(0, LedgerCodec.LOCATION_BYTES)),
-                    Optional.of(
-                            StoreCodec.toHeight(
-                                    image.slice(LedgerCodec.LOCATION_BYTES, image.length()))));
+                    Optional.of(StoreCodec.toHeight(image.slice(LedgerCodec.LOCATION_BYTES, image.length()))));
         }
     }
 
@@ -57,11 +55,7 @@ record CompactIndex(RowReader rows) implements TransactionIndex {
 
     @Override
     public Optional<TransactionLocation> spender(OutPoint outpoint) {
-        return rows.get(
-                Column.SPENDERS,
-                key(outpoint),
-                () -> "spender of " + outpoint,
-                LedgerCodec::toLocation);
+        return rows.get(Column.SPENDERS, key(outpoint), () -> "spender of " + outpoint, LedgerCodec::toLocation);
     }
 
     @Override
@@ -84,18 +78,15 @@ record CompactIndex(RowReader rows) implements TransactionIndex {
         }
     }
 
-    void putLocation(
-            RowWriter writes, Hash txid, TransactionLocation location, Optional<Long> page) {
+    void putLocation(RowWriter writes, Hash txid, TransactionLocation location, Optional<Long> page) {
         writes.put(
                 Column.PLACES,
                 key(txid),
-                LedgerCodec.location(location)
-                        .concat(page.map(StoreCodec::key).orElse(Bytes.EMPTY)));
+                LedgerCodec.location(location).concat(page.map(StoreCodec::key).orElse(Bytes.EMPTY)));
     }
 
     @Override
-    public void putHistory(
-            RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid) {
+    public void putHistory(RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid) {
         writes.put(Column.OWNER_HISTORY, historyKey(script, location), Bytes.EMPTY);
     }
 

@@ -27,8 +27,7 @@ record ConsistencyCheck(Path directory, ChainStore store) {
             }
             Block block = store.checkedBlock(at).block();
             if (above.isPresent() && !above.get().header().previousHash().equals(block.hash())) {
-                throw StoreException.corrupt(
-                        directory, "block " + (at + 1) + " does not follow block " + at);
+                throw StoreException.corrupt(directory, "block " + (at + 1) + " does not follow block " + at);
             }
             above = Optional.of(block);
         }
@@ -44,8 +43,7 @@ record ConsistencyCheck(Path directory, ChainStore store) {
 
     private void checkCertificate(long height) {
         if (store.existingCertificate(height).height() != height) {
-            throw StoreException.corrupt(
-                    directory, "the certificate at " + height + " is of another height");
+            throw StoreException.corrupt(directory, "the certificate at " + height + " is of another height");
         }
     }
 
@@ -63,10 +61,8 @@ record ConsistencyCheck(Path directory, ChainStore store) {
             throw StoreException.corrupt(directory, "the head and its block differ");
         }
         // Genesis is certified by its hash alone.
-        if (head.get().height() > 0
-                && !block.certificate().utxo().equals(head.get().utxo().digest())) {
-            throw StoreException.corrupt(
-                    directory, "the UTXO accumulator does not match the head's certificate");
+        if (head.get().height() > 0 && !block.certificate().utxo().equals(head.get().utxo().digest())) {
+            throw StoreException.corrupt(directory, "the UTXO accumulator does not match the head's certificate");
         }
     }
 }

@@ -22,11 +22,7 @@ record Format1Index(RowReader rows) implements TransactionIndex {
 
     @Override
     public Optional<TransactionLocation> location(Hash txid) {
-        return rows.get(
-                Column.TRANSACTIONS,
-                txid.bytes(),
-                () -> "place of " + txid,
-                LedgerCodec::toLocation);
+        return rows.get(Column.TRANSACTIONS, txid.bytes(), () -> "place of " + txid, LedgerCodec::toLocation);
     }
 
     @Override
@@ -35,11 +31,7 @@ record Format1Index(RowReader rows) implements TransactionIndex {
     }
 
     Optional<UtxoState.Confirmed> spent(OutPoint outpoint) {
-        return rows.get(
-                Column.SPENT,
-                Bincode.encode(outpoint),
-                () -> "spending of " + outpoint,
-                LedgerCodec::toSpent);
+        return rows.get(Column.SPENT, Bincode.encode(outpoint), () -> "spending of " + outpoint, LedgerCodec::toSpent);
     }
 
     @Override
@@ -61,19 +53,14 @@ record Format1Index(RowReader rows) implements TransactionIndex {
                 LedgerCodec.location(new TransactionLocation(block.height(), index)));
         Bytes spent =
                 LedgerCodec.spent(
-                        new UtxoState.Confirmed(
-                                transaction.txid(), block.height(), block.header().timestamp()));
+                        new UtxoState.Confirmed(transaction.txid(), block.height(), block.header().timestamp()));
         for (OutPoint outpoint : transaction.spends()) {
             writes.put(Column.SPENT, Bincode.encode(outpoint), spent);
         }
     }
 
     @Override
-    public void putHistory(
-            RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid) {
-        writes.put(
-                Column.HISTORY,
-                historyPrefix(script).concat(LedgerCodec.location(location)),
-                txid.get().bytes());
+    public void putHistory(RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid) {
+        writes.put(Column.HISTORY, historyPrefix(script).concat(LedgerCodec.location(location)), txid.get().bytes());
     }
 }

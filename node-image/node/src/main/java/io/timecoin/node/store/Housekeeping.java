@@ -25,7 +25,9 @@ public final class Housekeeping implements AutoCloseable {
     /** Lets the payments that were waiting for the block go first. */
     private static final Duration INDEX_AFTER = Duration.ofMillis(100);
 
-    /** The longest further delay. All masternodes commit together, and a payment needs a quorum that is not indexing. */
+    /**
+     * The longest further delay. All masternodes commit together, and a payment needs a quorum that is not indexing.
+     */
     private static final Duration INDEX_JITTER = Duration.ofMillis(400);
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
@@ -35,8 +37,7 @@ public final class Housekeeping implements AutoCloseable {
     private volatile Optional<String> failure = Optional.empty();
     private final Semaphore wakeUps = new Semaphore(0);
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final Thread thread =
-            Thread.ofPlatform().name("housekeeping").daemon().unstarted(this::run);
+    private final Thread thread = Thread.ofPlatform().name("housekeeping").daemon().unstarted(this::run);
 
     private Housekeeping(BooleanSupplier step, Duration retryAfter) {
         this.step = step;
@@ -52,8 +53,7 @@ public final class Housekeeping implements AutoCloseable {
         if (kept.filter(blocks -> blocks < MIN_KEPT).isPresent()) {
             throw new IllegalArgumentException("at least " + MIN_KEPT + " blocks are kept");
         }
-        Housekeeping housekeeping =
-                start(() -> step(store, kept.orElse(Long.MAX_VALUE)), RETRY_AFTER);
+        Housekeeping housekeeping = start(() -> step(store, kept.orElse(Long.MAX_VALUE)), RETRY_AFTER);
         store.backlog().listen(housekeeping.wakeUps::release);
         return housekeeping;
     }
@@ -82,9 +82,7 @@ public final class Housekeeping implements AutoCloseable {
         try {
             boolean worked = step.getAsBoolean();
             failure = Optional.empty();
-            return worked
-                    ? Duration.ofNanos(PAUSE_PER_STEP * (System.nanoTime() - start))
-                    : POLL_INTERVAL;
+            return worked ? Duration.ofNanos(PAUSE_PER_STEP * (System.nanoTime() - start)) : POLL_INTERVAL;
         } catch (RuntimeException e) {
             if (failure.isEmpty()) {
                 LOG.error("pruning or migration has failed and is retried: {}", e.getMessage(), e);

@@ -51,8 +51,7 @@ final class IndexBacklog {
         boolean contains(Hash txid) {
             List<Transaction> all = block.transactions();
             List<Transaction> unpaged = pages.size() == all.size() - 1 ? all.subList(0, 1) : all;
-            return pages.containsKey(txid)
-                    || unpaged.stream().anyMatch(one -> one.txid().equals(txid));
+            return pages.containsKey(txid) || unpaged.stream().anyMatch(one -> one.txid().equals(txid));
         }
 
         /**
@@ -67,9 +66,7 @@ final class IndexBacklog {
                             writes -> {
                                 CommitWriter rows = new CommitWriter(index, writes);
                                 rows.putOwners(
-                                        changes.subList(
-                                                start(changes, part, count),
-                                                start(changes, part + 1, count)));
+                                        changes.subList(start(changes, part, count), start(changes, part + 1, count)));
                                 rows.putTransactions(
                                         block,
                                         start(block.transactions(), part, count),
@@ -118,31 +115,22 @@ final class IndexBacklog {
                     Block block = money.block(head).orElseThrow();
                     Map<OutPoint, Utxo> spent = money.spentOutputs(head);
                     List<UtxoChange> changes =
-                            TransactionEffects.of(
-                                            block,
-                                            outpoint -> Optional.ofNullable(spent.get(outpoint)))
+                            TransactionEffects.of(block, outpoint -> Optional.ofNullable(spent.get(outpoint)))
                                     .orElseThrow(() ->
                                             database.rows()
-                                                    .corrupt(
-                                                            "the undo data of block "
-                                                                    + head
-                                                                    + " are incomplete"));
+                                                    .corrupt("the undo data of block " + head + " are incomplete"));
                     write(
                             new Entry(
                                     block,
                                     changes,
                                     database.rows()
-                                            .decode(
-                                                    () -> "the pages of the head",
-                                                    image,
-                                                    IndexBacklog::decodePages)));
+                                            .decode(() -> "the pages of the head", image, IndexBacklog::decodePages)));
                 });
     }
 
     /** Returns the value of {@link #KEY}. */
     static Bytes encodePages(Map<Hash, Long> pages) {
-        BincodeWriter out =
-                new BincodeWriter(Long.BYTES + (long) pages.size() * (Hash.LENGTH + Long.BYTES));
+        BincodeWriter out = new BincodeWriter(Long.BYTES + (long) pages.size() * (Hash.LENGTH + Long.BYTES));
         out.u64(pages.size());
         pages.forEach((txid, page) -> out.raw(txid.bytes()).u64(page));
         return out.toBytes();
@@ -198,10 +186,8 @@ final class IndexBacklog {
             long before = commits.get();
             catchUp();
             answer =
-                    rows.withSnapshot(now ->
-                            commits.get() == before
-                                    ? Optional.of(question.apply(now))
-                                    : Optional.empty());
+                    rows.withSnapshot(
+                            now -> commits.get() == before ? Optional.of(question.apply(now)) : Optional.empty());
         }
         return answer.get();
     }

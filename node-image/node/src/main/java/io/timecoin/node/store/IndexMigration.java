@@ -57,8 +57,7 @@ final class IndexMigration {
             new StorageFormats.Migration() {
                 @Override
                 public boolean isDue(StorageFormats.Trigger trigger) {
-                    return trigger instanceof StorageFormats.Trigger.BlockStored(int rules)
-                            && isDueUnder(rules);
+                    return trigger instanceof StorageFormats.Trigger.BlockStored(int rules) && isDueUnder(rules);
                 }
 
                 @Override
@@ -66,8 +65,7 @@ final class IndexMigration {
                     from.rows()
                             .get(Column.META, MetaKeys.HEAD)
                             .map(StoreCodec::toHead)
-                            .ifPresent(head ->
-                                    writes.put(Column.META, LAST, StoreCodec.key(head.height())));
+                            .ifPresent(head -> writes.put(Column.META, LAST, StoreCodec.key(head.height())));
                 }
             };
 
@@ -99,18 +97,14 @@ final class IndexMigration {
         long last = StoreCodec.toHeight(rows.get(Column.META, LAST).orElseThrow());
         TransactionLocation next =
                 skipPruned(
-                        rows.get(Column.META, NEXT)
-                                .map(LedgerCodec::toLocation)
-                                .orElse(new TransactionLocation(0, 0)));
+                        rows.get(Column.META, NEXT).map(LedgerCodec::toLocation).orElse(new TransactionLocation(0, 0)));
         if (next.height() <= last) {
             database.write(writes -> moveBlocks(writes, next, last));
             return;
         }
         Bytes from = rows.get(Column.META, NEXT_PRUNED).orElse(Bytes.EMPTY);
         List<Database.Row> places =
-                store.lowest() > 1
-                        ? rows.scan(Column.TRANSACTIONS, Bytes.EMPTY, from, STEP)
-                        : List.of();
+                store.lowest() > 1 ? rows.scan(Column.TRANSACTIONS, Bytes.EMPTY, from, STEP) : List.of();
         if (places.isEmpty()) {
             database.write(this::finish);
             Stream.concat(Format1Index.COLUMNS.stream(), Stream.of(Column.FINALITY, Column.UNDO))
@@ -150,8 +144,7 @@ final class IndexMigration {
         writes.put(Column.META, NEXT, LedgerCodec.location(next));
     }
 
-    private void movePage(
-            RowWriter writes, Block block, int from, int to, Map<OutPoint, Utxo> spent) {
+    private void movePage(RowWriter writes, Block block, int from, int to, Map<OutPoint, Utxo> spent) {
         long page = RowNumbers.first(block.height()) + from / CertificatePage.CAPACITY;
         List<FinalityCertificate> certificates = new ArrayList<>();
         for (int at = from; at < to; at++) {
@@ -171,8 +164,7 @@ final class IndexMigration {
     private void movePruned(RowWriter writes, List<Database.Row> places) {
         for (Database.Row row : places) {
             Hash txid = new Hash(row.key());
-            TransactionLocation location =
-                    rows.decode(() -> "place of " + txid, row.value(), LedgerCodec::toLocation);
+            TransactionLocation location = rows.decode(() -> "place of " + txid, row.value(), LedgerCodec::toLocation);
             if (isPruned(location)) {
                 writes.delete(Column.FINALITY, row.key());
                 if (ledger.hasUnspent(txid)) {

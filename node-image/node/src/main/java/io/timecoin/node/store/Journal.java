@@ -37,8 +37,7 @@ final class Journal {
 
     private final SequencedMap<OutPoint, RowValue<OutputLock>> locks = new LinkedHashMap<>();
     private final SequencedMap<Hash, RowValue<Transaction>> transactions = new LinkedHashMap<>();
-    private final SequencedMap<Hash, RowValue<FinalityCertificate>> unsealed =
-            new LinkedHashMap<>();
+    private final SequencedMap<Hash, RowValue<FinalityCertificate>> unsealed = new LinkedHashMap<>();
     private final SequencedMap<Hash, RowValue<Long>> pages = new LinkedHashMap<>();
 
     /** What the last block decided and the maps still hold; see {@link #removeDecided}. */
@@ -62,10 +61,10 @@ final class Journal {
         /** Returns the locks and transactions as individual rows. */
         List<SigningState.Entry> signingState() {
             List<SigningState.Entry> rows = new ArrayList<>();
-            locks.forEach((outpoint, lock) ->
-                    rows.add(row(Column.LOCKS, Bincode.encode(outpoint), LedgerCodec.lock(lock))));
-            transactions.forEach((txid, transaction) ->
-                    rows.add(row(Column.PENDING, txid.bytes(), Bincode.encode(transaction))));
+            locks.forEach(
+                    (outpoint, lock) -> rows.add(row(Column.LOCKS, Bincode.encode(outpoint), LedgerCodec.lock(lock))));
+            transactions.forEach(
+                    (txid, transaction) -> rows.add(row(Column.PENDING, txid.bytes(), Bincode.encode(transaction))));
             return rows;
         }
 
@@ -84,10 +83,7 @@ final class Journal {
                 .forEach(row -> {
                     long number = StoreCodec.toHeight(row.key());
                     List<JournalEntry> entries =
-                            rows.decode(
-                                    () -> "row " + number + " of the journal",
-                                    row.value(),
-                                    JournalCodec::decode);
+                            rows.decode(() -> "row " + number + " of the journal", row.value(), JournalCodec::decode);
                     entries.forEach(entry -> journal.apply(entry, number));
                     journal.removeAllDecided();
                 });
@@ -99,20 +95,16 @@ final class Journal {
         lastRow = row;
         switch (entry) {
             case JournalEntry.Locked(Transaction transaction, long lockedAt) -> {
-                RowValue<OutputLock> lock =
-                        new RowValue<>(new OutputLock(transaction.txid(), lockedAt), row);
+                RowValue<OutputLock> lock = new RowValue<>(new OutputLock(transaction.txid(), lockedAt), row);
                 for (OutPoint outpoint : transaction.spends()) {
                     locks.putLast(outpoint, lock);
                 }
-                if (transactions.putLast(transaction.txid(), new RowValue<>(transaction, row))
-                        == null) {
+                if (transactions.putLast(transaction.txid(), new RowValue<>(transaction, row)) == null) {
                     transactionBytes += Bincode.size(transaction);
                 }
             }
             case JournalEntry.Contested(OutPoint outpoint, long lockedAt) ->
-                    locks.putLast(
-                            outpoint,
-                            new RowValue<>(OutputLock.contested(outpoint, lockedAt), row));
+                    locks.putLast(outpoint, new RowValue<>(OutputLock.contested(outpoint, lockedAt), row));
             case JournalEntry.Certified(List<FinalityCertificate> certificates) -> {
                 for (FinalityCertificate certificate : certificates) {
                     pages.remove(certificate.txid());
@@ -135,8 +127,9 @@ final class Journal {
     }
 
     /**
-     * Removes this many txids and outpoints that the last block decided from memory. A full block's would delay its commit by over
-     * 20 ms, so the following writes share them. A lookup that could see the difference removes all first.
+     * Removes this many txids and outpoints that the last block decided from memory. A full block's would delay its
+     * commit by over 20 ms, so the following writes share them. A lookup that could see the difference removes all
+     * first.
      */
     synchronized void removeDecided(int limit) {
         int left = limit;
@@ -146,8 +139,7 @@ final class Journal {
             removeTransaction(txid);
         }
         for (; left > 0 && decidedSpends.hasNext(); left--) {
-            valueOf(locks.remove(decidedSpends.next()))
-                    .ifPresent(lock -> removeTransaction(lock.txid()));
+            valueOf(locks.remove(decidedSpends.next())).ifPresent(lock -> removeTransaction(lock.txid()));
         }
         if (!decidedSpends.hasNext() && !decidedTxids.hasNext()) {
             // An iterator retains its list.

@@ -34,7 +34,9 @@ final class JournalRelease {
     private final List<Hash> withoutPage = new ArrayList<>();
     private final List<Key> evictedRows = new ArrayList<>();
 
-    /** @param evictions {@link Journal#evictions} at a time when all of them were on disk */
+    /**
+     * @param evictions {@link Journal#evictions} at a time when all of them were on disk
+     */
     JournalRelease(Block block, Journal journal, RowReader rows, long evictions) {
         this.evictions = evictions;
         pages = LinkedHashMap.newLinkedHashMap(block.transactions().size());
@@ -44,8 +46,7 @@ final class JournalRelease {
             Hash txid = transaction.txid();
             txids.add(txid);
             spent.addAll(transaction.spends());
-            journal.page(txid)
-                    .ifPresentOrElse(page -> pages.put(txid, page), () -> withoutPage.add(txid));
+            journal.page(txid).ifPresentOrElse(page -> pages.put(txid, page), () -> withoutPage.add(txid));
         }
         entry = new JournalEntry.Decided(txids, spent);
         encodedEntry = JournalCodec.encode(entry);
@@ -57,26 +58,22 @@ final class JournalRelease {
 
     /** Only existing rows are deleted: they are rare, and a lookup costs less than a delete. */
     private void findEvicted(RowReader rows) {
-        for (Database.Row lock :
-                findEvicted(rows, Column.LOCKS, entry.spent().stream().map(Bincode::encode))) {
-            evictedRows.add(
-                    new Key(Column.PENDING, LedgerCodec.toLock(lock.value()).txid().bytes()));
+        for (Database.Row lock : findEvicted(rows, Column.LOCKS, entry.spent().stream().map(Bincode::encode))) {
+            evictedRows.add(new Key(Column.PENDING, LedgerCodec.toLock(lock.value()).txid().bytes()));
         }
         findEvicted(rows, Column.PENDING, entry.txids().stream().map(Hash::bytes));
         findEvicted(rows, Column.FINALITY, pages.keySet().stream().map(Hash::bytes));
     }
 
     private List<Database.Row> findEvicted(RowReader rows, Column column, Stream<Bytes> keys) {
-        List<Database.Row> found =
-                rows.isKnownEmpty(column) ? List.of() : rows.getAll(column, keys.toList());
+        List<Database.Row> found = rows.isKnownEmpty(column) ? List.of() : rows.getAll(column, keys.toList());
         found.forEach(row -> evictedRows.add(new Key(column, row.key())));
         return found;
     }
 
     /** Whether the journal has neither evicted an entry nor gained a missing certificate since the lookup. */
     boolean isCurrent(Journal journal) {
-        return journal.evictions() == evictions
-                && withoutPage.stream().allMatch(txid -> journal.page(txid).isEmpty());
+        return journal.evictions() == evictions && withoutPage.stream().allMatch(txid -> journal.page(txid).isEmpty());
     }
 
     void applyTo(JournalWriter journal, RowWriter writes) {

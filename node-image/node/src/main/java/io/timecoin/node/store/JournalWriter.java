@@ -49,19 +49,16 @@ public final class JournalWriter {
     private final List<Bytes> entries = new ArrayList<>();
     private final SequencedMap<Hash, FinalityCertificate> certified = new LinkedHashMap<>();
 
-    /** Final transactions without locks. Older versions know no entry for them, so they get rows of their own at once. */
+    /**
+     * Final transactions without locks. Older versions know no entry for them, so they get rows of their own at once.
+     */
     private final Map<Hash, Transaction> unlocked = new HashMap<>();
 
     /** The certificates of this write's pages, which cannot be read back yet. */
     private final Map<Hash, FinalityCertificate> sealed = new HashMap<>();
 
     /** Starts a write; {@code awaited} is the height of the next block before the write. */
-    JournalWriter(
-            Journal journal,
-            CertificatePageTable pages,
-            RowReader rows,
-            RowWriter writes,
-            long awaited) {
+    JournalWriter(Journal journal, CertificatePageTable pages, RowReader rows, RowWriter writes, long awaited) {
         this.journal = journal;
         this.pages = pages;
         this.rows = rows;
@@ -100,8 +97,7 @@ public final class JournalWriter {
         }
         JournalRelease release =
                 prepared.filter(earlier -> earlier.isCurrent(journal))
-                        .orElseGet(() ->
-                                new JournalRelease(block, journal, rows, journal.evictions()));
+                        .orElseGet(() -> new JournalRelease(block, journal, rows, journal.evictions()));
         release.applyTo(this, writes);
         return release;
     }
@@ -133,8 +129,7 @@ public final class JournalWriter {
         page.forEach(certificate -> sealed.put(certificate.txid(), certificate));
         add(
                 new JournalEntry.Sealed(
-                        pages.add(writes, awaited, page),
-                        page.stream().map(FinalityCertificate::txid).toList()));
+                        pages.add(writes, awaited, page), page.stream().map(FinalityCertificate::txid).toList()));
     }
 
     /** Completes the write. */
@@ -152,10 +147,7 @@ public final class JournalWriter {
         long deletedBelow = journal.trim();
         if (journal.oldestRow() > deletedBelow) {
             // Overlapping range deletes would cost RocksDB quadratic time.
-            writes.deleteRange(
-                    Column.JOURNAL,
-                    StoreCodec.key(deletedBelow),
-                    StoreCodec.key(journal.oldestRow()));
+            writes.deleteRange(Column.JOURNAL, StoreCodec.key(deletedBelow), StoreCodec.key(journal.oldestRow()));
         }
     }
 

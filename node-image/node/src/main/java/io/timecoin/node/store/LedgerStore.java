@@ -88,11 +88,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     private final CompactIndex index;
     private final ReportedPaymentTable reported;
 
-    LedgerStore(
-            RowReader rows,
-            Journal journal,
-            CertificatePageTable certificatePages,
-            IndexBacklog backlog) {
+    LedgerStore(RowReader rows, Journal journal, CertificatePageTable certificatePages, IndexBacklog backlog) {
         this.backlog = backlog;
         this.rows = rows;
         this.journal = journal;
@@ -118,11 +114,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public Optional<Utxo> find(OutPoint outpoint) {
-        return rows.get(
-                Column.UTXOS,
-                Bincode.encode(outpoint),
-                () -> "output " + outpoint,
-                Bincode::decodeUtxo);
+        return rows.get(Column.UTXOS, Bincode.encode(outpoint), () -> "output " + outpoint, Bincode::decodeUtxo);
     }
 
     @Override
@@ -134,8 +126,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Computes the accumulator by reading the whole UTXO set. */
     UtxoAccumulator accumulator() {
-        return pages().map(ParallelAccumulator::of)
-                .reduce(UtxoAccumulator.EMPTY, UtxoAccumulator::plus);
+        return pages().map(ParallelAccumulator::of).reduce(UtxoAccumulator.EMPTY, UtxoAccumulator::plus);
     }
 
     private Stream<List<Utxo>> pages() {
@@ -145,9 +136,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** The next page of all unspent outputs, in the order of their binary outpoints. */
     public List<Utxo> outputsFrom(Bytes outpoint) {
-        return rows.scan(Column.UTXOS, Bytes.EMPTY, outpoint, OUTPUTS_PER_PAGE).stream()
-                .map(this::output)
-                .toList();
+        return rows.scan(Column.UTXOS, Bytes.EMPTY, outpoint, OUTPUTS_PER_PAGE).stream().map(this::output).toList();
     }
 
     @Override
@@ -170,12 +159,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         }
         ChainState head = head();
         return Optional.of(
-                new UtxoSetSummary(
-                        head.height(),
-                        head.hash(),
-                        values.getCount(),
-                        values.getSum(),
-                        hash.end()));
+                new UtxoSetSummary(head.height(), head.hash(), values.getCount(), values.getSum(), hash.end()));
     }
 
     ChainState head() {
@@ -184,10 +168,8 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     @Override
-    public Optional<CoinCount> countCoins(
-            Bytes script, CoinCount known, Predicate<CoinCount> proceed) {
-        return backlog.whenIndexed(
-                rows, now -> new CoinCounter(now, withReader(now), script).count(known, proceed));
+    public Optional<CoinCount> countCoins(Bytes script, CoinCount known, Predicate<CoinCount> proceed) {
+        return backlog.whenIndexed(rows, now -> new CoinCounter(now, withReader(now), script).count(known, proceed));
     }
 
     private Utxo output(Database.Row row) {
@@ -202,9 +184,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     public List<Utxo> outputsOf(Bytes script, Optional<OutPoint> after, int limit) {
         backlog.catchUp();
         Bytes prefix = LedgerCodec.ownerPrefix(script);
-        Bytes from =
-                after.map(last -> LedgerCodec.after(prefix.concat(Bincode.encode(last))))
-                        .orElse(prefix);
+        Bytes from = after.map(last -> LedgerCodec.after(prefix.concat(Bincode.encode(last)))).orElse(prefix);
         return findAll(
                 rows.scan(Column.OWNERS, prefix, from, limit).stream()
                         .map(row -> LedgerCodec.outpointOf(row.key()))
@@ -223,14 +203,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     @Override
-    public List<TransactionLocation> history(
-            Bytes script, Optional<TransactionLocation> before, int limit) {
+    public List<TransactionLocation> history(Bytes script, Optional<TransactionLocation> before, int limit) {
         return historyOf(script).before(before, limit);
     }
 
     @Override
-    public List<TransactionLocation> historyAfter(
-            Bytes script, Optional<TransactionLocation> after, int limit) {
+    public List<TransactionLocation> historyAfter(Bytes script, Optional<TransactionLocation> after, int limit) {
         return historyOf(script).after(after, limit);
     }
 
@@ -240,12 +218,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Returns the lowest height above genesis whose block is stored. */
     long lowest() {
-        return rows.get(
-                        Column.META,
-                        MetaKeys.PRUNED_BELOW,
-                        () -> "the pruned height",
-                        StoreCodec::toHeight)
-                .orElse(1L);
+        return rows.get(Column.META, MetaKeys.PRUNED_BELOW, () -> "the pruned height", StoreCodec::toHeight).orElse(1L);
     }
 
     Optional<TransactionLocation> spender(OutPoint outpoint) {
@@ -258,8 +231,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     Optional<UtxoState.Confirmed> confirmed(OutPoint outpoint) {
-        return oldIndex.spent(outpoint)
-                .or(() -> index().spender(outpoint).flatMap(this::confirmedAt));
+        return oldIndex.spent(outpoint).or(() -> index().spender(outpoint).flatMap(this::confirmedAt));
     }
 
     private Optional<UtxoState.Confirmed> confirmedAt(TransactionLocation location) {
@@ -272,20 +244,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     Optional<Block> block(long height) {
-        return rows.get(
-                Column.BLOCKS,
-                StoreCodec.key(height),
-                () -> "block " + height,
-                Bincode::decodeBlock);
+        return rows.get(Column.BLOCKS, StoreCodec.key(height), () -> "block " + height, Bincode::decodeBlock);
     }
 
     @Override
     public List<Utxo> spentBy(long height) {
-        return rows.get(
-                        Column.UNDO,
-                        StoreCodec.key(height),
-                        () -> "undo data of block " + height,
-                        LedgerCodec::toUndo)
+        return rows.get(Column.UNDO, StoreCodec.key(height), () -> "undo data of block " + height, LedgerCodec::toUndo)
                 .orElse(List.of());
     }
 
@@ -294,11 +258,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         Optional<OutputLock> recent = journal.lock(outpoint);
         return recent.isPresent() || rows.isKnownEmpty(Column.LOCKS)
                 ? recent
-                : rows.get(
-                        Column.LOCKS,
-                        Bincode.encode(outpoint),
-                        () -> "lock of " + outpoint,
-                        LedgerCodec::toLock);
+                : rows.get(Column.LOCKS, Bincode.encode(outpoint), () -> "lock of " + outpoint, LedgerCodec::toLock);
     }
 
     @Override
@@ -307,18 +267,13 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         Stream<OutPoint> evicted =
                 rows.pages(Column.LOCKS, Bytes.EMPTY, OUTPUTS_PER_PAGE)
                         .flatMap(List::stream)
-                        .map(row ->
-                                rows.decode(
-                                        () -> "the key of a lock",
-                                        row.key(),
-                                        Bincode::decodeOutPoint));
+                        .map(row -> rows.decode(() -> "the key of a lock", row.key(), Bincode::decodeOutPoint));
         return Stream.concat(recent.stream(), evicted.filter(output -> !recent.contains(output)));
     }
 
     @Override
     public Optional<FinalityCertificate> certificate(Hash txid) {
-        return pendingCertificate(txid)
-                .or(() -> pageInBlock(txid).flatMap(page -> certificatePages.find(page, txid)));
+        return pendingCertificate(txid).or(() -> pageInBlock(txid).flatMap(page -> certificatePages.find(page, txid)));
     }
 
     private Optional<Long> pageInBlock(Hash txid) {
@@ -333,18 +288,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         if (found.isEmpty()) {
             found = journal.page(txid).flatMap(page -> certificatePages.find(page, txid));
         }
-        return found.isPresent() || rows.isKnownEmpty(Column.FINALITY)
-                ? found
-                : standaloneCertificate(txid);
+        return found.isPresent() || rows.isKnownEmpty(Column.FINALITY) ? found : standaloneCertificate(txid);
     }
 
     /** Returns a certificate that is stored in its own row. */
     Optional<FinalityCertificate> standaloneCertificate(Hash txid) {
-        return rows.get(
-                Column.FINALITY,
-                txid.bytes(),
-                () -> "certificate of " + txid,
-                FinalityCertificate::fromBytes);
+        return rows.get(Column.FINALITY, txid.bytes(), () -> "certificate of " + txid, FinalityCertificate::fromBytes);
     }
 
     @Override
@@ -369,10 +318,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return reported.next(awaited, after);
     }
 
-    /** Counts what {@link #pending} returns, without decoding it. A payment that the journal evicts meanwhile may count twice. */
+    /**
+     * Counts what {@link #pending} returns, without decoding it. A payment that the journal evicts meanwhile may count
+     * twice.
+     */
     public LockedPayments lockedPayments() {
-        LongSummaryStatistics sizes =
-                journal.transactions().stream().mapToLong(Bincode::size).summaryStatistics();
+        LongSummaryStatistics sizes = journal.transactions().stream().mapToLong(Bincode::size).summaryStatistics();
         rows.pages(Column.PENDING, Bytes.EMPTY, PENDING_PER_PAGE)
                 .flatMap(List::stream)
                 .filter(row -> journal.transaction(new Hash(row.key())).isEmpty())
@@ -389,10 +340,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         Bytes end = Bytes.fromHex("ff".repeat(Hash.LENGTH + 1));
         List<Bytes> keys = rows.keys(Column.PENDING, Bytes.EMPTY, end, KEYS_PER_PAGE);
         while (!keys.isEmpty()) {
-            count +=
-                    keys.stream()
-                            .filter(key -> journal.transaction(new Hash(key)).isEmpty())
-                            .count();
+            count += keys.stream().filter(key -> journal.transaction(new Hash(key)).isEmpty()).count();
             keys = rows.keys(Column.PENDING, LedgerCodec.after(keys.getLast()), end, KEYS_PER_PAGE);
         }
         return count;
@@ -403,10 +351,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return rows.pages(Column.PENDING, Bytes.EMPTY, PENDING_PER_PAGE)
                 .flatMap(List::stream)
                 .map(row ->
-                        rows.decode(
-                                () -> "pending transaction " + row.key(),
-                                row.value(),
-                                Bincode::decodeTransaction));
+                        rows.decode(() -> "pending transaction " + row.key(), row.value(), Bincode::decodeTransaction));
     }
 
     @Override
@@ -423,11 +368,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     @Override
     public boolean isInBlock(Hash txid) {
         return backlog.pending()
-                .map(head ->
-                        head.contains(txid)
-                                || oldIndex.location(txid)
-                                        .or(() -> index.location(txid))
-                                        .isPresent())
+                .map(head -> head.contains(txid) || oldIndex.location(txid).or(() -> index.location(txid)).isPresent())
                 .orElseGet(() -> location(txid).isPresent());
     }
 
@@ -447,8 +388,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     static long adopted(RowReader rows) {
-        return rows.get(Column.META, ADOPTED, () -> "the set of the locks", StoreCodec::toHeight)
-                .orElse(0L);
+        return rows.get(Column.META, ADOPTED, () -> "the set of the locks", StoreCodec::toHeight).orElse(0L);
     }
 
     @Override
@@ -457,12 +397,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     static long abstainsThrough(RowReader rows) {
-        return rows.get(
-                        Column.CONSENSUS,
-                        ABSTAINS,
-                        () -> "the end of the abstention",
-                        StoreCodec::toHeight)
-                .orElse(0L);
+        return rows.get(Column.CONSENSUS, ABSTAINS, () -> "the end of the abstention", StoreCodec::toHeight).orElse(0L);
     }
 
     @Override
@@ -491,8 +426,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Returns the rewind that the owner has declared, until it is complete. */
     Optional<PendingRewind> rewind() {
-        return rows.get(
-                Column.CONSENSUS, REWIND, () -> "the pending rewind", PendingRewind::fromBytes);
+        return rows.get(Column.CONSENSUS, REWIND, () -> "the pending rewind", PendingRewind::fromBytes);
     }
 
     /** Returns the voters that have reported the end of this store's branch. */
@@ -507,11 +441,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Returns this node's declarations, signatures and completed recoveries. */
     public RecoveryState recovery() {
-        return rows.get(
-                        Column.CONSENSUS,
-                        RECOVERY,
-                        () -> "the recovery state",
-                        RecoveryState::fromBytes)
+        return rows.get(Column.CONSENSUS, RECOVERY, () -> "the recovery state", RecoveryState::fromBytes)
                 .orElse(RecoveryState.NONE);
     }
 }

@@ -26,12 +26,8 @@ record OwnerHistory(RowReader rows, List<TransactionIndex> indexes, Bytes script
     List<TransactionLocation> before(Optional<TransactionLocation> before, int limit) {
         TransactionLocation start = before.orElse(LAST);
         List<TransactionLocation> places =
-                new ArrayList<>(
-                        below(start, limit)
-                                .filter(location -> location.height() >= lowest)
-                                .toList());
-        below(start.height() == 0 ? start : AFTER_GENESIS, limit - places.size())
-                .forEach(places::add);
+                new ArrayList<>(below(start, limit).filter(location -> location.height() >= lowest).toList());
+        below(start.height() == 0 ? start : AFTER_GENESIS, limit - places.size()).forEach(places::add);
         return places;
     }
 
@@ -42,34 +38,28 @@ record OwnerHistory(RowReader rows, List<TransactionIndex> indexes, Bytes script
             return from(start, limit).toList();
         }
         List<TransactionLocation> places =
-                new ArrayList<>(
-                        from(start, limit).filter(location -> location.height() == 0).toList());
-        from(LedgerCodec.location(new TransactionLocation(lowest, 0)), limit - places.size())
-                .forEach(places::add);
+                new ArrayList<>(from(start, limit).filter(location -> location.height() == 0).toList());
+        from(LedgerCodec.location(new TransactionLocation(lowest, 0)), limit - places.size()).forEach(places::add);
         return places;
     }
 
     private Stream<TransactionLocation> from(Bytes place, int limit) {
-        return ofAllIndexes(
-                        (column, prefix) -> rows.scan(column, prefix, prefix.concat(place), limit))
+        return ofAllIndexes((column, prefix) -> rows.scan(column, prefix, prefix.concat(place), limit))
                 .sorted(TransactionLocation.CHAIN_ORDER)
                 .limit(limit);
     }
 
     private Stream<TransactionLocation> below(TransactionLocation location, int limit) {
         Bytes start = LedgerCodec.location(location);
-        return ofAllIndexes((column, prefix) ->
-                        rows.scanBack(column, prefix, prefix.concat(start), limit))
+        return ofAllIndexes((column, prefix) -> rows.scanBack(column, prefix, prefix.concat(start), limit))
                 .sorted(TransactionLocation.CHAIN_ORDER.reversed())
                 .limit(limit);
     }
 
     /** Merges all indexes; {@code scan} reads the owner's rows of one index by column and prefix. */
-    private Stream<TransactionLocation> ofAllIndexes(
-            BiFunction<Column, Bytes, List<Database.Row>> scan) {
+    private Stream<TransactionLocation> ofAllIndexes(BiFunction<Column, Bytes, List<Database.Row>> scan) {
         return indexes.stream()
-                .flatMap(index ->
-                        scan.apply(index.historyColumn(), index.historyPrefix(script)).stream())
+                .flatMap(index -> scan.apply(index.historyColumn(), index.historyPrefix(script)).stream())
                 .map(row -> LedgerCodec.locationOf(row.key()))
                 .distinct();
     }

@@ -17,15 +17,11 @@ public final class ParallelAccumulator {
         return IntStream.range(0, (outputs.size() + CHUNK_SIZE - 1) / CHUNK_SIZE)
                 .parallel()
                 .mapToObj(share ->
-                        sum(
-                                outputs.subList(
-                                        share * CHUNK_SIZE,
-                                        Math.min(outputs.size(), (share + 1) * CHUNK_SIZE))))
+                        sum(outputs.subList(share * CHUNK_SIZE, Math.min(outputs.size(), (share + 1) * CHUNK_SIZE))))
                 .reduce(UtxoAccumulator.EMPTY, UtxoAccumulator::plus);
     }
 
     private static UtxoAccumulator sum(List<Utxo> outputs) {
-        return UtxoAccumulator.EMPTY.apply(
-                outputs.stream().<UtxoChange>map(UtxoChange.Created::new).toList());
+        return UtxoAccumulator.EMPTY.apply(outputs.stream().<UtxoChange>map(UtxoChange.Created::new).toList());
     }
 }

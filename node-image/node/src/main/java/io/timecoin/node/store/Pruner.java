@@ -71,14 +71,9 @@ final class Pruner {
         block.transactions().stream()
                 .flatMap(transaction -> transaction.spends().stream())
                 .map(OutPoint::txid)
-                .filter(parent ->
-                        index.location(parent)
-                                .filter(location -> location.height() > 0)
-                                .isPresent())
+                .filter(parent -> index.location(parent).filter(location -> location.height() > 0).isPresent())
                 .forEach(forgotten::add);
-        forgotten.stream()
-                .filter(txid -> !ledger.hasUnspent(txid))
-                .forEach(txid -> index.deleteLocation(writes, txid));
+        forgotten.stream().filter(txid -> !ledger.hasUnspent(txid)).forEach(txid -> index.deleteLocation(writes, txid));
     }
 
     /**
@@ -97,11 +92,7 @@ final class Pruner {
             long first = RowNumbers.first(height - JournalWriter.MAX_AGE);
             long end = RowNumbers.first(height - JournalWriter.MAX_AGE + 1);
             database.rows()
-                    .keys(
-                            Column.APPROVALS,
-                            StoreCodec.key(first),
-                            StoreCodec.key(end),
-                            Integer.MAX_VALUE)
+                    .keys(Column.APPROVALS, StoreCodec.key(first), StoreCodec.key(end), Integer.MAX_VALUE)
                     .forEach(page -> writes.delete(Column.APPROVALS, page));
         }
     }

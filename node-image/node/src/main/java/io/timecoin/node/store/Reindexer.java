@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rebuilds all state derived from the blocks, including the membership, and checks the UTXO digest after each block
- * against its certificate (consensus.md, Faults). State is never taken from any other source. An interrupted
- * rebuild continues from its {@link RebuildCheckpoint}.
+ * against its certificate (consensus.md, Faults). State is never taken from any other source. An interrupted rebuild
+ * continues from its {@link RebuildCheckpoint}.
  */
 final class Reindexer {
     private static final Logger LOG = LoggerFactory.getLogger("store");
@@ -59,12 +59,7 @@ final class Reindexer {
     /** A replayed block, with the new membership if the block changes it. */
     private record Step(Block block, List<UtxoChange> changes, Optional<Membership> membership) {}
 
-    Reindexer(
-            Database database,
-            ChainStore store,
-            Genesis genesis,
-            ChainState head,
-            ProgressListener progress) {
+    Reindexer(Database database, ChainStore store, Genesis genesis, ChainState head, ProgressListener progress) {
         this.database = database;
         this.store = store;
         this.genesis = genesis;
@@ -98,8 +93,7 @@ final class Reindexer {
     private void check(RebuildCheckpoint from) {
         long last = from.nextHeight() - 1;
         if (last >= 0 && !store.existingCertificate(last).utxo().equals(from.outputs().digest())) {
-            throw database.rows()
-                    .corrupt("the checkpoint of the rebuild does not match certificate " + last);
+            throw database.rows().corrupt("the checkpoint of the rebuild does not match certificate " + last);
         }
     }
 
@@ -121,11 +115,8 @@ final class Reindexer {
         accumulator = from.outputs();
         membership = store.membership().orElseGet(() -> Membership.genesis(genesis.memberSet()));
         replay(from.nextHeight());
-        database.rows()
-                .pages(Column.APPROVALS, from.nextPage(), PAGES)
-                .forEach(this::linkCertificates);
-        ChainState rebuilt =
-                new ChainState(head.height(), head.hash(), head.timestamp(), accumulator);
+        database.rows().pages(Column.APPROVALS, from.nextPage(), PAGES).forEach(this::linkCertificates);
+        ChainState rebuilt = new ChainState(head.height(), head.hash(), head.timestamp(), accumulator);
         database.write(writes -> {
             CommitWriter.putHead(writes, rebuilt);
             RebuildCheckpoint.delete(writes);
@@ -164,9 +155,7 @@ final class Reindexer {
                                         page.value(),
                                         CertificatePage::txids);
                 for (Hash txid : txids) {
-                    index.location(txid)
-                            .ifPresent(
-                                    location -> index.putLocation(writes, txid, location, number));
+                    index.location(txid).ifPresent(location -> index.putLocation(writes, txid, location, number));
                 }
             }
         });
@@ -178,10 +167,7 @@ final class Reindexer {
                 TransactionEffects.of(block, unspent)
                         .orElseThrow(() ->
                                 database.rows()
-                                        .corrupt(
-                                                "block "
-                                                        + block.height()
-                                                        + " spends an output that does not exist"));
+                                        .corrupt("block " + block.height() + " spends an output that does not exist"));
         unspent.apply(changes);
         accumulator = accumulator.apply(changes);
         Hash expected = certified.certificate().utxo();
@@ -202,13 +188,11 @@ final class Reindexer {
 
     private void write(List<Step> steps) {
         database.write(writes -> {
-            CommitWriter commits =
-                    new CommitWriter(TransactionIndex.of(store.format(), database.rows()), writes);
+            CommitWriter commits = new CommitWriter(TransactionIndex.of(store.format(), database.rows()), writes);
             for (Step step : steps) {
                 commits.put(step.block(), step.changes(), step.membership(), Map.of());
             }
-            new RebuildCheckpoint(steps.getLast().block().height() + 1, accumulator, Bytes.EMPTY)
-                    .put(writes);
+            new RebuildCheckpoint(steps.getLast().block().height() + 1, accumulator, Bytes.EMPTY).put(writes);
         });
         unspent.clear();
     }

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 
 /**
  * Stores the payments of a backup that are in no block, once the restored chain is complete. Only a valid spend gets a
- * lock, because a lock freezes its coin. The locks follow from the payments as in a lock handover: of two that spend one
- * output, a final one wins, and otherwise the output is contested.
+ * lock, because a lock freezes its coin. The locks follow from the payments as in a lock handover: of two that spend
+ * one output, a final one wins, and otherwise the output is contested.
  */
 final class RestoredPayments {
     private final RestoreBatch batch;
@@ -39,8 +39,7 @@ final class RestoredPayments {
 
     private long lockedAt;
 
-    RestoredPayments(
-            RestoreBatch batch, LedgerStore ledger, TransactionRules rules, PublicKey own) {
+    RestoredPayments(RestoreBatch batch, LedgerStore ledger, TransactionRules rules, PublicKey own) {
         this.batch = batch;
         this.ledger = ledger;
         this.rules = rules;
@@ -86,28 +85,21 @@ final class RestoredPayments {
         if (conflicting.isEmpty()) {
             return Optional.of(taken);
         }
-        Optional<Long> conflictingSet =
-                ledger.standaloneCertificate(conflicting.get()).map(FinalityCertificate::set);
-        if (pending.certificate()
-                .filter(one -> one.set() > conflictingSet.orElse(-1L))
-                .isPresent()) {
+        Optional<Long> conflictingSet = ledger.standaloneCertificate(conflicting.get()).map(FinalityCertificate::set);
+        if (pending.certificate().filter(one -> one.set() > conflictingSet.orElse(-1L)).isPresent()) {
             return Optional.of(taken);
         }
-        return conflictingSet.isPresent()
-                ? Optional.empty()
-                : Optional.of(OutputLock.contested(spend, lockedAt));
+        return conflictingSet.isPresent() ? Optional.empty() : Optional.of(OutputLock.contested(spend, lockedAt));
     }
 
     void put(VerifiedItem.OldCertificate old) {
         flush();
         Hash txid = old.payment().txid();
         Map<Boolean, List<OutPoint>> byContest =
-                old.payment().spends().stream()
-                        .collect(Collectors.partitioningBy(this::isContested));
+                old.payment().spends().stream().collect(Collectors.partitioningBy(this::isContested));
         boolean holdsTheRest =
                 byContest.getOrDefault(false, List.of()).stream()
-                        .allMatch(spend ->
-                                ledger.lock(spend).map(OutputLock::txid).equals(Optional.of(txid)));
+                        .allMatch(spend -> ledger.lock(spend).map(OutputLock::txid).equals(Optional.of(txid)));
         List<OutPoint> contested = byContest.getOrDefault(true, List.of());
         if (ledger.transaction(txid).isPresent() && holdsTheRest && !contested.isEmpty()) {
             contested.forEach(spend -> put(spend, new OutputLock(txid, lockedAt)));
@@ -122,8 +114,7 @@ final class RestoredPayments {
     /** The node checks its inputs again, and charges it to its own quota. */
     void put(VerifiedItem.Reported reported) {
         ReportedPaymentTable.put(
-                batch.writes(),
-                new ReportedPayment(reported.payment(), own, ReportedPayment.UNCHECKED));
+                batch.writes(), new ReportedPayment(reported.payment(), own, ReportedPayment.UNCHECKED));
     }
 
     private void put(OutPoint spend, OutputLock lock) {

@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Builds a new database from the {@link VerifiedItem}s of a backup, and rebuilds every index from them. It never reads the
- * backup, so a column or a key that no item carries is dropped.
+ * Builds a new database from the {@link VerifiedItem}s of a backup, and rebuilds every index from them. It never reads
+ * the backup, so a column or a key that no item carries is dropped.
  */
 public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseable {
     private static final String INDEXES = "the indexes";
@@ -75,8 +75,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
             case VerifiedItem.StoredBlock(CertifiedBlock block, List<Utxo> spent) -> {
                 CommitWriter.putCertified(writes, block);
                 if (!spent.isEmpty()) {
-                    writes.put(
-                            Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
+                    writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
                 }
             }
             case VerifiedItem.MembershipChanged(long height) ->
@@ -87,8 +86,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
             case VerifiedItem.Pending pending -> payments.put(pending);
             case VerifiedItem.OldCertificate old -> payments.put(old);
             case VerifiedItem.Reported reported -> payments.put(reported);
-            case VerifiedItem.Handover(long set) ->
-                    writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(set));
+            case VerifiedItem.Handover(long set) -> writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(set));
         }
         batch.flushIfFull();
     }
@@ -116,12 +114,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
         for (long height = chain.head().height(); height > chain.undoAbove(); height--) {
             Block block = block(chain, height);
             new CommitWriter(index(), batch.writes())
-                    .putTransactions(
-                            block,
-                            0,
-                            block.transactions().size(),
-                            ledger.spentOutputs(height),
-                            Map.of());
+                    .putTransactions(block, 0, block.transactions().size(), ledger.spentOutputs(height), Map.of());
             batch.flushIfFull();
         }
         batch.flush();
@@ -174,11 +167,9 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
 
     private void putConfirmed(long height, List<Confirmed> confirmed) {
         RowWriter writes = batch.writes();
-        List<FinalityCertificate> certificates =
-                confirmed.stream().map(Confirmed::certificate).toList();
+        List<FinalityCertificate> certificates = confirmed.stream().map(Confirmed::certificate).toList();
         if (!StorageFormats.hasJournal(format)) {
-            certificates.forEach(
-                    one -> writes.put(Column.FINALITY, one.txid().bytes(), one.toBytes()));
+            certificates.forEach(one -> writes.put(Column.FINALITY, one.txid().bytes(), one.toBytes()));
             return;
         }
         long page = RowNumbers.first(height) + pages++ % PAGES_PER_HEIGHT;

@@ -34,8 +34,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What a key takes from its store into the one that replaces it: its consensus record, recovery state, locks and approved
- * transactions, the certificates of those that are final, the reported payments that wait for their check, and the {@link Abstention} that stands in for the blocks left behind.
+ * What a key takes from its store into the one that replaces it: its consensus record, recovery state, locks and
+ * approved transactions, the certificates of those that are final, the reported payments that wait for their check, and
+ * the {@link Abstention} that stands in for the blocks left behind.
  */
 public final class SigningState {
     /** The state of a key that has no store. */
@@ -61,8 +62,7 @@ public final class SigningState {
         }
     }
 
-    private SigningState(
-            List<Entry> entries, Optional<Path> reportedIn, long abstainsThrough, long adopted) {
+    private SigningState(List<Entry> entries, Optional<Path> reportedIn, long abstainsThrough, long adopted) {
         this.reportedIn = reportedIn;
         this.entries = List.copyOf(entries);
         this.abstainsThrough = abstainsThrough;
@@ -79,8 +79,7 @@ public final class SigningState {
         Reader reader = new Reader(directory, genesis, forget);
         Optional<Database> opened = reader.signingPart(() -> Database.open(place));
         if (opened.isEmpty()) {
-            return new SigningState(
-                    List.of(), Optional.empty(), Abstention.afterLoss(0, heightDue(genesis)), 0);
+            return new SigningState(List.of(), Optional.empty(), Abstention.afterLoss(0, heightDue(genesis)), 0);
         }
         try (Database database = opened.get()) {
             return reader.read(database, place);
@@ -93,8 +92,7 @@ public final class SigningState {
             return;
         }
         try (Database old = Database.open(reportedIn.get())) {
-            Iterator<ReportedPayment> payments =
-                    new ReportedPaymentTable(old.rows()).all().iterator();
+            Iterator<ReportedPayment> payments = new ReportedPaymentTable(old.rows()).all().iterator();
             while (payments.hasNext()) {
                 staged.write(writes -> {
                     while (payments.hasNext() && writes.bytes() < COPIED_AT_ONCE_BYTES) {
@@ -114,8 +112,9 @@ public final class SigningState {
     }
 
     /**
-     * Adds it to a restored backup. The key's locks replace the backup's, so a lock handover counts as complete only if both
-     * stores had completed it: otherwise the key would approve a spend that it had locked before a conflicting one became final.
+     * Adds it to a restored backup. The key's locks replace the backup's, so a lock handover counts as complete only if
+     * both stores had completed it: otherwise the key would approve a spend that it had locked before a conflicting one
+     * became final.
      */
     void putIntoBackup(RowReader backup, RowWriter writes) {
         put(writes);
@@ -147,25 +146,19 @@ public final class SigningState {
                 entries.addAll(entries(rows, column));
             }
             // The journal's rows come last, because they are newer.
-            signingPart(() -> Journal.read(rows).evictBelow(Long.MAX_VALUE).signingState())
-                    .ifPresent(entries::addAll);
+            signingPart(() -> Journal.read(rows).evictBelow(Long.MAX_VALUE).signingState()).ifPresent(entries::addAll);
             long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
             long adopted = unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L);
-            long adoptedBefore =
-                    signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L);
+            long adoptedBefore = signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L);
             Optional<Membership> membership = membership(rows);
             // The first set of a branch needs no handover, so none is stored.
             long firstSet = membership.map(found -> found.branch().firstSet()).orElse(0L);
             long everAdopted = Math.max(Math.max(adopted, firstSet), adoptedBefore);
-            entries.removeIf(
-                    entry -> entry.column() == Column.CONSENSUS && isRewritten(entry.key()));
+            entries.removeIf(entry -> entry.column() == Column.CONSENSUS && isRewritten(entry.key()));
             // It vouches for the locks, which may just have been dropped.
             if (everAdopted > 0 && !hasForgotten && !isOfAnotherChain(rows)) {
                 entries.add(
-                        new Entry(
-                                Column.CONSENSUS,
-                                LedgerStore.ADOPTED_BEFORE_REPAIR,
-                                StoreCodec.key(everAdopted)));
+                        new Entry(Column.CONSENSUS, LedgerStore.ADOPTED_BEFORE_REPAIR, StoreCodec.key(everAdopted)));
             }
             Optional<ConsensusRecord> record =
                     signingPart(() -> ChainStore.consensusRecord(rows)).flatMap(found -> found);
@@ -181,8 +174,7 @@ public final class SigningState {
                                     membership.map(Membership::number).orElse(0L));
             Optional<Path> reportedIn = Optional.empty();
             if (isOfAnotherChain(rows)) {
-                entries.removeIf(entry ->
-                        entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
+                entries.removeIf(entry -> entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
             } else {
                 entries.addAll(certificates(database, entries));
                 Optional<Long> reported = unlessDamaged(() -> countReportedPayments(rows));
@@ -194,16 +186,12 @@ public final class SigningState {
                 }
             }
             if (head.isPresent() && hasAllLocks) {
-                return new SigningState(
-                        entries, reportedIn, Abstention.afterRepair(stored, head.get()), adopted);
+                return new SigningState(entries, reportedIn, Abstention.afterRepair(stored, head.get()), adopted);
             }
             // The store's own heights count too, in case the clock is behind.
             long known = Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L));
             return new SigningState(
-                    entries,
-                    reportedIn,
-                    Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))),
-                    0);
+                    entries, reportedIn, Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))), 0);
         }
 
         /** A declared rewind is about the blocks that the repair replaces. */
@@ -214,22 +202,19 @@ public final class SigningState {
                     || key.equals(LedgerStore.REWIND_WITNESSES);
         }
 
-        /** A lock handover counts on these, although they hold no lock yet. Decoding finds a damaged one, which would make the new store unusable too. */
+        /**
+         * A lock handover counts on these, although they hold no lock yet. Decoding finds a damaged one, which would
+         * make the new store unusable too.
+         */
         private static long countReportedPayments(RowReader rows) {
             return new ReportedPaymentTable(rows).all().count();
         }
 
         private RepairedStore reached(RowReader rows, long adopted, boolean isAllKept) {
             RepairedStore now =
-                    unlessDamaged(() ->
-                                    rows.get(
-                                            Column.META,
-                                            MetaKeys.HEAD,
-                                            () -> "the head",
-                                            StoreCodec::toHead))
+                    unlessDamaged(() -> rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead))
                             .flatMap(found -> found)
-                            .map(head ->
-                                    new RepairedStore(head.height(), head.hash(), adopted, true))
+                            .map(head -> new RepairedStore(head.height(), head.hash(), adopted, true))
                             .orElseGet(() -> new RepairedStore(0, genesis.hash(), 0, false));
             RepairedStore known =
                     unlessDamaged(new RepairTable(rows)::head)
@@ -257,8 +242,7 @@ public final class SigningState {
                                             .map(entry -> new Hash(entry.key()))
                                             .distinct()
                                             .flatMap(txid ->
-                                                    unlessDamaged(
-                                                            () -> ledger.pendingCertificate(txid))
+                                                    unlessDamaged(() -> ledger.pendingCertificate(txid))
                                                             .flatMap(one -> one)
                                                             .stream()));
             return RepairTable.pages(found).stream()
@@ -317,11 +301,7 @@ public final class SigningState {
         /** Returns the height of the head; 0 for a store that has no blocks yet, and empty if the head is damaged. */
         private static Optional<Long> head(RowReader rows) {
             return unlessDamaged(() ->
-                            rows.get(
-                                            Column.META,
-                                            MetaKeys.HEAD,
-                                            () -> "the head",
-                                            StoreCodec::toHead)
+                            rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead)
                                     .map(ChainState::height)
                                     .or(() -> hasBlocks(rows) ? Optional.empty() : Optional.of(0L)))
                     .flatMap(found -> found);
@@ -330,11 +310,7 @@ public final class SigningState {
         /** Returns the membership after the head; empty if it is damaged, or that of the genesis. */
         private static Optional<Membership> membership(RowReader rows) {
             return unlessDamaged(() ->
-                            rows.get(
-                                    Column.META,
-                                    MetaKeys.MEMBERSHIP,
-                                    () -> "the masternodes",
-                                    MembershipCodec::read))
+                            rows.get(Column.META, MetaKeys.MEMBERSHIP, () -> "the masternodes", MembershipCodec::read))
                     .flatMap(found -> found);
         }
 

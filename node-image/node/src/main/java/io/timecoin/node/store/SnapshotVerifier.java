@@ -36,9 +36,7 @@ public final class SnapshotVerifier {
         this.progress = progress;
         this.file = file;
         this.verifier = verifier;
-        this.members =
-                new MembershipProof(
-                        verifier.genesis(), verifier.signatures(), verifier.recoveries());
+        this.members = new MembershipProof(verifier.genesis(), verifier.signatures(), verifier.recoveries());
     }
 
     /**
@@ -56,13 +54,13 @@ public final class SnapshotVerifier {
     /**
      * Reads and verifies everything before the outputs.
      *
-     * @param keep receives each block below the head that changed the membership; it counts once this method has returned
+     * @param keep receives each block below the head that changed the membership; it counts once this method has
+     *     returned
      */
     public VerifiedHead read(SnapshotFile.In in, Consumer<CertifiedBlock> keep) {
         Hash chain = decode(in.readRecord(), Hash::new);
         if (!chain.equals(verifier.genesis().hash())) {
-            throw StoreException.foreignSnapshot(
-                    file, chain.toHex(), verifier.genesis().hash().toHex());
+            throw StoreException.foreignSnapshot(file, chain.toHex(), verifier.genesis().hash().toHex());
         }
         CertifiedBlock block = block(in.readRecord(), in.readRecord());
         List<Long> changed = new ArrayList<>();
@@ -82,9 +80,7 @@ public final class SnapshotVerifier {
     }
 
     private CertifiedBlock block(Bytes block, Bytes certificate) {
-        return new CertifiedBlock(
-                decode(block, Bincode::decodeBlock),
-                decode(certificate, StoreCodec::toCertificate));
+        return new CertifiedBlock(decode(block, Bincode::decodeBlock), decode(certificate, StoreCodec::toCertificate));
     }
 
     /** Verifies a block, and returns whether it changes the membership. */
@@ -141,8 +137,7 @@ public final class SnapshotVerifier {
     private void checkTrusted(long height, Hash hash) {
         Optional<Checkpoint> trusted = verifier.trusted();
         if (trusted.isPresent() && !trusted.get().admits(height, hash)) {
-            throw StoreException.untrusted(
-                    file, height, hash.toHex(), trusted.get().hash().toHex());
+            throw StoreException.untrusted(file, height, hash.toHex(), trusted.get().hash().toHex());
         }
     }
 

@@ -20,7 +20,10 @@ import java.util.List;
 public final class StorageFormats {
     public static final Bytes KEY = Bytes.utf8("format");
 
-    /** Set in the stored number during and after a recovery. Release 1.0.0, which would vote again, then refuses the store. */
+    /**
+     * Set in the stored number during and after a recovery. Release 1.0.0, which would vote again, then refuses the
+     * store.
+     */
     private static final int RECOVERY_FLAG = 1 << 16;
 
     /** The supported formats. Format 2 adds the {@link Journal}, certificate pages and {@link CompactIndex}. */
@@ -72,26 +75,21 @@ public final class StorageFormats {
     }
 
     static int of(Path directory, Database database) {
-        return StoreCodec.toFormat(
-                        StoreFiles.meta(directory, database, KEY, StoreCodec.FORMAT_LENGTH))
+        return StoreCodec.toFormat(StoreFiles.meta(directory, database, KEY, StoreCodec.FORMAT_LENGTH))
                 & ~RECOVERY_FLAG;
     }
 
     /** Sets or clears {@link #RECOVERY_FLAG}. */
     static void markRecovery(Database database, RowWriter writes, boolean marked) {
         int format = StoreCodec.toFormat(database.rows().get(Column.META, KEY).orElseThrow());
-        writes.put(
-                Column.META,
-                KEY,
-                StoreCodec.ofFormat(marked ? format | RECOVERY_FLAG : format & ~RECOVERY_FLAG));
+        writes.put(Column.META, KEY, StoreCodec.ofFormat(marked ? format | RECOVERY_FLAG : format & ~RECOVERY_FLAG));
     }
 
     /** Rejects a store whose format this version cannot read. */
     public void check(Path directory, Database database) {
         int found = of(directory, database);
         if (found > newest()) {
-            throw StoreException.newerFormat(
-                    directory, found, newest(), StoreFiles.finalVersion(database));
+            throw StoreException.newerFormat(directory, found, newest(), StoreFiles.finalVersion(database));
         }
         if (found < oldest) {
             throw StoreException.olderFormat(directory, found, oldest);
@@ -100,9 +98,7 @@ public final class StorageFormats {
 
     /** Runs every migration that is due, in order. */
     void migrateIfDue(Path directory, Database database, Trigger trigger) {
-        for (int at = of(directory, database);
-                at < newest() && migrations.get(at - oldest).isDue(trigger);
-                at++) {
+        for (int at = of(directory, database); at < newest() && migrations.get(at - oldest).isDue(trigger); at++) {
             Migration step = migrations.get(at - oldest);
             Bytes next = StoreCodec.ofFormat(at + 1);
             database.write(writes -> {

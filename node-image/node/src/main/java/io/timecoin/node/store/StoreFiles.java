@@ -62,8 +62,7 @@ public final class StoreFiles {
     private StoreFiles() {}
 
     /** Opens or creates the database. The caller must hold the directory lock. */
-    static Database openOrCreate(
-            Path directory, StoreIdentity identity, StorageFormats formats, StoreMemory memory) {
+    static Database openOrCreate(Path directory, StoreIdentity identity, StorageFormats formats, StoreMemory memory) {
         settleReplacement(directory);
         Path place = directory.resolve(DATABASE);
         if (!Files.exists(place)) {
@@ -139,7 +138,8 @@ public final class StoreFiles {
     }
 
     /**
-     * Reads what the key takes into a new store; nothing for a directory without a database. The caller must hold the lock.
+     * Reads what the key takes into a new store; nothing for a directory without a database. The caller must hold the
+     * lock.
      *
      * @param forget leave out the parts that are unreadable
      * @throws StoreException if a part is unreadable, unless {@code forget} is set
@@ -163,11 +163,7 @@ public final class StoreFiles {
     /** Renames a directory entry atomically and durably. */
     public static Path move(Path directory, String from, String to) {
         try {
-            Path moved =
-                    Files.move(
-                            directory.resolve(from),
-                            directory.resolve(to),
-                            StandardCopyOption.ATOMIC_MOVE);
+            Path moved = Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
             Fsync.nameOf(moved);
             return moved;
         } catch (IOException e) {
@@ -236,8 +232,7 @@ public final class StoreFiles {
             inheritAccess(directory);
         }
         move(directory, STAGING, REPLACEMENT);
-        Optional<Path> aside =
-                exists(directory) ? Optional.of(setAside(directory, DATABASE)) : Optional.empty();
+        Optional<Path> aside = exists(directory) ? Optional.of(setAside(directory, DATABASE)) : Optional.empty();
         move(directory, REPLACEMENT, DATABASE);
         return aside;
     }
@@ -246,8 +241,7 @@ public final class StoreFiles {
     private static void inheritAccess(Path directory) {
         Path staged = stagingPath(directory);
         try {
-            Set<PosixFilePermission> mode =
-                    EnumSet.copyOf(PosixFilePermissions.fromString("rwx------"));
+            Set<PosixFilePermission> mode = EnumSet.copyOf(PosixFilePermissions.fromString("rwx------"));
             mode.addAll(Files.getPosixFilePermissions(directory.resolve(DATABASE)));
             // Setting the mode clears the set-group-ID bit of a shared volume, so an equal one is
             // left alone.
@@ -270,9 +264,7 @@ public final class StoreFiles {
         if (exists(directory)) {
             // Kept, because an older version may have created an empty database since.
             Path aside = setAside(directory, REPLACEMENT);
-            LOG.warn(
-                    "an interrupted resync, restore or import left an unused store; moved it to {}",
-                    aside);
+            LOG.warn("an interrupted resync, restore or import left an unused store; moved it to {}", aside);
         } else {
             move(directory, REPLACEMENT, DATABASE);
         }
@@ -323,8 +315,7 @@ public final class StoreFiles {
         // A rebuild that has only begun to clear the coins, or one of an older release, has no
         // checkpoint.
         boolean isUnindexed =
-                rows.get(Column.META, MetaKeys.HEAD).isPresent()
-                        && rows.get(Column.META, MetaKeys.INDEXED).isEmpty();
+                rows.get(Column.META, MetaKeys.HEAD).isPresent() && rows.get(Column.META, MetaKeys.INDEXED).isEmpty();
         if (isUnindexed || RebuildCheckpoint.exists(rows)) {
             throw StoreException.rebuilding(directory);
         }
@@ -341,9 +332,7 @@ public final class StoreFiles {
     static Bytes meta(Path directory, Database database, Bytes key, int length) {
         Optional<Bytes> value = database.rows().get(Column.META, key);
         return value.filter(bytes -> bytes.length() == length)
-                .orElseThrow(() ->
-                        StoreException.corrupt(
-                                directory, "it does not record its " + key.toUtf8()));
+                .orElseThrow(() -> StoreException.corrupt(directory, "it does not record its " + key.toUtf8()));
     }
 
     public static void deleteTree(Path tree) throws IOException {

@@ -71,9 +71,7 @@ final class StoreWriter {
         }
         backlog.commit(() -> writeRows(store, batch, takePrepared(batch)));
         awaited = OptionalLong.empty();
-        migrateIfDue(
-                new StorageFormats.Trigger.BlockStored(
-                        last.get().block().block().header().version()));
+        migrateIfDue(new StorageFormats.Trigger.BlockStored(last.get().block().block().header().version()));
     }
 
     private Optional<IndexBacklog.Entry> writeRows(
@@ -101,8 +99,7 @@ final class StoreWriter {
         return () ->
                 database.whileOpen(() -> {
                     backlog.betweenCommits(() -> writeAhead(store, block));
-                    JournalRelease release =
-                            new JournalRelease(block, journal, database.rows(), evictions);
+                    JournalRelease release = new JournalRelease(block, journal, database.rows(), evictions);
                     RowWriter rows = database.newBatch();
                     CommitWriter.putOutputs(rows, block, changes);
                     keep(new PreparedCommit(block.hash(), rows, release));
@@ -111,8 +108,8 @@ final class StoreWriter {
     }
 
     /**
-     * Stores a block before its commit, whose write is then 4 MB smaller for a full one. The row means nothing without a certificate, and any commit of
-     * that height replaces it, so it must not be written after one.
+     * Stores a block before its commit, whose write is then 4 MB smaller for a full one. The row means nothing without
+     * a certificate, and any commit of that height replaces it, so it must not be written after one.
      */
     private void writeAhead(ChainStore store, Block block) {
         if (block.height() > store.height()) {

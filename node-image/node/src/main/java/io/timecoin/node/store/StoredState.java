@@ -13,6 +13,4 @@ import java.util.Optional;
  * @param consensusRecord the key's latest signing state; may be present without a head after a reset
  */
 public record StoredState(
-        Optional<ChainState> head,
-        Optional<Membership> membership,
-        Optional<ConsensusRecord> consensusRecord) {}
+        Optional<ChainState> head, Optional<Membership> membership, Optional<ConsensusRecord> consensusRecord) {}

@@ -41,16 +41,11 @@ sealed interface TransactionIndex permits CompactIndex, Format1Index {
     void put(RowWriter writes, Block block, int index, Optional<Long> page);
 
     /** Adds a transaction to the history of the owner of a script. */
-    void putHistory(
-            RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid);
+    void putHistory(RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid);
 
     /** Adds a transaction and its history rows, as far as the outputs that it spends are known. */
     default void putWithHistory(
-            RowWriter writes,
-            Block block,
-            int index,
-            Map<OutPoint, Utxo> spent,
-            Optional<Long> page) {
+            RowWriter writes, Block block, int index, Map<OutPoint, Utxo> spent, Optional<Long> page) {
         put(writes, block, index, page);
         Transaction transaction = block.transactions().get(index);
         TransactionLocation location = new TransactionLocation(block.height(), index);
@@ -64,9 +59,7 @@ sealed interface TransactionIndex permits CompactIndex, Format1Index {
         Set<Bytes> scripts = new HashSet<>();
         transaction.outputs().forEach(output -> scripts.add(output.scriptPubkey()));
         for (OutPoint outpoint : transaction.spends()) {
-            Optional.ofNullable(spent.get(outpoint))
-                    .map(Utxo::scriptPubkey)
-                    .ifPresent(scripts::add);
+            Optional.ofNullable(spent.get(outpoint)).map(Utxo::scriptPubkey).ifPresent(scripts::add);
         }
         return scripts;
     }

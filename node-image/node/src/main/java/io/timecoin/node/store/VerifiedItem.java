@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A part of a backup that its verification passes on, in the order of these types. A restored store is built from nothing
- * else. An item counts only once the whole verification has succeeded, because some checks cover many items.
+ * A part of a backup that its verification passes on, in the order of these types. A restored store is built from
+ * nothing else. An item counts only once the whole verification has succeeded, because some checks cover many items.
  */
 public sealed interface VerifiedItem {
     /** The commit certificate of a pruned block. */
@@ -26,7 +26,9 @@ public sealed interface VerifiedItem {
      */
     record StoredBlock(CertifiedBlock block, List<Utxo> spent) implements VerifiedItem {}
 
-    /** The height of a block that changed the membership. If the block is lost, it only says what to fetch and verify. */
+    /**
+     * The height of a block that changed the membership. If the block is lost, it only says what to fetch and verify.
+     */
     record MembershipChanged(long height) implements VerifiedItem {}
 
     /** A page of the UTXO set. */
@@ -39,13 +41,7 @@ public sealed interface VerifiedItem {
      * @param baseHeight the same for commit certificates
      * @param undoAbove the height above which the undo data is complete and verified
      */
-    record Chain(
-            ChainState head,
-            RuleSet rules,
-            Membership membership,
-            long lowest,
-            long baseHeight,
-            long undoAbove)
+    record Chain(ChainState head, RuleSet rules, Membership membership, long lowest, long baseHeight, long undoAbove)
             implements VerifiedItem {}
 
     /** Finality certificates, at most a page of them, whose payments may be in a block. */
@@ -57,15 +53,11 @@ public sealed interface VerifiedItem {
      * @param certificate one that makes it final
      * @param unconfirmedInputs those of its inputs that other such payments create
      */
-    record Pending(
-            Transaction payment,
-            Optional<FinalityCertificate> certificate,
-            List<Utxo> unconfirmedInputs)
+    record Pending(Transaction payment, Optional<FinalityCertificate> certificate, List<Utxo> unconfirmedInputs)
             implements VerifiedItem {}
 
     /** A certificate by former voters, who may only decide between two {@link Pending} payments (decision 14). */
-    record OldCertificate(Transaction payment, FinalityCertificate certificate)
-            implements VerifiedItem {}
+    record OldCertificate(Transaction payment, FinalityCertificate certificate) implements VerifiedItem {}
 
     /** A payment from a lock report, with valid form and signatures. */
     record Reported(Transaction payment) implements VerifiedItem {}

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A shop tracks its address on a real node: through notifications while connected, and with a cursor after a disconnect. */
+/**
+ * A shop tracks its address on a real node: through notifications while connected, and with a cursor after a
+ * disconnect.
+ */
 @Tag("slow")
 class FollowingAnAddressTest {
     private static final String SHOP = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
@@ -75,22 +78,12 @@ class FollowingAnAddressTest {
         List<String> fetched = new ArrayList<>();
         JsonNode page = seen;
         do {
-            page =
-                    node.call(
-                            "listtransfers",
-                            List.of(SHOP, BYSTANDER),
-                            page.path("cursor").asText(),
-                            1);
+            page = node.call("listtransfers", List.of(SHOP, BYSTANDER), page.path("cursor").asText(), 1);
             fetched.addAll(page.findValuesAsText("txid"));
         } while (page.path("more").asBoolean());
         assertThat(fetched).isEqualTo(missed);
-        assertThat(
-                        node.call("listtransfers", List.of(SHOP), page.path("cursor").asText())
-                                .path("transfers"))
-                .isEmpty();
-        assertThat(
-                        node.call("listtransfers", List.of(SHOP), NullNode.instance, 10, true)
-                                .findValuesAsText("txid"))
+        assertThat(node.call("listtransfers", List.of(SHOP), page.path("cursor").asText()).path("transfers")).isEmpty();
+        assertThat(node.call("listtransfers", List.of(SHOP), NullNode.instance, 10, true).findValuesAsText("txid"))
                 .containsExactly(missed.getLast(), missed.getFirst(), first);
     }
 }

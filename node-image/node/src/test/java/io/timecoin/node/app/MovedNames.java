@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A DNS resolver in which every name is first unknown, then resolves, then changes its address. Its main method looks up a name after the
- * node's own setup, in a separate process because the JVM fixes its DNS cache policy once.
+ * A DNS resolver in which every name is first unknown, then resolves, then changes its address. Its main method looks
+ * up a name after the node's own setup, in a separate process because the JVM fixes its DNS cache policy once.
  */
 public final class MovedNames extends InetAddressResolverProvider {
     private static final List<String> ADDRESSES = List.of("", "127.0.0.1", "127.0.0.2");
@@ -47,8 +47,7 @@ public final class MovedNames extends InetAddressResolverProvider {
         }
 
         @Override
-        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
-                throws UnknownHostException {
+        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
             if (!host.endsWith(".test")) {
                 return others.lookupByName(host, policy);
             }

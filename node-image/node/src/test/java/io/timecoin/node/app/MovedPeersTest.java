@@ -17,9 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MovedPeersTest {
     @Test
     void aNameIsLookedUpAnewEachTime(@TempDir Path services) throws Exception {
-        Path service =
-                services.resolve(
-                        "META-INF/services/" + InetAddressResolverProvider.class.getName());
+        Path service = services.resolve("META-INF/services/" + InetAddressResolverProvider.class.getName());
         Files.createDirectories(service.getParent());
         Files.writeString(service, MovedNames.class.getName());
 
@@ -29,9 +27,7 @@ class MovedPeersTest {
                                 "-XX:TieredStopAtLevel=1",
                                 "--enable-native-access=ALL-UNNAMED",
                                 "-cp",
-                                services
-                                        + File.pathSeparator
-                                        + System.getProperty("java.class.path"),
+                                services + File.pathSeparator + System.getProperty("java.class.path"),
                                 MovedNames.class.getName())
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();

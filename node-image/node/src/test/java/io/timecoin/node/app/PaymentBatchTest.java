@@ -47,8 +47,7 @@ class PaymentBatchTest {
     @Test
     void aBatchMaySpendWhatItsFirstPaymentMakesAndABadOneFailsAlone() throws Exception {
         JsonNode coin = node.call("listunspent", 1).path(0);
-        OutPoint reward =
-                new OutPoint(Hash.fromHex(coin.path("txid").asText()), coin.path("vout").asInt());
+        OutPoint reward = new OutPoint(Hash.fromHex(coin.path("txid").asText()), coin.path("vout").asInt());
         long share = Amounts.units(coin.path("amount").decimalValue()) / PAYMENTS;
         Transaction split = pay(reward, share, PAYMENTS - 2);
         List<Transaction> payments = new ArrayList<>(List.of(split));
@@ -59,8 +58,7 @@ class PaymentBatchTest {
         payments.add(conflicting, pay(new OutPoint(split.txid(), 0), share / 3, 1));
 
         try (RpcSocket socket = RpcSocket.open(node.access(), _ -> {})) {
-            List<CompletableFuture<Hash>> answers =
-                    socket.sendAll(payments.stream().map(Calls::send).toList());
+            List<CompletableFuture<Hash>> answers = socket.sendAll(payments.stream().map(Calls::send).toList());
 
             assertThatThrownBy(answers.get(conflicting)::join).hasMessageContaining("came first");
             for (int i = 0; i < PAYMENTS; i++) {
@@ -77,14 +75,12 @@ class PaymentBatchTest {
             List<CompletableFuture<Long>> answers =
                     socket.sendAll(Collections.nCopies(PAYMENTS + 1, Calls.blockCount()));
 
-            assertThatThrownBy(answers.getLast()::join)
-                    .hasRootCauseMessage("a batch holds 1 to 100 calls, not 101");
+            assertThatThrownBy(answers.getLast()::join).hasRootCauseMessage("a batch holds 1 to 100 calls, not 101");
         }
     }
 
     private Transaction pay(OutPoint input, long value, int outputs) throws Exception {
-        Bytes own =
-                Bytes.utf8(Address.of(node.signer().publicKey(), NetworkType.TESTNET).toString());
+        Bytes own = Bytes.utf8(Address.of(node.signer().publicKey(), NetworkType.TESTNET).toString());
         Transaction unsigned =
                 new Transaction(
                         1,
@@ -92,7 +88,6 @@ class PaymentBatchTest {
                         Collections.nCopies(outputs, new TxOutput(value, own)),
                         0,
                         1);
-        return SpendProof.sign(
-                Hash.fromHex(node.call("getblockhash", 0).asText()), unsigned, node.signer());
+        return SpendProof.sign(Hash.fromHex(node.call("getblockhash", 0).asText()), unsigned, node.signer());
     }
 }

@@ -27,14 +27,7 @@ class ReferenceConnectionsTest {
 
     /** The messages that a reference node may receive: it answers or safely ignores each of them. */
     private static final Set<String> HARMLESS =
-            Set.of(
-                    "Handshake",
-                    "Ack",
-                    "Ping",
-                    "Pong",
-                    "GetPeers",
-                    "PeersResponse",
-                    "BlocksResponse");
+            Set.of("Handshake", "Ack", "Ping", "Pong", "GetPeers", "PeersResponse", "BlocksResponse");
 
     @TempDir private Path directory;
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -63,13 +56,11 @@ class ReferenceConnectionsTest {
         ReferenceVoice voice = accept();
 
         voice.hearHandshake();
-        for (String line :
-                Transcript.named("accepted_handshake_and_every_query").ofNode().subList(0, 2)) {
+        for (String line : Transcript.named("accepted_handshake_and_every_query").ofNode().subList(0, 2)) {
             voice.say(line);
         }
 
-        assertThat(kinds(voice.hearAndAnswerPing()))
-                .isSubsetOf("Ping", "GetPeers", "PeersResponse");
+        assertThat(kinds(voice.hearAndAnswerPing())).isSubsetOf("Ping", "GetPeers", "PeersResponse");
         voice.say("\"GetBlockHeight\"");
         assertThat(kinds(voice.hearAll()))
                 .contains("BlockHeightResponse")
@@ -91,8 +82,7 @@ class ReferenceConnectionsTest {
         ReferenceVoice voice = accept();
         voice.hearHandshake();
 
-        for (String line :
-                Transcript.named("bft_round_committed_by_one_vote_of_a_stranger").ofNode()) {
+        for (String line : Transcript.named("bft_round_committed_by_one_vote_of_a_stranger").ofNode()) {
             voice.say(line);
         }
 
@@ -120,9 +110,7 @@ class ReferenceConnectionsTest {
 
         assertThat(kinds(heard)).contains("BlocksResponse").isSubsetOf(HARMLESS.stream().toList());
         assertThat(heard)
-                .allSatisfy(line ->
-                        assertThat(line.getBytes(StandardCharsets.UTF_8))
-                                .hasSizeBetween(1, SHORT_LINE));
+                .allSatisfy(line -> assertThat(line.getBytes(StandardCharsets.UTF_8)).hasSizeBetween(1, SHORT_LINE));
     }
 
     private void startNodes(int size) throws Exception {
@@ -130,11 +118,7 @@ class ReferenceConnectionsTest {
         for (TestNode node : nodes) {
             node.start();
         }
-        TestNode.connect(
-                nodes,
-                List.of(
-                        "{address: \"127.0.0.1:%d\", name: old}"
-                                .formatted(reference.getLocalPort())));
+        TestNode.connect(nodes, List.of("{address: \"127.0.0.1:%d\", name: old}".formatted(reference.getLocalPort())));
     }
 
     private ReferenceVoice accept() throws IOException {

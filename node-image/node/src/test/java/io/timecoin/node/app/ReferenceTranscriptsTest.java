@@ -23,15 +23,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Replays {@code vectors/transcripts.json} against a real node in place of the dialled reference node. Where the responses differ, the test
- * explains why (protocol.md, Reference nodes).
+ * Replays {@code vectors/transcripts.json} against a real node in place of the dialled reference node. Where the
+ * responses differ, the test explains why (protocol.md, Reference nodes).
  */
 class ReferenceTranscriptsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final String EVERY_QUERY = "accepted_handshake_and_every_query";
 
-    /** This node's response types for requests that a reference node ignores, or answers with its entire UTXO set regardless of size. */
+    /**
+     * This node's response types for requests that a reference node ignores, or answers with its entire UTXO set
+     * regardless of size.
+     */
     private static final Map<String, List<String>> OTHERWISE =
             Map.of(
                     "\"GetGenesisHash\"", List.of("GenesisHashResponse"),
@@ -89,13 +92,7 @@ class ReferenceTranscriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "wrong_magic",
-                "wrong_protocol_version",
-                "message_before_handshake",
-                "old_protocol_prefix"
-            })
+    @ValueSource(strings = {"wrong_magic", "wrong_protocol_version", "message_before_handshake", "old_protocol_prefix"})
     void itClosesWithoutAWordAsTheReferenceNodeDid(String name) throws Exception {
         Transcript transcript = Transcript.named(name);
         assertThat(transcript.endsByNode()).isTrue();
@@ -131,16 +128,10 @@ class ReferenceTranscriptsTest {
 
     /** Replays the transcripts in which a reference node dialled a listener that responded. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "reference_dials_listener_full",
-                "reference_dials_listener_close_after_handshake"
-            })
+    @ValueSource(strings = {"reference_dials_listener_full", "reference_dials_listener_close_after_handshake"})
     void aReferenceNodeThatDialsIsAcknowledgedAndItsPingsAreAnswered(String name) throws Exception {
         List<String> ofReference =
-                Transcript.named(name).ofNode().stream()
-                        .takeWhile(line -> !line.startsWith("{\"Pong\""))
-                        .toList();
+                Transcript.named(name).ofNode().stream().takeWhile(line -> !line.startsWith("{\"Pong\"")).toList();
         ReferenceVoice voice = dial();
 
         for (String line : ofReference) {
@@ -148,8 +139,7 @@ class ReferenceTranscriptsTest {
         }
 
         List<String> heard = voice.hearAll();
-        assertThat(heard.subList(0, 2))
-                .containsExactly("{\"Ack\":{\"message_type\":\"Handshake\"}}", "\"GetPeers\"");
+        assertThat(heard.subList(0, 2)).containsExactly("{\"Ack\":{\"message_type\":\"Handshake\"}}", "\"GetPeers\"");
         assertThat(nonces(heard, "Pong")).isEqualTo(nonces(ofReference, "Ping"));
         assertThat(heard).hasSize(2 + nonces(ofReference, "Ping").size());
     }
@@ -166,12 +156,7 @@ class ReferenceTranscriptsTest {
 
     /** An invalid line ends the handshake, but does not ban other peers at the same address. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "garbage_before_handshake_then_ban",
-                "one_garbage_line_then_handshake",
-                "empty_lines"
-            })
+    @ValueSource(strings = {"garbage_before_handshake_then_ban", "one_garbage_line_then_handshake", "empty_lines"})
     void whatIsNoMessageEndsTheHandshakeAndBansNobody(String name) throws Exception {
         ReferenceVoice garbage = dial();
         garbage.say(Transcript.named(name).ofClient().getFirst());
@@ -233,8 +218,7 @@ class ReferenceTranscriptsTest {
         return voice;
     }
 
-    private static void assertAnswered(Transcript.Exchange exchange, List<String> heard)
-            throws IOException {
+    private static void assertAnswered(Transcript.Exchange exchange, List<String> heard) throws IOException {
         List<String> kinds = new ArrayList<>();
         for (String line : heard) {
             kinds.add(ReferenceVoice.kind(line));
@@ -283,15 +267,10 @@ class ReferenceTranscriptsTest {
 
     /** Asserts the same fields, in the same order and with the same types. */
     private static void assertForm(JsonNode theirs, JsonNode ours) {
-        assertThat(ours.getNodeType())
-                .as("%s for %s", ours, theirs)
-                .isEqualTo(theirs.getNodeType());
+        assertThat(ours.getNodeType()).as("%s for %s", ours, theirs).isEqualTo(theirs.getNodeType());
         if (theirs.isObject()) {
-            assertThat(ours.fieldNames())
-                    .toIterable()
-                    .containsExactlyElementsOf(theirs::fieldNames);
-            theirs.fieldNames()
-                    .forEachRemaining(name -> assertForm(theirs.get(name), ours.get(name)));
+            assertThat(ours.fieldNames()).toIterable().containsExactlyElementsOf(theirs::fieldNames);
+            theirs.fieldNames().forEachRemaining(name -> assertForm(theirs.get(name), ours.get(name)));
         } else if (theirs.isArray() && !theirs.isEmpty()) {
             IntStream.range(0, ours.size()).forEach(i -> assertForm(theirs.get(0), ours.get(i)));
         }
@@ -301,11 +280,7 @@ class ReferenceTranscriptsTest {
         List<Long> nonces = new ArrayList<>();
         for (String line : lines) {
             if (ReferenceVoice.kind(line).equals(kind)) {
-                nonces.add(
-                        JSON.readTree(line)
-                                .at("/" + kind + "/nonce")
-                                .bigIntegerValue()
-                                .longValue());
+                nonces.add(JSON.readTree(line).at("/" + kind + "/nonce").bigIntegerValue().longValue());
             }
         }
         return nonces;

@@ -93,14 +93,15 @@ final class ReferenceVoice implements AutoCloseable {
         }
     }
 
-    /** Reads a dialling node's first line, which is the reference handshake plus one field (protocol.md, Reference nodes). */
+    /**
+     * Reads a dialling node's first line, which is the reference handshake plus one field (protocol.md, Reference
+     * nodes).
+     */
     String hearHandshake() throws IOException {
         String line = hear().orElseThrow();
         JsonNode handshake = JSON.readTree(line).path("Handshake");
         assertThat(line).startsWith(HANDSHAKE.substring(0, HANDSHAKE.indexOf("mainnet")));
-        assertThat(handshake.fieldNames())
-                .toIterable()
-                .containsExactly("magic", "protocol_version", "network", "node");
+        assertThat(handshake.fieldNames()).toIterable().containsExactly("magic", "protocol_version", "network", "node");
         return line;
     }
 

@@ -31,12 +31,7 @@ class ReleasedSettingsTest {
         meters.stream()
                 .filter(line -> line.startsWith("| `time_node_"))
                 .map(line -> line.split("\\|", -1))
-                .forEach(cells ->
-                        today.add(
-                                "meter"
-                                        + cells[1].replace("`", "")
-                                        + "is a"
-                                        + cells[2].stripTrailing()));
+                .forEach(cells -> today.add("meter" + cells[1].replace("`", "") + "is a" + cells[2].stripTrailing()));
         if (Boolean.getBoolean("released.update")) {
             Files.write(RELEASED, today);
         }
@@ -54,10 +49,7 @@ class ReleasedSettingsTest {
         today.add(name);
         spec.optionsMap().keySet().forEach(flag -> today.add(name + " " + flag));
         spec.positionalParameters().forEach(place -> today.add(name + " " + place.index()));
-        spec.usageMessage()
-                .exitCodeList()
-                .keySet()
-                .forEach(code -> today.add(name + " may end with " + code));
+        spec.usageMessage().exitCodeList().keySet().forEach(code -> today.add(name + " may end with " + code));
         command.getSubcommands().values().forEach(this::addCommands);
     }
 }

@@ -20,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The same {@code node.yaml} as saved by different editors, shells and web pages yields the same settings or a clear error. */
+/**
+ * The same {@code node.yaml} as saved by different editors, shells and web pages yields the same settings or a clear
+ * error.
+ */
 class SavedSettingsTest {
     private static final String SETTINGS =
             """
@@ -74,9 +77,7 @@ class SavedSettingsTest {
                 way("within a fence", text -> "```yaml\n" + text + "```\n"),
                 way("as a document", text -> "%YAML 1.1\n---\n" + text + "...\n"),
                 way("with quotes", text -> text.replaceAll(": ([^\"\n]+)", ": '$1'")),
-                way(
-                        "in capitals",
-                        text -> text.replace("Testnet", "TESTNET").replace(": off", ": OFF")),
+                way("in capitals", text -> text.replace("Testnet", "TESTNET").replace(": off", ": OFF")),
                 way("in small letters", text -> text.replace("Testnet", "testnet")),
                 way(
                         "as JSON with tabs",
@@ -116,8 +117,7 @@ class SavedSettingsTest {
 
     @Test
     void withAKeyInOtherLettersTheRightOneIsNamed() {
-        assertThatThrownBy(
-                        () -> read(SETTINGS.replace("dataDir", "datadir"), StandardCharsets.UTF_8))
+        assertThatThrownBy(() -> read(SETTINGS.replace("dataDir", "datadir"), StandardCharsets.UTF_8))
                 .hasMessageContaining("datadir: unknown key; do you mean dataDir?");
     }
 }

@@ -27,9 +27,7 @@ class SettingsPageTest {
                         .map(SettingsPageTest::row)
                         .collect(
                                 Collectors.joining(
-                                        "",
-                                        "\n| setting | variable | default | meaning |\n|---|---|---|---|\n",
-                                        ""));
+                                        "", "\n| setting | variable | default | meaning |\n|---|---|---|---|\n", ""));
         String page = Files.readString(PAGE);
         String head = page.substring(0, page.indexOf(BEGIN) + BEGIN.length());
 

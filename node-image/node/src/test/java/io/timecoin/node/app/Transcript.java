@@ -20,8 +20,7 @@ record Transcript(List<JsonNode> events) {
     static Transcript named(String name) {
         return Vectors.list("transcripts.json", "transcripts")
                 .filter(transcript -> transcript.required("name").textValue().equals(name))
-                .map(transcript ->
-                        new Transcript(transcript.required("events").valueStream().toList()))
+                .map(transcript -> new Transcript(transcript.required("events").valueStream().toList()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -38,9 +37,7 @@ record Transcript(List<JsonNode> events) {
 
     /** Whether the node closed the connection. */
     boolean endsByNode() {
-        return events.stream()
-                .anyMatch(event ->
-                        event.path("event").asText().startsWith("connection closed by node"));
+        return events.stream().anyMatch(event -> event.path("event").asText().startsWith("connection closed by node"));
     }
 
     /** The client's requests with the node's responses, in order. */

@@ -48,13 +48,12 @@ class BlockRulesFuzzTest {
 
     private static final ChainState TIP = ChainState.genesis(GENESIS);
     private static final BlockRules RULES =
-            new BlockRules(
-                    GENESIS,
-                    new TransactionRules(GENESIS.type(), GENESIS.hash(), (_, _, _) -> false));
+            new BlockRules(GENESIS, new TransactionRules(GENESIS.type(), GENESIS.hash(), (_, _, _) -> false));
     private static final Block RIGHT = BlockBuilder.next(GENESIS, TIP, GENESIS.memberSet());
 
     /**
-     * With an empty mempool, the only valid next block is the one of the current or next rule set. No other block makes the rules throw.
+     * With an empty mempool, the only valid next block is the one of the current or next rule set. No other block makes
+     * the rules throw.
      */
     @FuzzTest(maxDuration = "30m")
     void aChangedBlockIsInvalidForAReason(FuzzedDataProvider data) {
@@ -77,8 +76,7 @@ class BlockRulesFuzzTest {
 
     @Test
     void theUnchangedBlockIsValid() {
-        assertThat(check(Bincode.decodeBlock(Bincode.encode(RIGHT))))
-                .isInstanceOf(BlockVerdict.Valid.class);
+        assertThat(check(Bincode.decodeBlock(Bincode.encode(RIGHT)))).isInstanceOf(BlockVerdict.Valid.class);
     }
 
     private static Block underNextRules() {
@@ -96,11 +94,6 @@ class BlockRulesFuzzTest {
     }
 
     private static BlockVerdict check(Block block) {
-        return RULES.check(
-                TIP,
-                Membership.genesis(GENESIS.memberSet()),
-                block,
-                _ -> Optional.empty(),
-                _ -> false);
+        return RULES.check(TIP, Membership.genesis(GENESIS.memberSet()), block, _ -> Optional.empty(), _ -> false);
     }
 }

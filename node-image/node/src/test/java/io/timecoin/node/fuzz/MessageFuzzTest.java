@@ -20,8 +20,7 @@ class MessageFuzzTest {
         switch (CODEC.parse(line)) {
             case Parsed.Ok(Message message) -> {
                 for (Encoding encoding : Encoding.values()) {
-                    assertThat(CODEC.parse(CODEC.encode(message, encoding)))
-                            .isEqualTo(new Parsed.Ok(message));
+                    assertThat(CODEC.parse(CODEC.encode(message, encoding))).isEqualTo(new Parsed.Ok(message));
                 }
             }
             case Parsed.Refused refused -> assertThat(refused.detail()).isNotBlank();

@@ -33,14 +33,12 @@ class StoredFuzzTest {
     @FuzzTest(maxDuration = "30m")
     void anyImageIsAConsensusRecordOrIsRefused(byte[] bytes) {
         switch (ConsensusRecord.fromBytes(Bytes.of(bytes))) {
-            case ReadResult.Restored(ConsensusRecord record) ->
-                    assertThat(record.toBytes()).isEqualTo(Bytes.of(bytes));
+            case ReadResult.Restored(ConsensusRecord record) -> assertThat(record.toBytes()).isEqualTo(Bytes.of(bytes));
             case ReadResult.Corrupt(String sentence) -> assertThat(sentence).isNotBlank();
         }
     }
 
-    private static <T> void check(
-            Bytes image, Function<Bytes, T> decoder, Function<T, Bytes> encoder) {
+    private static <T> void check(Bytes image, Function<Bytes, T> decoder, Function<T, Bytes> encoder) {
         T value;
         try {
             value = decoder.apply(image);

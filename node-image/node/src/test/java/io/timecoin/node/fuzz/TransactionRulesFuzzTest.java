@@ -33,8 +33,7 @@ class TransactionRulesFuzzTest {
     private static final Ed25519 ED25519 = new Ed25519();
     private static final Signer OWNER = ED25519.signer(Bytes.of(new byte[32]));
     private static final OutPoint COIN = new OutPoint(Hash.ZERO, 0);
-    private static final TransactionRules RULES =
-            new TransactionRules(NetworkType.TESTNET, Hash.ZERO, ED25519);
+    private static final TransactionRules RULES = new TransactionRules(NetworkType.TESTNET, Hash.ZERO, ED25519);
     private static final Transaction RIGHT =
             SpendProof.sign(
                     Hash.ZERO,

@@ -45,18 +45,14 @@ class LogConfiguratorTest {
         LOG.debug("not for people");
 
         assertThat(written.toString(StandardCharsets.UTF_8))
-                .matches(
-                        "\\d{4}-\\d\\d-\\d\\dT[0-9:.]{12}Z INFO  chain block committed height=5\n");
+                .matches("\\d{4}-\\d\\d-\\d\\dT[0-9:.]{12}Z INFO  chain block committed height=5\n");
     }
 
     @Test
     void jsonLinesCarryTheFields() throws Exception {
         LogConfigurator.use(LogFormat.JSON);
 
-        LOG.atWarn()
-                .addKeyValue("peer", "gold-ü\n")
-                .setCause(new IllegalStateException("why"))
-                .log("connection lost");
+        LOG.atWarn().addKeyValue("peer", "gold-ü\n").setCause(new IllegalStateException("why")).log("connection lost");
 
         String line = written.toString(StandardCharsets.UTF_8);
         JsonNode json = new ObjectMapper().readTree(line);
@@ -84,10 +80,8 @@ class LogConfiguratorTest {
         String line = written.toString(StandardCharsets.UTF_8);
         ObjectNode json = (ObjectNode) new ObjectMapper().readTree(line);
         assertThat(line).endsWith("\n").hasLineCount(1);
-        assertThat(json.remove("@timestamp").textValue())
-                .matches("\\d{4}-\\d\\d-\\d\\dT[0-9:.]{12}Z");
-        assertThat(json.remove("error.stack_trace").textValue())
-                .contains("ecsLinesHaveFlatTypedFields");
+        assertThat(json.remove("@timestamp").textValue()).matches("\\d{4}-\\d\\d-\\d\\dT[0-9:.]{12}Z");
+        assertThat(json.remove("error.stack_trace").textValue()).contains("ecsLinesHaveFlatTypedFields");
         assertThat(json)
                 .isEqualTo(
                         new ObjectMapper()

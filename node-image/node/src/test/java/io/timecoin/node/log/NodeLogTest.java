@@ -91,12 +91,9 @@ class NodeLogTest {
 
     @Test
     void peersAreWrittenToo() {
-        log.write(
-                new NodeReport.Peers(
-                        new PeerReport.AddressBanned("192.0.2.7", Duration.ofMinutes(5))));
+        log.write(new NodeReport.Peers(new PeerReport.AddressBanned("192.0.2.7", Duration.ofMinutes(5))));
 
-        assertThat(peers.lines())
-                .containsExactly("WARN  peers address banned host=192.0.2.7 seconds=300");
+        assertThat(peers.lines()).containsExactly("WARN  peers address banned host=192.0.2.7 seconds=300");
     }
 
     private static NodeReport committed(boolean missed) {

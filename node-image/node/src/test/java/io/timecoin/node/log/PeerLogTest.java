@@ -34,9 +34,7 @@ class PeerLogTest {
 
     @Test
     void completedHandshakeSaysWithWhom() {
-        peers.write(
-                new PeerReport.HandshakeCompleted(
-                        CONNECTION, peer("gold-1"), Duration.ofNanos(4_567_890)));
+        peers.write(new PeerReport.HandshakeCompleted(CONNECTION, peer("gold-1"), Duration.ofNanos(4_567_890)));
 
         assertThat(log.lines())
                 .containsExactly(
@@ -50,10 +48,7 @@ class PeerLogTest {
     void lostConnectionSaysWhy() {
         peers.write(
                 new PeerReport.PeerLost(
-                        CONNECTION,
-                        peer("gold-1"),
-                        CloseReason.PING_TIMEOUT,
-                        "3 pings without answer"));
+                        CONNECTION, peer("gold-1"), CloseReason.PING_TIMEOUT, "3 pings without answer"));
 
         assertThat(log.lines())
                 .singleElement()
@@ -82,10 +77,7 @@ class PeerLogTest {
     void textOfPeerIsCut() {
         peers.write(refused("x".repeat(100_000)));
 
-        assertThat(log.lines())
-                .singleElement()
-                .asString()
-                .endsWith("detail=" + "x".repeat(LogLine.MAX_TEXT) + "…");
+        assertThat(log.lines()).singleElement().asString().endsWith("detail=" + "x".repeat(LogLine.MAX_TEXT) + "…");
     }
 
     @Test
@@ -100,11 +92,7 @@ class PeerLogTest {
 
         now = now.plus(LogRateLimiter.WINDOW);
         peers.write(refused("garbage"));
-        assertThat(log.lines())
-                .hasSize(LogRateLimiter.LINES + 2)
-                .last()
-                .asString()
-                .endsWith("withheld=90");
+        assertThat(log.lines()).hasSize(LogRateLimiter.LINES + 2).last().asString().endsWith("withheld=90");
     }
 
     @Test
@@ -119,7 +107,6 @@ class PeerLogTest {
     }
 
     private static PeerInfo peer(String name) {
-        return new PeerInfo(
-                Optional.of(KEY), name, ADDRESS, Direction.OUTBOUND, true, "1.0.1", List.of());
+        return new PeerInfo(Optional.of(KEY), name, ADDRESS, Direction.OUTBOUND, true, "1.0.1", List.of());
     }
 }

@@ -37,8 +37,7 @@ class QueuedOutputTest {
             output.write(bytes("first\n"));
             stalled.join();
             for (int i = 0; i < 10; i++) {
-                output.write(
-                        bytes(i + " ".repeat(QueuedOutput.MAX_QUEUED_BYTES / kept - 100) + "\n"));
+                output.write(bytes(i + " ".repeat(QueuedOutput.MAX_QUEUED_BYTES / kept - 100) + "\n"));
             }
             output.write(bytes("the last error\n"));
 

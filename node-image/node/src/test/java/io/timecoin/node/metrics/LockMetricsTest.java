@@ -15,8 +15,7 @@ class LockMetricsTest {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         AtomicLong reads = new AtomicLong();
         AtomicLong nanos = new AtomicLong();
-        LockMetrics.register(
-                registry, () -> new LockedPayments(reads.incrementAndGet(), 500), nanos::get);
+        LockMetrics.register(registry, () -> new LockedPayments(reads.incrementAndGet(), 500), nanos::get);
         assertThat(registry.scrape())
                 .contains("time_node_locked_payments 1.0", "time_node_locked_payments_bytes 500.0");
 

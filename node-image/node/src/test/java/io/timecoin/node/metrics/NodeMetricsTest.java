@@ -20,10 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NodeMetricsTest {
-    private final PrometheusMeterRegistry registry =
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final NodeMetrics metrics =
-            new NodeMetrics(registry, () -> Instant.ofEpochSecond(1_700_000_000), 7_200);
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final NodeMetrics metrics = new NodeMetrics(registry, () -> Instant.ofEpochSecond(1_700_000_000), 7_200);
 
     @Test
     void committedBlockMovesHeightAndTimeAndIsMeasuredFromItsSlot() {
@@ -77,9 +75,7 @@ class NodeMetricsTest {
         metrics.count(new NodeReport.RoundStarted(5, 1, "gold-1"));
         metrics.count(new NodeReport.MessageRefused(new ConnectionId(1), "why"));
         metrics.count(new NodeReport.Halted("why"));
-        metrics.count(
-                new NodeReport.Peers(
-                        new PeerReport.AddressBanned("192.0.2.7", Duration.ofMinutes(5))));
+        metrics.count(new NodeReport.Peers(new PeerReport.AddressBanned("192.0.2.7", Duration.ofMinutes(5))));
 
         assertMeter("time_node_rounds_extra_total 1.0");
         assertMeter("time_node_messages_refused_total 1.0");
@@ -99,8 +95,7 @@ class NodeMetricsTest {
 
     @Test
     void timeoutsAreCountedByWhatWasAwaited() {
-        metrics.count(
-                new NodeReport.TimedOut(new ConsensusTimeout(5, 0, ConsensusTimeout.Kind.PROPOSE)));
+        metrics.count(new NodeReport.TimedOut(new ConsensusTimeout(5, 0, ConsensusTimeout.Kind.PROPOSE)));
 
         assertMeter("time_node_timeouts_total{awaited=\"propose\"} 1.0");
         assertMeter("time_node_timeouts_total{awaited=\"precommit\"} 0.0");
@@ -167,8 +162,7 @@ class NodeMetricsTest {
     }
 
     private static NodeReport committed(long height, boolean missed) {
-        return new NodeReport.BlockCommitted(
-                height, Hash.ZERO, 0, 3, Duration.ofMillis(12), missed);
+        return new NodeReport.BlockCommitted(height, Hash.ZERO, 0, 3, Duration.ofMillis(12), missed);
     }
 
     private void assertMeter(String line) {

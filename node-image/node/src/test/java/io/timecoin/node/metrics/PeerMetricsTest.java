@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 class PeerMetricsTest {
     private static final PeerAddress ADDRESS = new PeerAddress("127.0.0.1", 24_100);
 
-    private final PrometheusMeterRegistry registry =
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final PeerMetrics peers = new PeerMetrics(registry);
 
     @Test
@@ -34,9 +33,7 @@ class PeerMetricsTest {
         assertMeter("time_node_peers{direction=\"outbound\"} 1.0");
         assertMeter("time_node_duplicates_total 1.0");
 
-        peers.count(
-                new PeerReport.PeerLost(
-                        id(1), peer(Direction.INBOUND), CloseReason.PING_TIMEOUT, ""));
+        peers.count(new PeerReport.PeerLost(id(1), peer(Direction.INBOUND), CloseReason.PING_TIMEOUT, ""));
         assertMeter("time_node_peers{direction=\"inbound\"} 0.0");
         assertMeter("time_node_connections_lost_total{reason=\"ping_timeout\"} 1.0");
     }
@@ -47,9 +44,7 @@ class PeerMetricsTest {
         assertMeter(
                 "time_node_peer_connected{direction=\"inbound\",encrypted=\"true\",peer=\"gold-1\",version=\"reference\"} 1.0");
 
-        peers.count(
-                new PeerReport.PeerLost(
-                        id(1), peer(Direction.INBOUND), CloseReason.PING_TIMEOUT, ""));
+        peers.count(new PeerReport.PeerLost(id(1), peer(Direction.INBOUND), CloseReason.PING_TIMEOUT, ""));
         assertThat(registry.scrape()).doesNotContain("time_node_peer_connected");
     }
 
@@ -57,9 +52,7 @@ class PeerMetricsTest {
     void handshakesAreCountedByOutcome() {
         peers.count(new PeerReport.HandshakeBegun(id(1), Direction.INBOUND, ADDRESS));
         completed(1, Direction.INBOUND);
-        peers.count(
-                new PeerReport.HandshakeFailed(
-                        id(2), Direction.INBOUND, ADDRESS, CloseReason.WRONG_NETWORK, ""));
+        peers.count(new PeerReport.HandshakeFailed(id(2), Direction.INBOUND, ADDRESS, CloseReason.WRONG_NETWORK, ""));
         peers.count(new PeerReport.ConnectionRefused(id(3), ADDRESS, CloseReason.NO_SLOT, ""));
 
         assertMeter("time_node_handshakes_begun_total{direction=\"inbound\"} 1.0");
@@ -83,9 +76,7 @@ class PeerMetricsTest {
     }
 
     private void completed(long connection, Direction direction) {
-        peers.count(
-                new PeerReport.HandshakeCompleted(
-                        id(connection), peer(direction), Duration.ofMillis(7)));
+        peers.count(new PeerReport.HandshakeCompleted(id(connection), peer(direction), Duration.ofMillis(7)));
     }
 
     private void assertMeter(String line) {
@@ -97,7 +88,6 @@ class PeerMetricsTest {
     }
 
     private static PeerInfo peer(Direction direction) {
-        return new PeerInfo(
-                Optional.empty(), "gold-1", ADDRESS, direction, true, "1.0.1", List.of());
+        return new PeerInfo(Optional.empty(), "gold-1", ADDRESS, direction, true, "1.0.1", List.of());
     }
 }

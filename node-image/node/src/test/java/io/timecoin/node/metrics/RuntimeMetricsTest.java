@@ -9,8 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RuntimeMetricsTest {
-    private final PrometheusMeterRegistry registry =
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
     @Test
     void machineryIsMeasured() {
@@ -44,12 +43,10 @@ class RuntimeMetricsTest {
         new RuntimeMetrics(registry).watchInbox(() -> 0, () -> Duration.ZERO);
         var peers = new PeerMetrics(registry);
 
-        List<String> types =
-                registry.scrape().lines().filter(line -> line.startsWith("# TYPE ")).toList();
+        List<String> types = registry.scrape().lines().filter(line -> line.startsWith("# TYPE ")).toList();
 
         assertThat(peers).isNotNull();
         assertThat(types).hasSizeGreaterThan(10).allMatch(line -> line.contains(" time_node_"));
-        assertThat(registry.getMeters())
-                .allSatisfy(meter -> assertThat(meter.getId().getDescription()).isNotBlank());
+        assertThat(registry.getMeters()).allSatisfy(meter -> assertThat(meter.getId().getDescription()).isNotBlank());
     }
 }

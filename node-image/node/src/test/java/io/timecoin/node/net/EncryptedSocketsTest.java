@@ -66,11 +66,7 @@ class EncryptedSocketsTest {
     @Test
     void fourNodesHaveSixEncryptedConnections() throws Exception {
         List<TableNode> nodes =
-                connected(
-                        Encryption.PREFERRED,
-                        Encryption.REQUIRED,
-                        Encryption.PREFERRED,
-                        Encryption.REQUIRED);
+                connected(Encryption.PREFERRED, Encryption.REQUIRED, Encryption.PREFERRED, Encryption.REQUIRED);
 
         for (TableNode node : nodes) {
             node.await(isComplete(3));
@@ -96,9 +92,7 @@ class EncryptedSocketsTest {
 
     @Test
     void aNetworkInTheMiddleOfItsUpgradeToEncryptionKeepsAllConnections() throws Exception {
-        List<TableNode> nodes =
-                connected(
-                        Encryption.OFF, Encryption.PREFERRED, Encryption.OFF, Encryption.PREFERRED);
+        List<TableNode> nodes = connected(Encryption.OFF, Encryption.PREFERRED, Encryption.OFF, Encryption.PREFERRED);
 
         int encrypted = 0;
         for (TableNode node : nodes) {
@@ -106,8 +100,7 @@ class EncryptedSocketsTest {
             PeersSnapshot snapshot = node.snapshot();
             assertThat(snapshot.counters().failed()).isZero();
             assertThat(snapshot.counters().refused()).isZero();
-            encrypted +=
-                    (int) snapshot.peers().stream().filter(peer -> peer.peer().encrypted()).count();
+            encrypted += (int) snapshot.peers().stream().filter(peer -> peer.peer().encrypted()).count();
         }
         assertThat(encrypted).as("ends of the one pair of which both can").isEqualTo(2);
     }
@@ -120,8 +113,7 @@ class EncryptedSocketsTest {
 
             assertThat(reference.getInputStream().read()).isEqualTo(-1);
         }
-        assertThat(node.snapshot().counters().closed())
-                .containsOnlyKeys(CloseReason.ENCRYPTION_REQUIRED);
+        assertThat(node.snapshot().counters().closed()).containsOnlyKeys(CloseReason.ENCRYPTION_REQUIRED);
         assertThat(node.snapshot().counters().refused()).isEqualTo(1);
     }
 
@@ -149,8 +141,7 @@ class EncryptedSocketsTest {
 
         dialer.configure(List.of(through(between.address(), acceptor)));
 
-        dialer.await(
-                snapshot -> snapshot.counters().closed().containsKey(CloseReason.BAD_SIGNATURE));
+        dialer.await(snapshot -> snapshot.counters().closed().containsKey(CloseReason.BAD_SIGNATURE));
         assertThat(between.relayed()).as("it did read the handshake").contains("Handshake", "Ack");
         assertThat(dialer.snapshot().peers()).isEmpty();
         assertThat(acceptor.snapshot().peers()).isEmpty();
@@ -161,29 +152,25 @@ class EncryptedSocketsTest {
         TableNode node = node(1, Encryption.PREFERRED);
         try (Socket peer = dial(node)) {
             peer.getOutputStream().write(offer());
-            BufferedReader reader =
-                    new BufferedReader(new InputStreamReader(peer.getInputStream(), UTF_8));
+            BufferedReader reader = new BufferedReader(new InputStreamReader(peer.getInputStream(), UTF_8));
             assertThat(reader.readLine()).isEqualTo("{\"Ack\":{\"message_type\":\"Encrypt\"}}");
 
             peer.getOutputStream().write(REFERENCE_HANDSHAKE.getBytes(UTF_8));
 
             drain(peer);
         }
-        node.await(
-                snapshot -> snapshot.counters().closed().containsKey(CloseReason.CONNECTION_LOST));
+        node.await(snapshot -> snapshot.counters().closed().containsKey(CloseReason.CONNECTION_LOST));
     }
 
     @Test
     void whatIsSlippedInBeforeTheEncryptionIsNotTakenForEncrypted() throws Exception {
         TableNode node = node(1, Encryption.PREFERRED);
         try (Socket peer = dial(node)) {
-            peer.getOutputStream()
-                    .write(Bytes.of(offer()).concat(Bytes.utf8("\"GetPeers\"")).toArray());
+            peer.getOutputStream().write(Bytes.of(offer()).concat(Bytes.utf8("\"GetPeers\"")).toArray());
 
             drain(peer);
         }
-        node.await(
-                snapshot -> snapshot.counters().closed().containsKey(CloseReason.CONNECTION_LOST));
+        node.await(snapshot -> snapshot.counters().closed().containsKey(CloseReason.CONNECTION_LOST));
         assertThat(node.snapshot().peers()).isEmpty();
     }
 
@@ -210,8 +197,7 @@ class EncryptedSocketsTest {
             assertThat(pair.acceptor().heard().nextMessage()).isEqualTo(READY);
         }
 
-        assertThat((pair.dialer().allocatedBytes() - before) / messages)
-                .isLessThan(TLS_RECORD_BYTES);
+        assertThat((pair.dialer().allocatedBytes() - before) / messages).isLessThan(TLS_RECORD_BYTES);
     }
 
     private record EncryptedPair(Endpoint dialer, Endpoint acceptor) {}
@@ -253,8 +239,7 @@ class EncryptedSocketsTest {
         // A message received after handshakeDone proves that the call has taken effect.
         assertThat(ofOne.nextMessage()).isEqualTo(READY);
         assertThat(ofOther.nextMessage()).isEqualTo(READY);
-        return new EncryptedPair(
-                new Endpoint(one, out.id(), ofOne), new Endpoint(other, in.id(), ofOther));
+        return new EncryptedPair(new Endpoint(one, out.id(), ofOne), new Endpoint(other, in.id(), ofOther));
     }
 
     private byte[] offer() {
@@ -313,8 +298,7 @@ class EncryptedSocketsTest {
     private PeerNetwork network(PeerNetworkListener listener) {
         PeerNetwork network =
                 new PeerNetwork(
-                        NetworkSettings.defaults(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                        NetworkSettings.defaults(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                         new MessageCodec(),
                         listener);
         open.add(network::shutdown);
@@ -345,7 +329,6 @@ class EncryptedSocketsTest {
 
     private static Predicate<PeersSnapshot> isComplete(int peers) {
         return snapshot ->
-                snapshot.peers().size() == peers
-                        && snapshot.peers().stream().allMatch(peer -> peer.pongs() > 0);
+                snapshot.peers().size() == peers && snapshot.peers().stream().allMatch(peer -> peer.pongs() > 0);
     }
 }

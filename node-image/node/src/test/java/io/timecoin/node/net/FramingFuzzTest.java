@@ -65,10 +65,7 @@ class FramingFuzzTest {
         List<Bytes> messages = new ArrayList<>();
         int length = 0;
         while (length >= 0) {
-            boolean marked =
-                    afterHandshake
-                            && stream.hasRemaining()
-                            && stream.get(stream.position()) == Framing.MARK;
+            boolean marked = afterHandshake && stream.hasRemaining() && stream.get(stream.position()) == Framing.MARK;
             length = marked ? markedLength(stream) : lineLength(stream);
             if (length >= 0) {
                 byte[] message = new byte[length];

@@ -190,8 +190,7 @@ class HostileIdentitiesTest {
     }
 
     private LocalNode local(String name, String network, Hash genesis) {
-        return new LocalNode(
-                signer(name), "raw", "1.0.0", network, genesis, 1, List.of(), Optional.empty());
+        return new LocalNode(signer(name), "raw", "1.0.0", network, genesis, 1, List.of(), Optional.empty());
     }
 
     private Signer signer(String name) {

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Misbehaving raw peers on real sockets. A peer that poses as a reference node completes its handshake with one line. */
+/**
+ * Misbehaving raw peers on real sockets. A peer that poses as a reference node completes its handshake with one line.
+ */
 class HostileSocketsTest {
     private static final String HANDSHAKE =
             "{\"Handshake\":{\"magic\":[84,73,77,69],\"protocol_version\":1,\"network\":\"mainnet\"}}\n";
@@ -110,8 +112,7 @@ class HostileSocketsTest {
             drain(silent);
         }
 
-        impatient.await(
-                snapshot -> snapshot.counters().closed().containsKey(CloseReason.CONNECTION_LOST));
+        impatient.await(snapshot -> snapshot.counters().closed().containsKey(CloseReason.CONNECTION_LOST));
     }
 
     @ParameterizedTest

@@ -21,8 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class ManInTheMiddle implements PeerNetworkListener, AutoCloseable {
     private final PeerNetwork network =
             new PeerNetwork(
-                    NetworkSettings.defaults(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                    NetworkSettings.defaults(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                     new MessageCodec(),
                     this);
     private final PeerAddress target;
@@ -47,8 +46,7 @@ final class ManInTheMiddle implements PeerNetworkListener, AutoCloseable {
     }
 
     @Override
-    public void connectionOpened(
-            ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce) {
+    public void connectionOpened(ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce) {
         switch (direction) {
             case INBOUND -> {
                 victim = Optional.of(connection);

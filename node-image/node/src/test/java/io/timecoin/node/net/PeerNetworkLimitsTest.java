@@ -66,8 +66,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
                 impatient.send(opened.id(), large);
             }
 
-            assertThat(heard.next(Closed.class).reason())
-                    .startsWith("the peer has not read for PT0.1S");
+            assertThat(heard.next(Closed.class).reason()).startsWith("the peer has not read for PT0.1S");
             assertThat(peer.isConnected()).isTrue();
         }
     }
@@ -104,8 +103,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
             assertThat(heard.next(Closed.class).id()).isEqualTo(first);
             assertThat(narrow.stats().dropped(DropReason.QUEUE_FULL)).isEqualTo(1);
             narrow.send(second, new Ping(1, 2));
-            BufferedReader reader =
-                    new BufferedReader(new InputStreamReader(other.getInputStream(), UTF_8));
+            BufferedReader reader = new BufferedReader(new InputStreamReader(other.getInputStream(), UTF_8));
             assertThat(reader.readLine()).startsWith("{\"PeersResponse\"");
             assertThat(reader.readLine()).isEqualTo(PING);
         }
@@ -154,8 +152,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
     }
 
     @Test
-    void moreSmallPaymentsOfAPeerMayWaitThanOtherMessagesUnlessManyPeersSendThem()
-            throws Exception {
+    void moreSmallPaymentsOfAPeerMayWaitThanOtherMessagesUnlessManyPeersSendThem() throws Exception {
         Message payment = new TransactionBroadcast(new Transaction(1, List.of(), List.of(), 0, 0));
         String flood = (new String(new MessageCodec().encode(payment), UTF_8) + "\n").repeat(200);
         int lightPeers = OpenConnections.SMALL_PAYMENT_PERMITS / PeerNetwork.MAX_UNHANDLED_PAYMENTS;
@@ -167,10 +164,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
                 peers.add(dial());
                 heard.next(Opened.class);
                 write(peers.getLast(), flood);
-                int waiting =
-                        peer < lightPeers
-                                ? PeerNetwork.MAX_UNHANDLED_PAYMENTS
-                                : PeerNetwork.MAX_UNHANDLED;
+                int waiting = peer < lightPeers ? PeerNetwork.MAX_UNHANDLED_PAYMENTS : PeerNetwork.MAX_UNHANDLED;
                 for (int i = 0; i < waiting; i++) {
                     assertThat(heard.nextMessage()).isEqualTo(payment);
                 }
@@ -261,8 +255,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
         }
     }
 
-    private static NetworkSettings settings(
-            long maxQueuedBytes, Duration writeDeadline, int maxInboundPerAddress) {
+    private static NetworkSettings settings(long maxQueuedBytes, Duration writeDeadline, int maxInboundPerAddress) {
         NetworkSettings defaults = settings();
         return new NetworkSettings(
                 defaults.listen(),
@@ -277,8 +270,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
                 defaults.maxQueuedMessages());
     }
 
-    private static long writeUntilItBlocks(SocketChannel peer, ByteBuffer lines)
-            throws IOException {
+    private static long writeUntilItBlocks(SocketChannel peer, ByteBuffer lines) throws IOException {
         long sent = 0;
         while (true) {
             int written = peer.write(lines);

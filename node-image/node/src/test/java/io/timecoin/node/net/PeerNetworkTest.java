@@ -89,8 +89,7 @@ class PeerNetworkTest extends ListeningNetwork {
         }
 
         Opened opened = heard.next(Opened.class);
-        assertThat(heard.next(Closed.class))
-                .isEqualTo(new Closed(opened.id(), "closed by the peer"));
+        assertThat(heard.next(Closed.class)).isEqualTo(new Closed(opened.id(), "closed by the peer"));
     }
 
     @Test
@@ -110,8 +109,7 @@ class PeerNetworkTest extends ListeningNetwork {
     @Test
     void aLongLineRightAfterTheHandshakeWaitsUntilTheHandshakeIsJudged() throws Exception {
         List<String> addresses = Collections.nCopies(900, "10.0.0.1:24100");
-        String longLine =
-                new String(new MessageCodec().encode(new PeersResponse(addresses)), UTF_8);
+        String longLine = new String(new MessageCodec().encode(new PeersResponse(addresses)), UTF_8);
         try (Socket peer = dial()) {
             write(peer, PING + "\n" + longLine + "\n");
             Opened opened = heard.next(Opened.class);
@@ -151,8 +149,7 @@ class PeerNetworkTest extends ListeningNetwork {
     void aMessageForSeveralPeersReachesEachOfThem() throws Exception {
         try (Socket one = dial();
                 Socket other = dial()) {
-            List<ConnectionId> ids =
-                    List.of(heard.next(Opened.class).id(), heard.next(Opened.class).id());
+            List<ConnectionId> ids = List.of(heard.next(Opened.class).id(), heard.next(Opened.class).id());
 
             network.sendAll(ids, new Ping(1, 2));
 
@@ -186,9 +183,7 @@ class PeerNetworkTest extends ListeningNetwork {
         network.dial(self);
 
         List<Opened> both = List.of(heard.next(Opened.class), heard.next(Opened.class));
-        assertThat(both)
-                .extracting(Opened::direction)
-                .containsExactlyInAnyOrder(Direction.INBOUND, Direction.OUTBOUND);
+        assertThat(both).extracting(Opened::direction).containsExactlyInAnyOrder(Direction.INBOUND, Direction.OUTBOUND);
         assertThat(both).extracting(Opened::remote).contains(self);
     }
 
@@ -202,8 +197,7 @@ class PeerNetworkTest extends ListeningNetwork {
 
         network.dial(nobody);
 
-        assertThat(heard.next(NotDialled.class))
-                .isEqualTo(new NotDialled(nobody, "connection refused"));
+        assertThat(heard.next(NotDialled.class)).isEqualTo(new NotDialled(nobody, "connection refused"));
     }
 
     @Test

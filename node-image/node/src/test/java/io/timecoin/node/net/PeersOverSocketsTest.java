@@ -56,9 +56,7 @@ class PeersOverSocketsTest {
             assertThat(snapshot.counters().connectionsLost()).isZero();
             assertThat(snapshot.missing()).isEmpty();
         }
-        assertThat(completed())
-                .as("both ends of one or two dials in each pair")
-                .isBetween(12L, 24L);
+        assertThat(completed()).as("both ends of one or two dials in each pair").isBetween(12L, 24L);
     }
 
     @Test
@@ -104,9 +102,7 @@ class PeersOverSocketsTest {
             reference.getOutputStream().write(lines.getBytes(StandardCharsets.UTF_8));
 
             BufferedReader reader =
-                    new BufferedReader(
-                            new InputStreamReader(
-                                    reference.getInputStream(), StandardCharsets.UTF_8));
+                    new BufferedReader(new InputStreamReader(reference.getInputStream(), StandardCharsets.UTF_8));
             assertThat(reader.readLine()).isEqualTo("{\"Ack\":{\"message_type\":\"Handshake\"}}");
             assertThat(reader.readLine()).isEqualTo("\"GetPeers\"");
             assertThat(reader.readLine()).startsWith("{\"Pong\":{\"nonce\":18446744073709551615,");
@@ -146,8 +142,7 @@ class PeersOverSocketsTest {
                         startMillis,
                         List.of(Capability.CONSENSUS),
                         Optional.empty());
-        List<NodeId> members =
-                IntStream.range(0, 4).mapToObj(i -> NodeId.of(signer(i).publicKey())).toList();
+        List<NodeId> members = IntStream.range(0, 4).mapToObj(i -> NodeId.of(signer(i).publicKey())).toList();
         return new TableNode(settings, local, ed25519, members);
     }
 
@@ -164,8 +159,7 @@ class PeersOverSocketsTest {
     }
 
     private static boolean isComplete(PeersSnapshot snapshot, int peers) {
-        return snapshot.peers().size() == peers
-                && snapshot.peers().stream().allMatch(peer -> peer.pongs() > 0);
+        return snapshot.peers().size() == peers && snapshot.peers().stream().allMatch(peer -> peer.pongs() > 0);
     }
 
     /** Whether every handshake that began has finished. */

@@ -33,8 +33,7 @@ final class RawPeer implements AutoCloseable {
     /**
      * @param nonce the byte that is repeated to form the nonce
      */
-    RawPeer(PeerAddress target, LocalNode self, SignatureVerifier verifier, int nonce)
-            throws IOException {
+    RawPeer(PeerAddress target, LocalNode self, SignatureVerifier verifier, int nonce) throws IOException {
         this.nonce = Bytes.fromHex("%02x".formatted(nonce).repeat(NodeHello.NONCE_LENGTH));
         this.handshake = new DialerMessages(self, verifier);
         this.socket = new Socket(target.host(), target.port());

@@ -20,8 +20,7 @@ final class RecordingListener implements PeerNetworkListener {
 
     /** A recorded event. */
     sealed interface Heard {
-        record Opened(ConnectionId id, Direction direction, PeerAddress remote, Bytes nonce)
-                implements Heard {}
+        record Opened(ConnectionId id, Direction direction, PeerAddress remote, Bytes nonce) implements Heard {}
 
         record Encrypted(ConnectionId id, Bytes binding) implements Heard {}
 
@@ -52,8 +51,7 @@ final class RecordingListener implements PeerNetworkListener {
     }
 
     @Override
-    public void connectionOpened(
-            ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce) {
+    public void connectionOpened(ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce) {
         heard.add(new Heard.Opened(connection, direction, remote, nonce));
     }
 

@@ -8,8 +8,7 @@ import io.timecoin.node.metrics.SocketMetrics;
 import org.junit.jupiter.api.Test;
 
 class SocketStatsTest {
-    private final PrometheusMeterRegistry registry =
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
     @Test
     void metersGoOnCountingAfterAGarbageCollection() {

@@ -52,19 +52,14 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
     private final Map<PeerTimer, Future<?>> timers = new HashMap<>();
     private final PeerNetwork network =
             new PeerNetwork(
-                    NetworkSettings.defaults(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                    NetworkSettings.defaults(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                     new MessageCodec(),
                     this);
     private final LocalNode local;
     private final PeerTable table;
     private final PeerAddress address;
 
-    TableNode(
-            PeerSettings settings,
-            LocalNode local,
-            SignatureVerifier verifier,
-            List<NodeId> members)
+    TableNode(PeerSettings settings, LocalNode local, SignatureVerifier verifier, List<NodeId> members)
             throws IOException {
         this.local = local;
         this.table = new PeerTable(settings, local, verifier, members);
@@ -79,7 +74,10 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
         step(new PeerEvent.PeersConfigured(peers));
     }
 
-    /** Makes all nodes peers of each other. None dials before all know it: one that was reached earlier would discover and dial the rest. */
+    /**
+     * Makes all nodes peers of each other. None dials before all know it: one that was reached earlier would discover
+     * and dial the rest.
+     */
     static void configureMesh(List<TableNode> nodes) {
         List<ConfiguredPeer> peers = nodes.stream().map(TableNode::asPeer).toList();
         CompletableFuture<Void> allQueued = new CompletableFuture<>();
@@ -95,8 +93,7 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
     }
 
     @Override
-    public void connectionOpened(
-            ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce) {
+    public void connectionOpened(ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce) {
         step(new PeerEvent.ConnectionOpened(connection, direction, remote, nonce));
     }
 
@@ -168,8 +165,7 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
             case PeerEffect.SaveAddresses _ -> {}
             case PeerEffect.Dial dial -> network.dial(dial.address());
             case PeerEffect.Send send -> network.send(send.connection(), send.message());
-            case PeerEffect.Encrypt encrypt ->
-                    network.encrypt(encrypt.connection(), encrypt.lastInTheClear());
+            case PeerEffect.Encrypt encrypt -> network.encrypt(encrypt.connection(), encrypt.lastInTheClear());
             case PeerEffect.Close close -> network.close(close.connection());
             case PeerEffect.Arm arm -> arm(arm);
             case PeerEffect.PeerReady ready ->

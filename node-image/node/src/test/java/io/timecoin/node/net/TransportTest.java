@@ -34,8 +34,7 @@ class TransportTest {
         "127.0.0.1, 127.0.0.1, 127.0.0.1",
         "::1, ::1, 0:0:0:0:0:0:0:1"
     })
-    void clientsOfBothFamiliesComeInUnderTheirOwnAddress(String listen, String dial, String seen)
-            throws Exception {
+    void clientsOfBothFamiliesComeInUnderTheirOwnAddress(String listen, String dial, String seen) throws Exception {
         BlockingQueue<String> clients = new LinkedBlockingQueue<>();
         Channel server =
                 new ServerBootstrap()

@@ -78,8 +78,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     private final Finality finality =
             new Finality(
                     this,
-                    new TransactionRules(
-                            NetworkType.TESTNET, FakeNode.GENESIS.block().hash(), new Ed25519()),
+                    new TransactionRules(NetworkType.TESTNET, FakeNode.GENESIS.block().hash(), new Ed25519()),
                     Optional.empty(),
                     stored(),
                     Slices.DEFAULT,
@@ -115,22 +114,14 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     OutPoint deposit(Member member) {
         OutPoint deposit = new OutPoint(Hash.ZERO, 0);
         Bytes script =
-                new MembershipRecord.Join(
-                                member, Address.parse(OWNER), Signature.fromHex("22".repeat(64)))
-                        .toScript();
-        rewards =
-                List.of(Utxo.of(deposit, new TxOutput(MasternodeTier.BRONZE.collateral(), script)));
+                new MembershipRecord.Join(member, Address.parse(OWNER), Signature.fromHex("22".repeat(64))).toScript();
+        rewards = List.of(Utxo.of(deposit, new TxOutput(MasternodeTier.BRONZE.collateral(), script)));
         return deposit;
     }
 
     Genesis genesis() {
         return new Genesis(
-                "test",
-                NetworkType.TESTNET,
-                2,
-                1_764_547_200,
-                List.of(FakeNode.GOLD, FakeNode.FREE),
-                List.of());
+                "test", NetworkType.TESTNET, 2, 1_764_547_200, List.of(FakeNode.GOLD, FakeNode.FREE), List.of());
     }
 
     /** Makes reads of the outputs block until {@link #finishReading}. */
@@ -174,8 +165,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     public List<Utxo> outputsOf(Bytes script, Optional<OutPoint> after, int limit) {
         return Stream.concat(Stream.of(OWNED), rewards.stream())
                 .filter(utxo -> OutputOwner.account(utxo.scriptPubkey()).equals(script))
-                .filter(utxo ->
-                        after.filter(last -> utxo.outpoint().compareTo(last) <= 0).isEmpty())
+                .filter(utxo -> after.filter(last -> utxo.outpoint().compareTo(last) <= 0).isEmpty())
                 .sorted(Comparator.comparing(Utxo::outpoint))
                 .limit(limit)
                 .toList();
@@ -192,8 +182,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     @Override
-    public Optional<CoinCount> countCoins(
-            Bytes script, CoinCount known, Predicate<CoinCount> proceed) {
+    public Optional<CoinCount> countCoins(Bytes script, CoinCount known, Predicate<CoinCount> proceed) {
         List<Utxo> all = outputsOf(script, Optional.empty(), Integer.MAX_VALUE);
         return Optional.of(
                 CoinCount.NONE
@@ -223,9 +212,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
         scans.add(proceed.test(80));
         UtxoStateHash hash = new UtxoStateHash();
         hash.add(OWNED);
-        return Optional.of(
-                        new UtxoSetSummary(
-                                0, FakeNode.GENESIS.block().hash(), 1, OWNED.value(), hash.end()))
+        return Optional.of(new UtxoSetSummary(0, FakeNode.GENESIS.block().hash(), 1, OWNED.value(), hash.end()))
                 .filter(_ -> scans.getLast());
     }
 
@@ -235,24 +222,19 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     @Override
-    public List<TransactionLocation> history(
-            Bytes script, Optional<TransactionLocation> before, int limit) {
+    public List<TransactionLocation> history(Bytes script, Optional<TransactionLocation> before, int limit) {
         return history.reversed().stream()
                 .filter(_ -> script.equals(OWNED.scriptPubkey()))
-                .filter(entry ->
-                        entry.height()
-                                < before.map(TransactionLocation::height).orElse(Long.MAX_VALUE))
+                .filter(entry -> entry.height() < before.map(TransactionLocation::height).orElse(Long.MAX_VALUE))
                 .limit(limit)
                 .toList();
     }
 
     @Override
-    public List<TransactionLocation> historyAfter(
-            Bytes script, Optional<TransactionLocation> after, int limit) {
+    public List<TransactionLocation> historyAfter(Bytes script, Optional<TransactionLocation> after, int limit) {
         return history.stream()
                 .filter(_ -> script.equals(OWNED.scriptPubkey()))
-                .filter(entry ->
-                        entry.height() > after.map(TransactionLocation::height).orElse(-1L))
+                .filter(entry -> entry.height() > after.map(TransactionLocation::height).orElse(-1L))
                 .limit(limit)
                 .toList();
     }

@@ -50,7 +50,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The masternode gold-0, one of two. It has one peer, and its only block is the genesis of the original test network. */
+/**
+ * The masternode gold-0, one of two. It has one peer, and its only block is the genesis of the original test network.
+ */
 public final class FakeNode implements NodeQuery {
     volatile Optional<String> housekeepingFailure = Optional.empty();
 
@@ -166,9 +168,7 @@ public final class FakeNode implements NodeQuery {
                 synced
                         ? STATUS
                         : STATUS.replace("\"synced\":true", "\"synced\":false")
-                                .replace(
-                                        "true,\"reason\":\"caught up",
-                                        "false,\"reason\":\"has not caught up"));
+                                .replace("true,\"reason\":\"caught up", "false,\"reason\":\"has not caught up"));
     }
 
     @Override
@@ -178,8 +178,7 @@ public final class FakeNode implements NodeQuery {
 
     @Override
     public Registry registry() {
-        return new Registry(
-                Membership.genesis(registered()), money.finality().contents().pending());
+        return new Registry(Membership.genesis(registered()), money.finality().contents().pending());
     }
 
     @Override
@@ -204,20 +203,10 @@ public final class FakeNode implements NodeQuery {
     @Override
     public List<Evidence> evidence() {
         Signature signature = new Signature(Bytes.fromHex("22".repeat(64)));
-        Vote vote =
-                new Vote(
-                        7,
-                        0,
-                        VoteStep.PREVOTE,
-                        Optional.empty(),
-                        Hash.ZERO,
-                        FREE.publicKey(),
-                        signature);
+        Vote vote = new Vote(7, 0, VoteStep.PREVOTE, Optional.empty(), Hash.ZERO, FREE.publicKey(), signature);
         SignedBlock block = new SignedBlock(chainId(), Hash.ZERO, OptionalInt.of(1), signature);
         ApprovedSpend spend =
-                new ApprovedSpend(
-                        FakeMoney.COINBASE,
-                        new FinalityCertificate(FakeMoney.COIN.txid(), 0, List.of()));
+                new ApprovedSpend(FakeMoney.COINBASE, new FinalityCertificate(FakeMoney.COIN.txid(), 0, List.of()));
         return List.of(
                 new Evidence.TwoVotes(vote, vote),
                 new Evidence.TwoProposals(FREE.publicKey(), 7, 0, block, block),
@@ -232,9 +221,7 @@ public final class FakeNode implements NodeQuery {
     /** Puts these transactions in the node's only block. */
     public void fillBlock(List<Transaction> transactions) {
         onlyBlock =
-                new CertifiedBlock(
-                        new Block(GENESIS.block().header(), transactions, List.of()),
-                        GENESIS.certificate());
+                new CertifiedBlock(new Block(GENESIS.block().header(), transactions, List.of()), GENESIS.certificate());
     }
 
     @Override
@@ -344,14 +331,8 @@ public final class FakeNode implements NodeQuery {
         long time = 1_764_547_200;
         long reward = 10_000_000_000L;
         Transaction coinbase =
-                new Transaction(
-                        1,
-                        List.of(),
-                        List.of(new TxOutput(reward, Bytes.utf8("genesis"))),
-                        0,
-                        time);
-        Hash txid =
-                Hash.fromHex("9ef81c480a00a5289a67f18b7c8beb070ef8fb6cbcbca45ce6ee4c0b4a4ebd67");
+                new Transaction(1, List.of(), List.of(new TxOutput(reward, Bytes.utf8("genesis"))), 0, time);
+        Hash txid = Hash.fromHex("9ef81c480a00a5289a67f18b7c8beb070ef8fb6cbcbca45ce6ee4c0b4a4ebd67");
         BlockHeader header = new BlockHeader(2, 0, Hash.ZERO, txid, time, reward);
         return new CertifiedBlock(
                 new Block(header, List.of(coinbase), List.of()),
@@ -373,22 +354,15 @@ public final class FakeNode implements NodeQuery {
     public RecoveryAnswer recover(RecoveryRequest request) {
         Signature none = new Signature(Bytes.of(new byte[Signature.LENGTH]));
         return switch (request) {
-            case RecoveryRequest.Preview(var survivors) ->
-                    new RecoveryAnswer.Previewed(statement(survivors));
+            case RecoveryRequest.Preview(var survivors) -> new RecoveryAnswer.Previewed(statement(survivors));
             case RecoveryRequest.Declare(var survivors) -> {
-                Signature signature =
-                        declared.isEmpty()
-                                ? none
-                                : Signature.fromHex("01".repeat(Signature.LENGTH));
+                Signature signature = declared.isEmpty() ? none : Signature.fromHex("01".repeat(Signature.LENGTH));
                 declared = Optional.of(new SignedStatement(statement(survivors), signature));
                 yield new RecoveryAnswer.Declared(declared.orElseThrow());
             }
             case RecoveryRequest.Sign(_, boolean acceptLoss) ->
-                    new RecoveryAnswer.Signed(
-                            new RecoverySignature(
-                                    (acceptLoss ? FREE : GOLD).publicKey(), List.of()));
-            case RecoveryRequest.Complete _ ->
-                    new RecoveryAnswer.Completed(new RecoveryId(1, List.of(Hash.ZERO)));
+                    new RecoveryAnswer.Signed(new RecoverySignature((acceptLoss ? FREE : GOLD).publicKey(), List.of()));
+            case RecoveryRequest.Complete _ -> new RecoveryAnswer.Completed(new RecoveryId(1, List.of(Hash.ZERO)));
             case RecoveryRequest.Withdraw() -> new RecoveryAnswer.Withdrawn();
         };
     }

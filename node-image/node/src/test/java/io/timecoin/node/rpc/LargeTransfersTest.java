@@ -33,12 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The largest payment and the largest block of the protocol fit the default limits. */
 class LargeTransfersTest extends ServedNode {
     private static final TxOutput OUTPUT = new TxOutput(1, Bytes.utf8("T".repeat(38)));
-    private static final TxInput INPUT =
-            new TxInput(new OutPoint(Hash.ZERO, 0), Bytes.of(new byte[96]), 0);
-    private static final Transaction SMALL =
-            new Transaction(1, List.of(INPUT), List.of(OUTPUT, OUTPUT), 0, 0);
-    private static final int IN_A_FULL_BLOCK =
-            BlockRules.MAX_BLOCK_BYTES / Bincode.encode(SMALL).length();
+    private static final TxInput INPUT = new TxInput(new OutPoint(Hash.ZERO, 0), Bytes.of(new byte[96]), 0);
+    private static final Transaction SMALL = new Transaction(1, List.of(INPUT), List.of(OUTPUT, OUTPUT), 0, 0);
+    private static final int IN_A_FULL_BLOCK = BlockRules.MAX_BLOCK_BYTES / Bincode.encode(SMALL).length();
 
     private final NodeAccess access;
 
@@ -56,9 +53,7 @@ class LargeTransfersTest extends ServedNode {
         try (RpcClient http = new RpcClient(access);
                 RpcSocket socket = RpcSocket.open(access, _ -> {})) {
             List<CompletableFuture<JsonNode>> answers =
-                    Stream.generate(() -> socket.send("decoderawtransaction", hex))
-                            .limit(8)
-                            .toList();
+                    Stream.generate(() -> socket.send("decoderawtransaction", hex)).limit(8).toList();
 
             assertThat(answers)
                     .extracting(answer -> answer.join().path("size").intValue())
@@ -67,8 +62,7 @@ class LargeTransfersTest extends ServedNode {
                     .as("it reaches the rules, which know none of its inputs")
                     .isInstanceOfSatisfying(
                             RpcException.class,
-                            refusal ->
-                                    assertThat(refusal.reason()).isIn("INVALID", "UNKNOWN_INPUT"));
+                            refusal -> assertThat(refusal.reason()).isIn("INVALID", "UNKNOWN_INPUT"));
         }
     }
 
@@ -92,9 +86,7 @@ class LargeTransfersTest extends ServedNode {
         node.fillBlock(Collections.nCopies(IN_A_FULL_BLOCK, SMALL));
         String block = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"getrawblock\",\"params\":[0]},";
 
-        JsonNode answers =
-                new ObjectMapper()
-                        .readTree(post("/", "[" + block.repeat(5) + call("uptime") + "]").body());
+        JsonNode answers = new ObjectMapper().readTree(post("/", "[" + block.repeat(5) + call("uptime") + "]").body());
 
         assertThat(answers.valueStream().map(answer -> answer.at("/error/data/reason").asText()))
                 .containsExactly("", "", "", "BUSY", "BUSY", "");
@@ -109,10 +101,6 @@ class LargeTransfersTest extends ServedNode {
 
     private static Transaction padded(int bytes) {
         return new Transaction(
-                1,
-                List.of(new TxInput(INPUT.previousOutput(), Bytes.of(new byte[bytes]), 0)),
-                List.of(OUTPUT),
-                0,
-                0);
+                1, List.of(new TxInput(INPUT.previousOutput(), Bytes.of(new byte[bytes]), 0)), List.of(OUTPUT), 0, 0);
     }
 }

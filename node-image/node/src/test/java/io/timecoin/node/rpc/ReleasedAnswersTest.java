@@ -37,9 +37,7 @@ class ReleasedAnswersTest extends ServedNode {
 
     @Test
     void everyReleasedRouteIsThereWithTheFieldsOfItsAnswer() throws Exception {
-        json(get("/no/such/path"))
-                .path("available")
-                .forEach(route -> today.add(route.asText() + " is served"));
+        json(get("/no/such/path")).path("available").forEach(route -> today.add(route.asText() + " is served"));
         for (String path : List.of("/status", "/consensus_info", "/health/live", "/health/ready")) {
             add("GET " + path, json(get(path)));
         }
@@ -59,15 +57,13 @@ class ReleasedAnswersTest extends ServedNode {
 
     private void addNotices() throws Exception {
         SubscribedClient subscriber =
-                new SubscribedClient(
-                        feed, new MemoryBudget(HttpLimits.DEFAULT.memoryBytes()), () -> {});
+                new SubscribedClient(feed, new MemoryBudget(HttpLimits.DEFAULT.memoryBytes()), () -> {});
         JsonRpc calls = new JsonRpc(subscriber.methods());
         for (Topic topic : Topic.values()) {
             String subscribe = call("subscribe", topic.wireName());
             assertThat(calls.answer(subscribe, _ -> true, DIRECT)).isPresent();
         }
-        NotificationPublisher notices =
-                new NotificationPublisher(feed, NetworkType.TESTNET, _ -> Optional.empty());
+        NotificationPublisher notices = new NotificationPublisher(feed, NetworkType.TESTNET, _ -> Optional.empty());
         notices.publish(new NodeReport.BlockSynced(7, Hash.ZERO));
         node.evidence().stream().map(NodeReport.EvidenceFound::new).forEach(notices::publish);
         List.of(
@@ -75,12 +71,9 @@ class ReleasedAnswersTest extends ServedNode {
                         new FinalityNotice.Dropped(FakeMoney.COINBASE, "SPENT"),
                         new FinalityNotice.Confirmed(FakeMoney.COINBASE, 7),
                         new FinalityNotice.Finalized(FakeMoney.COINBASE, 3, 4),
-                        new FinalityNotice.OutputChanged(
-                                FakeMoney.COIN, new UtxoState.Unspent(), FakeMoney.COINBASE))
+                        new FinalityNotice.OutputChanged(FakeMoney.COIN, new UtxoState.Unspent(), FakeMoney.COINBASE))
                 .forEach(notices::publish);
-        for (Optional<String> notice = subscriber.next();
-                notice.isPresent();
-                notice = subscriber.next()) {
+        for (Optional<String> notice = subscriber.next(); notice.isPresent(); notice = subscriber.next()) {
             JsonNode parameters = Json.parse(notice.get()).path("params");
             String kind = parameters.at("/event/kind").asText("");
             add((parameters.path("topic").asText() + " notice " + kind).strip(), parameters);
@@ -88,8 +81,7 @@ class ReleasedAnswersTest extends ServedNode {
     }
 
     private static String call(String method, String parameter) {
-        return "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[\"%s\"]}"
-                .formatted(method, parameter);
+        return "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[\"%s\"]}".formatted(method, parameter);
     }
 
     private void add(String place, JsonNode answer) {

@@ -34,15 +34,13 @@ class RpcCallsTest extends ServedNode {
     void jsonRpcIsServedAtBothPaths() throws Exception {
         String call = "{\"jsonrpc\":\"2.0\",\"id\":7,\"method\":\"getblockcount\"}";
 
-        assertThat(post("/", call).body())
-                .isEqualToIgnoringNewLines("{\"jsonrpc\":\"2.0\",\"id\":7,\"result\":0}");
+        assertThat(post("/", call).body()).isEqualToIgnoringNewLines("{\"jsonrpc\":\"2.0\",\"id\":7,\"result\":0}");
         assertThat(post("/rpc", call).body()).isEqualTo(post("/", call).body());
     }
 
     @Test
     void notificationHasNoContentToAnswerWith() throws Exception {
-        HttpResponse<String> answer =
-                post("/", "{\"jsonrpc\":\"2.0\",\"method\":\"getblockcount\"}");
+        HttpResponse<String> answer = post("/", "{\"jsonrpc\":\"2.0\",\"method\":\"getblockcount\"}");
 
         assertThat(answer.statusCode()).isEqualTo(204);
         assertThat(answer.body()).isEmpty();
@@ -50,8 +48,7 @@ class RpcCallsTest extends ServedNode {
 
     /** {@code curl -d} sends the first type, and many Bitcoin Core clients send the second. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {"application/x-www-form-urlencoded", "text/plain", "application/json-rpc"})
+    @ValueSource(strings = {"application/x-www-form-urlencoded", "text/plain", "application/json-rpc"})
     void callMayClaimAnyTypeOfContent(String type) throws Exception {
         HttpResponse<String> answer = post(call("getblockcount"), "Content-Type", type);
 
@@ -78,8 +75,7 @@ class RpcCallsTest extends ServedNode {
                 "'params':[] | 400 | 'result':null,'error':{'code':-32600,",
                 "'method':'getblockhash','params':[9] | 500 | 'result':null,'error':{'code':-5,",
             })
-    void clientOfBitcoinCoreIsAnsweredAsItIsThere(String call, int status, String answered)
-            throws Exception {
+    void clientOfBitcoinCoreIsAnsweredAsItIsThere(String call, int status, String answered) throws Exception {
         String userAndPassword = Files.readString(folder.resolve(".cookie"));
         HttpRequest request =
                 HttpRequest.newBuilder(uri("/"))
@@ -120,19 +116,16 @@ class RpcCallsTest extends ServedNode {
         HttpResponse<String> called = fromPage("https://wallet.example", "POST");
 
         assertThat(asked.statusCode()).isEqualTo(204);
-        assertThat(asked.headers().firstValue("Access-Control-Allow-Headers"))
-                .contains("Authorization, Content-Type");
+        assertThat(asked.headers().firstValue("Access-Control-Allow-Headers")).contains("Authorization, Content-Type");
         assertThat(called.statusCode()).isEqualTo(200);
-        assertThat(called.headers().firstValue("Access-Control-Allow-Origin"))
-                .contains("https://wallet.example");
+        assertThat(called.headers().firstValue("Access-Control-Allow-Origin")).contains("https://wallet.example");
     }
 
     @Test
     void statusTellsCachesEveryHeaderThatItDependsOn() throws Exception {
         HttpResponse<String> fromPage =
                 client.send(
-                        request("/status").header("Origin", "https://wallet.example").build(),
-                        BodyHandlers.ofString());
+                        request("/status").header("Origin", "https://wallet.example").build(), BodyHandlers.ofString());
 
         assertThat(get("/status").headers().allValues("Vary")).containsExactly("Prefer");
         assertThat(fromPage.headers().allValues("Vary")).containsExactly("Prefer, Origin");
@@ -142,9 +135,7 @@ class RpcCallsTest extends ServedNode {
     void jsonRpcAsksForTheCookieOnThisMachineToo() throws Exception {
         HttpResponse<String> answer =
                 client.send(
-                        HttpRequest.newBuilder(uri("/"))
-                                .POST(BodyPublishers.ofString("{}"))
-                                .build(),
+                        HttpRequest.newBuilder(uri("/")).POST(BodyPublishers.ofString("{}")).build(),
                         BodyHandlers.ofString());
 
         assertThat(answer.statusCode()).isEqualTo(401);
@@ -202,10 +193,7 @@ class RpcCallsTest extends ServedNode {
 
     private HttpResponse<String> fromPage(String origin, String method) throws Exception {
         return client.send(
-                request("/")
-                        .header("Origin", origin)
-                        .method(method, BodyPublishers.ofString(call("uptime")))
-                        .build(),
+                request("/").header("Origin", origin).method(method, BodyPublishers.ofString(call("uptime"))).build(),
                 BodyHandlers.ofString());
     }
 }

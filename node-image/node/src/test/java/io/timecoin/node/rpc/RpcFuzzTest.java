@@ -18,8 +18,7 @@ class RpcFuzzTest {
     /** Every request gets a valid JSON-RPC response, and none causes an internal failure. */
     @FuzzTest(maxDuration = "30m")
     void anyRequestIsAnsweredOrRefusedWithAReason(byte[] request) throws InterruptedException {
-        RPC.answer(new String(request, StandardCharsets.UTF_8), _ -> true, DIRECT)
-                .ifPresent(RpcFuzzTest::check);
+        RPC.answer(new String(request, StandardCharsets.UTF_8), _ -> true, DIRECT).ifPresent(RpcFuzzTest::check);
     }
 
     private static void check(JsonNode answer) {

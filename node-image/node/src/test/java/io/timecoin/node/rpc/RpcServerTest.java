@@ -34,8 +34,7 @@ class RpcServerTest extends ServedNode {
         HttpResponse<String> answer = get("/");
 
         assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.headers().firstValue("Content-Type"))
-                .contains("text/html; charset=utf-8");
+        assertThat(answer.headers().firstValue("Content-Type")).contains("text/html; charset=utf-8");
         assertThat(answer.headers().firstValue("Content-Security-Policy"))
                 .hasValueSatisfying(policy -> assertThat(policy).contains("default-src 'none'"));
         assertThat(answer.body()).contains("fetch(\"status\")").doesNotContain("innerHTML");
@@ -78,8 +77,7 @@ class RpcServerTest extends ServedNode {
                         .map(code -> code.group(1))
                         .toList();
 
-        assertThat(named)
-                .containsExactlyElementsOf(fields("", json(get(path))).distinct().toList());
+        assertThat(named).containsExactlyElementsOf(fields("", json(get(path))).distinct().toList());
     }
 
     /** Field paths in jq notation, such as {@code peers[].name}. */
@@ -89,9 +87,7 @@ class RpcServerTest extends ServedNode {
             case ObjectNode object ->
                     object.properties().stream()
                             .flatMap(field ->
-                                    fields(
-                                            path + (path.isEmpty() ? "" : ".") + field.getKey(),
-                                            field.getValue()));
+                                    fields(path + (path.isEmpty() ? "" : ".") + field.getKey(), field.getValue()));
             default -> Stream.of(path);
         };
     }
@@ -164,8 +160,7 @@ class RpcServerTest extends ServedNode {
 
         assertThat(answer.statusCode()).isEqualTo(404);
         assertThat(error(answer)).isEqualTo("not found: /stats");
-        assertThat(json(answer).path("available").toString())
-                .contains("GET /status", "GET /metrics", "POST /rpc");
+        assertThat(json(answer).path("available").toString()).contains("GET /status", "GET /metrics", "POST /rpc");
     }
 
     @Test
@@ -185,8 +180,7 @@ class RpcServerTest extends ServedNode {
 
     @Test
     void portInUseIsNamedWithWhatToDo() {
-        assertThatThrownBy(() ->
-                        RpcServer.start(settings(server().address(), cookie), node, feed, registry))
+        assertThatThrownBy(() -> RpcServer.start(settings(server().address(), cookie), node, feed, registry))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("port " + server().address().getPort())
                 .hasMessageContaining("in use")

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** Fixture: an RPC server for a fake node, and a client that can read its cookie. */
 abstract class ServedNode {
-    static final InetSocketAddress ANY_PORT =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     final FakeNode node = new FakeNode();
     final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -125,8 +124,7 @@ abstract class ServedNode {
         return client.send(HttpRequest.newBuilder(uri(path)).build(), BodyHandlers.ofString());
     }
 
-    final HttpResponse<String> post(String path, String body)
-            throws IOException, InterruptedException {
+    final HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
         return client.send(
                 request(path)
                         .header("Content-Type", "application/json; charset=utf-8")

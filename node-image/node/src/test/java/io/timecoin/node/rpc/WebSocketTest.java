@@ -48,8 +48,7 @@ class WebSocketTest {
         cookieFile = folder.resolve(Cookie.FILE_NAME);
         server =
                 RpcServer.start(
-                        ServedNode.settings(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), cookie),
+                        ServedNode.settings(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), cookie),
                         node,
                         feed,
                         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
@@ -125,10 +124,7 @@ class WebSocketTest {
     }
 
     private Client fromPage(String origin, String secret) {
-        return open(
-                http.newWebSocketBuilder()
-                        .header("Origin", origin)
-                        .subprotocols("jsonrpc", "bearer." + secret));
+        return open(http.newWebSocketBuilder().header("Origin", origin).subprotocols("jsonrpc", "bearer." + secret));
     }
 
     @Test
@@ -175,15 +171,12 @@ class WebSocketTest {
         client.send(call(1, "subscribe", "[\"weather\"]"));
 
         assertThat(client.next().at("/error/message").textValue())
-                .isEqualTo(
-                        "no topic weather: there are blocks, transactions, finality, utxos,"
-                                + " masternodes");
+                .isEqualTo("no topic weather: there are blocks, transactions, finality, utxos," + " masternodes");
         client.close();
     }
 
     private static String call(int id, String method, String params) {
-        return "{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"%s\",\"params\":%s}"
-                .formatted(id, method, params);
+        return "{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"%s\",\"params\":%s}".formatted(id, method, params);
     }
 
     private Client open() throws IOException {
@@ -197,11 +190,7 @@ class WebSocketTest {
     private Client open(WebSocket.Builder handshake) {
         Client client = new Client();
         client.socket =
-                handshake
-                        .buildAsync(
-                                URI.create("ws://127.0.0.1:" + server.address().getPort() + "/ws"),
-                                client)
-                        .join();
+                handshake.buildAsync(URI.create("ws://127.0.0.1:" + server.address().getPort() + "/ws"), client).join();
         return client;
     }
 
@@ -212,8 +201,7 @@ class WebSocketTest {
         private @Nullable WebSocket socket;
 
         @Override
-        public @Nullable CompletionStage<?> onText(
-                WebSocket from, CharSequence part, boolean last) {
+        public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
             message.append(part);
             if (last) {
                 messages.add(message.toString());

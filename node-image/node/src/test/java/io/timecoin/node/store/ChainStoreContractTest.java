@@ -75,9 +75,7 @@ class ChainStoreContractTest extends StoreContract<Path> {
     @Override
     protected void write(Path directory, List<Write> batch) {
         ChainStore store = store(directory);
-        if (!batch.isEmpty()
-                && batch.getFirst() instanceof Write.Commit commit
-                && commit.block().height() % 2 == 1) {
+        if (!batch.isEmpty() && batch.getFirst() instanceof Write.Commit commit && commit.block().height() % 2 == 1) {
             store.prepareCommit(commit.block().block(), commit.changes()).run();
         }
         store.write(batch);

@@ -52,9 +52,7 @@ class ChainStoreTest {
     @Test
     void aNewStoreHasNoHead() {
         try (ChainStore store = open(data())) {
-            assertThat(store.load())
-                    .isEqualTo(
-                            new StoredState(Optional.empty(), Optional.empty(), Optional.empty()));
+            assertThat(store.load()).isEqualTo(new StoredState(Optional.empty(), Optional.empty(), Optional.empty()));
             assertThat(store.block(0)).isEmpty();
         }
     }
@@ -67,11 +65,7 @@ class ChainStoreTest {
 
         try (ChainStore store = open(data())) {
             assertThat(store.load())
-                    .isEqualTo(
-                            new StoredState(
-                                    Optional.of(chain.head()),
-                                    Optional.empty(),
-                                    Optional.of(RECORD)));
+                    .isEqualTo(new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.of(RECORD)));
             for (Write.Commit commit : chain.commits()) {
                 assertThat(store.block(commit.block().height())).contains(commit.block());
             }
@@ -108,9 +102,7 @@ class ChainStoreTest {
     private static Evidence twoVotes(long height) {
         PublicKey voter = new PublicKey(Bytes.fromHex("11".repeat(32)));
         Signature signature = new Signature(Bytes.fromHex("22".repeat(64)));
-        Vote first =
-                new Vote(
-                        height, 0, VoteStep.PREVOTE, Optional.empty(), Hash.ZERO, voter, signature);
+        Vote first = new Vote(height, 0, VoteStep.PREVOTE, Optional.empty(), Hash.ZERO, voter, signature);
         return new Evidence.TwoVotes(first, first);
     }
 
@@ -124,30 +116,21 @@ class ChainStoreTest {
 
         try (ChainStore store = open(copy)) {
             assertThat(store.load())
-                    .isEqualTo(
-                            new StoredState(
-                                    Optional.of(chain.head()),
-                                    Optional.empty(),
-                                    Optional.of(RECORD)));
+                    .isEqualTo(new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.of(RECORD)));
             assertThat(store.verify()).isEqualTo(4);
         }
     }
 
     @Test
     void theMasternodesAndTheLocksTakenOverAreThereAfterAStart() {
-        Membership after =
-                new Membership(1, chain.members(), List.of(), List.of(), new TreeMap<>());
+        Membership after = new Membership(1, chain.members(), List.of(), List.of(), new TreeMap<>());
         OutPoint contested = new OutPoint(Hash.ZERO, 7);
         try (ChainStore store = open(data())) {
             assertThat(store.ledger().adopted()).isZero();
             Write.Commit first = chain.next();
             store.write(
                     List.of(
-                            new Write.Commit(
-                                    first.block(),
-                                    first.after(),
-                                    first.changes(),
-                                    Optional.of(after)),
+                            new Write.Commit(first.block(), first.after(), first.changes(), Optional.of(after)),
                             new Write.Contest(contested, 5),
                             new Write.Adopted(1)));
             store.write(List.of(chain.next()));
@@ -196,12 +179,7 @@ class ChainStoreTest {
                             new PublicKey(Bytes.of(new byte[PublicKey.LENGTH])),
                             new Signature(Bytes.of(new byte[Signature.LENGTH])));
             CommitCertificate grown =
-                    new CommitCertificate(
-                            first.height(),
-                            first.round(),
-                            first.block(),
-                            first.utxo(),
-                            List.of(late));
+                    new CommitCertificate(first.height(), first.round(), first.block(), first.utxo(), List.of(late));
 
             store.write(List.of(new Write.ReplaceCertificate(grown)));
 
@@ -224,8 +202,7 @@ class ChainStoreTest {
     @Test
     void theDataOfAnotherNetworkAreRefused() {
         open(data()).close();
-        StoreIdentity other =
-                new StoreIdentity(new TestChain("another").genesis(), chain.identity().key());
+        StoreIdentity other = new StoreIdentity(new TestChain("another").genesis(), chain.identity().key());
 
         assertRefused(StoreException.Reason.FOREIGN_GENESIS, () -> ChainStore.open(data(), other));
     }
@@ -245,9 +222,7 @@ class ChainStoreTest {
         try (Database database = Database.open(data().resolve("chain"))) {
             database.write(writes ->
                     writes.put(
-                            Column.META,
-                            Bytes.utf8("format"),
-                            StoreCodec.ofFormat(StorageFormats.KNOWN.newest() + 1)));
+                            Column.META, Bytes.utf8("format"), StoreCodec.ofFormat(StorageFormats.KNOWN.newest() + 1)));
         }
 
         assertRefused(StoreException.Reason.NEWER_FORMAT, () -> open(data()));
@@ -259,8 +234,7 @@ class ChainStoreTest {
             assertThat(store.load().head()).isEmpty();
 
             assertRefused(StoreException.Reason.IN_USE, () -> open(data()));
-            assertThatThrownBy(() -> open(data()))
-                    .hasMessageContaining("pid " + ProcessHandle.current().pid());
+            assertThatThrownBy(() -> open(data())).hasMessageContaining("pid " + ProcessHandle.current().pid());
             assertThat(DirectoryLock.holder(data())).contains(ProcessHandle.current());
         }
 

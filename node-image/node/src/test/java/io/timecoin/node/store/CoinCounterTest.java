@@ -39,8 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CoinCounterTest {
-    private static final Address ADDRESS =
-            Address.of(PublicKey.fromHex("07".repeat(32)), NetworkType.TESTNET);
+    private static final Address ADDRESS = Address.of(PublicKey.fromHex("07".repeat(32)), NetworkType.TESTNET);
     private static final Bytes OWNER = Bytes.utf8(ADDRESS.toString());
     private static final Bytes OTHER = Bytes.utf8("TIME0other");
 
@@ -69,16 +68,8 @@ class CoinCounterTest {
     void everyCoinAndCollateralIsCountedWhateverShareOfAllOutputsTheOwnerHas(int own, int foreign) {
         give(OWNER, own);
         give(OTHER, foreign);
-        Member member =
-                new Member(
-                        PublicKey.fromHex("03".repeat(32)),
-                        MasternodeTier.FREE,
-                        ADDRESS.toString(),
-                        "mine");
-        give(
-                new MembershipRecord.Join(member, ADDRESS, Signature.fromHex("22".repeat(64)))
-                        .toScript(),
-                own / 100);
+        Member member = new Member(PublicKey.fromHex("03".repeat(32)), MasternodeTier.FREE, ADDRESS.toString(), "mine");
+        give(new MembershipRecord.Join(member, ADDRESS, Signature.fromHex("22".repeat(64))).toScript(), own / 100);
 
         assertExact(count(CoinCount.NONE));
     }
@@ -198,8 +189,7 @@ class CoinCounterTest {
                 Stream.generate(() ->
                                 Utxo.of(
                                         new OutPoint(
-                                                Sha256.hash(LittleEndian.u64(random.nextLong())),
-                                                random.nextInt(600)),
+                                                Sha256.hash(LittleEndian.u64(random.nextLong())), random.nextInt(600)),
                                         output(script)))
                         .limit(coins)
                         .toList();
@@ -209,10 +199,7 @@ class CoinCounterTest {
         Write.Commit plain = chain.next();
         List<UtxoChange> changes = new ArrayList<>(plain.changes());
         given.forEach(coin -> changes.add(new UtxoChange.Created(coin)));
-        store.write(
-                List.of(
-                        new Write.Commit(
-                                plain.block(), plain.after(), changes, plain.membership())));
+        store.write(List.of(new Write.Commit(plain.block(), plain.after(), changes, plain.membership())));
     }
 
     /** Commits a block whose payments each spend a coin of the owner. Every other one has change. */

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 final class Crash {
     private Crash() {}
 
-    /** Copies the files to a new data directory, and retries if RocksDB flushed or compacted meanwhile. No other thread may write. */
+    /**
+     * Copies the files to a new data directory, and retries if RocksDB flushed or compacted meanwhile. No other thread
+     * may write.
+     */
     static Path copy(Path data, Path to) throws IOException {
         Files.createDirectories(to.resolve("chain"));
         while (!copyAtRest(data, to)) {

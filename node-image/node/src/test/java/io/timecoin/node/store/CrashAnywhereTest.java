@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Opens stores damaged by a crash or a bad disk. {@code -Dstore.everyByte=1} tries every byte offset, which takes a few minutes. */
+/**
+ * Opens stores damaged by a crash or a bad disk. {@code -Dstore.everyByte=1} tries every byte offset, which takes a few
+ * minutes.
+ */
 class CrashAnywhereTest {
     private static final int BLOCKS = 4;
 
@@ -90,9 +93,7 @@ class CrashAnywhereTest {
         Path written = written();
         Path log = longest(written, ".log");
         int length = (int) Files.size(log);
-        for (int from = Math.ceilDiv(ends.get(BLOCKS - 2), SECTOR) * SECTOR;
-                from < length;
-                from += SECTOR) {
+        for (int from = Math.ceilDiv(ends.get(BLOCKS - 2), SECTOR) * SECTOR; from < length; from += SECTOR) {
             Path crashed = copy(written, "torn-" + from);
             byte[] bytes = Arrays.copyOf(Arrays.copyOf(Files.readAllBytes(log), from), length);
             Files.write(crashed.resolve("chain").resolve(log.getFileName()), bytes);
@@ -112,9 +113,7 @@ class CrashAnywhereTest {
         int refused = 0;
         for (int i = 0; i < FLIPS; i++) {
             Path damaged = copy(written, "flip-" + i);
-            Path file =
-                    damaged.resolve("chain")
-                            .resolve(files.get(random.nextInt(files.size())).getFileName());
+            Path file = damaged.resolve("chain").resolve(files.get(random.nextInt(files.size())).getFileName());
             byte[] content = Files.readAllBytes(file);
             if (content.length == 0) {
                 continue;
@@ -141,8 +140,8 @@ class CrashAnywhereTest {
     }
 
     /**
-     * Returns the height of a store that opens with the written content (-1 before the first block), or empty if it is refused with a
-     * one-line error. As after a crash, a damaged log tail may be lost, but only in whole batches.
+     * Returns the height of a store that opens with the written content (-1 before the first block), or empty if it is
+     * refused with a one-line error. As after a crash, a damaged log tail may be lost, but only in whole batches.
      */
     private OptionalLong heightUnlessRefused(Path place) {
         try (ChainStore store = ChainStore.open(place, chain.identity())) {
@@ -187,9 +186,7 @@ class CrashAnywhereTest {
     /** Excludes RocksDB's diagnostic logs. */
     private static List<Path> files(Path place) throws IOException {
         try (Stream<Path> files = Files.list(place)) {
-            return files.filter(file -> !file.getFileName().toString().startsWith("LOG"))
-                    .sorted()
-                    .toList();
+            return files.filter(file -> !file.getFileName().toString().startsWith("LOG")).sorted().toList();
         }
     }
 }

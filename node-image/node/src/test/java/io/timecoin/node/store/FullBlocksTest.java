@@ -53,8 +53,7 @@ class FullBlocksTest {
     private static final int LARGEST_RECORD_PAYMENTS = 68_000;
 
     private static final int RECORD_PART_BYTES = 512 * 1_024;
-    private static final Path FLAGS =
-            Path.of(System.getProperty("basedir", ""), "src/main/image/jvm.options");
+    private static final Path FLAGS = Path.of(System.getProperty("basedir", ""), "src/main/image/jvm.options");
     private static final String SERVING = "serving ";
 
     private final TestChain chain = TestChain.withValidRewardAddress();
@@ -95,22 +94,14 @@ class FullBlocksTest {
     private static Process startWithDefaultHeap(Path directory) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElseThrow());
-        Files.readAllLines(FLAGS).stream()
-                .filter(line -> line.startsWith("-"))
-                .forEach(command::add);
-        command.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), DefaultHeap.class.getName()));
-        return new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
+        Files.readAllLines(FLAGS).stream().filter(line -> line.startsWith("-")).forEach(command::add);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), DefaultHeap.class.getName()));
+        return new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     }
 
     private static NodeAccess awaitServing(Process node) throws IOException {
         StringBuilder output = new StringBuilder();
-        for (String line = node.inputReader().readLine();
-                line != null;
-                line = node.inputReader().readLine()) {
+        for (String line = node.inputReader().readLine(); line != null; line = node.inputReader().readLine()) {
             if (line.startsWith(SERVING)) {
                 String[] words = line.split(" ", -1);
                 return new NodeAccess(URI.create(words[1]), Optional.of(words[2]));
@@ -132,16 +123,13 @@ class FullBlocksTest {
         List<String> addresses = payments.scripts().stream().map(Bytes::toUtf8).toList();
         assertThat(node.call("getaddresshistory", addresses.getFirst(), 1_000)).isNotEmpty();
         assertThat(node.call("listtransfers", addresses).path("more").asBoolean()).isTrue();
-        assertThat(
-                        node.call("listtransfers", addresses.subList(0, 1), null, null, true)
-                                .path("transfers"))
+        assertThat(node.call("listtransfers", addresses.subList(0, 1), null, null, true).path("transfers"))
                 .isNotEmpty();
         assertThat(node.call("listunspent", 0, null, addresses)).hasSize(10_000);
         assertThat(node.call("gettxoutsetinfo").path("txouts").asInt()).isGreaterThan(PAYMENTS);
     }
 
-    private void recoverWithTheLargestRecord(RpcClient node)
-            throws RpcException, InterruptedException {
+    private void recoverWithTheLargestRecord(RpcClient node) throws RpcException, InterruptedException {
         stage(node, record(LARGEST_RECORD_PAYMENTS));
         assertThatThrownBy(() -> node.call("completerecovery", List.of()))
                 .as("decoded, and encoded again to check its signature")
@@ -156,9 +144,7 @@ class FullBlocksTest {
         Statement empty = signed.statement();
         List<Utxo> coin = List.of(payments.coin());
         List<Statement.Locked> locks =
-                Stream.generate(() -> new Statement.Locked(payments.spend(coin, 1), false))
-                        .limit(locked)
-                        .toList();
+                Stream.generate(() -> new Statement.Locked(payments.spend(coin, 1), false)).limit(locked).toList();
         Statement full =
                 new Statement(
                         empty.author(),
@@ -173,13 +159,9 @@ class FullBlocksTest {
         return new RecoveryRecord(List.of(new SignedStatement(full, signed.signature()))).toBytes();
     }
 
-    private static void stage(RpcClient node, Bytes record)
-            throws RpcException, InterruptedException {
+    private static void stage(RpcClient node, Bytes record) throws RpcException, InterruptedException {
         for (int at = 0; at < record.length(); at += RECORD_PART_BYTES) {
-            node.call(
-                    "stagerecovery",
-                    at,
-                    record.slice(at, Math.min(record.length(), at + RECORD_PART_BYTES)).toHex());
+            node.call("stagerecovery", at, record.slice(at, Math.min(record.length(), at + RECORD_PART_BYTES)).toHex());
         }
     }
 
@@ -211,22 +193,11 @@ class FullBlocksTest {
 
         private static void exportAndImportSnapshots(TestChain chain) {
             Path newest = Path.of("newest");
-            Snapshot.export(
-                    DATA,
-                    Path.of("oldest"),
-                    chain.genesis(),
-                    OptionalLong.of(FUNDED),
-                    ProgressListener.NONE);
-            Snapshot.export(
-                    DATA, newest, chain.genesis(), OptionalLong.empty(), ProgressListener.NONE);
+            Snapshot.export(DATA, Path.of("oldest"), chain.genesis(), OptionalLong.of(FUNDED), ProgressListener.NONE);
+            Snapshot.export(DATA, newest, chain.genesis(), OptionalLong.empty(), ProgressListener.NONE);
             Snapshot.verify(newest, chain.proof(), ProgressListener.NONE);
             Snapshot.restore(
-                    newest,
-                    Path.of("imported"),
-                    chain.identity(),
-                    chain.proof(),
-                    false,
-                    ProgressListener.NONE);
+                    newest, Path.of("imported"), chain.identity(), chain.proof(), false, ProgressListener.NONE);
         }
 
         private static void serve(TestChain chain, Path backup) throws Exception {
@@ -235,15 +206,9 @@ class FullBlocksTest {
             Files.writeString(network.resolve("genesis.json"), chain.genesis().toJson());
             var setup = node.setup(Map.of());
             Backup.restore(
-                    backup,
-                    setup.config().dataDir(),
-                    setup.identity(),
-                    chain.proof(),
-                    false,
-                    ProgressListener.NONE);
+                    backup, setup.config().dataDir(), setup.identity(), chain.proof(), false, ProgressListener.NONE);
             node.start();
-            System.out.println(
-                    SERVING + node.access().uri() + " " + node.access().secret().orElseThrow());
+            System.out.println(SERVING + node.access().uri() + " " + node.access().secret().orElseThrow());
             System.in.readAllBytes();
             node.stop();
         }

@@ -19,8 +19,7 @@ public final class Housework {
     public static void loseChanges(Path directory) {
         try (Database database = Database.open(directory.resolve("chain"))) {
             long lowest = ChainStore.wrap(directory, database).lowest();
-            database.write(writes ->
-                    writes.deleteRange(Column.BLOCKS, StoreCodec.key(1), StoreCodec.key(lowest)));
+            database.write(writes -> writes.deleteRange(Column.BLOCKS, StoreCodec.key(1), StoreCodec.key(lowest)));
         }
     }
 

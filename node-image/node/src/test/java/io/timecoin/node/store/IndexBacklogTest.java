@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Queries cannot observe that the latest block is indexed after its commit. Housekeeping is off, so nothing else indexes it. */
+/**
+ * Queries cannot observe that the latest block is indexed after its commit. Housekeeping is off, so nothing else
+ * indexes it.
+ */
 @Tag("slow")
 class IndexBacklogTest {
     private static final int PAYMENTS = 2 * IndexBacklog.MIN_TRANSACTIONS;
@@ -62,14 +65,12 @@ class IndexBacklogTest {
                         (money, paid) -> money.spent(paid.spends().getFirst()),
                         (money, paid) -> money.isSpent(paid.spends().getFirst()),
                         (money, paid) -> money.history(receiver(paid), Optional.empty(), PAYMENTS),
-                        (money, paid) ->
-                                money.outputsOf(receiver(paid), Optional.empty(), PAYMENTS),
+                        (money, paid) -> money.outputsOf(receiver(paid), Optional.empty(), PAYMENTS),
                         (money, paid) -> money.withSnapshot(now -> now.location(paid.txid())));
         for (BiFunction<LedgerStore, Transaction, Object> read : reads) {
             Transaction paid = commit().getFirst();
 
-            assertThat(read.apply(store.ledger(), paid))
-                    .isEqualTo(read.apply(reference.ledger(), paid));
+            assertThat(read.apply(store.ledger(), paid)).isEqualTo(read.apply(reference.ledger(), paid));
         }
     }
 
@@ -77,8 +78,7 @@ class IndexBacklogTest {
     void theAdmissionOfAPaymentDoesNotWaitForTheIndex() {
         Transaction older = commit().getFirst();
         Transaction newest = commit().getFirst();
-        Transaction coinbase =
-                store.existingBlock(store.height()).block().transactions().getFirst();
+        Transaction coinbase = store.existingBlock(store.height()).block().transactions().getFirst();
         Transaction unknown = payments.pay(1).getFirst();
 
         for (Transaction asked : List.of(older, newest, coinbase, unknown)) {
@@ -114,12 +114,10 @@ class IndexBacklogTest {
     @Test
     void aLargeBlockIsIndexedInSeveralWritesAndAKillBetweenThemLosesNothing() throws IOException {
         Write.Commit large = commitForThreeWrites();
-        IndexBacklog.Entry entry =
-                new IndexBacklog.Entry(large.block().block(), large.changes(), Map.of());
+        IndexBacklog.Entry entry = new IndexBacklog.Entry(large.block().block(), large.changes(), Map.of());
 
         for (int done = 1; done <= 2; done++) {
-            Path killed =
-                    Crash.copy(directory.resolve("data"), directory.resolve("killed-" + done));
+            Path killed = Crash.copy(directory.resolve("data"), directory.resolve("killed-" + done));
             try (Database database = Database.open(killed.resolve("chain"))) {
                 List<Consumer<RowWriter>> writes = entry.writes(new CompactIndex(database.rows()));
                 assertThat(writes).hasSize(3);
@@ -148,8 +146,7 @@ class IndexBacklogTest {
     void aReaderAtOneMomentNeverSeesHalfOfABlock() throws Exception {
         CompletableFuture<Void> writer =
                 CompletableFuture.runAsync(
-                        () -> IntStream.range(0, 50).forEach(_ -> commit()),
-                        Thread::startVirtualThread);
+                        () -> IntStream.range(0, 50).forEach(_ -> commit()), Thread::startVirtualThread);
 
         do {
             int coins =
@@ -157,11 +154,7 @@ class IndexBacklogTest {
                             .withSnapshot(now ->
                                     payments.scripts().stream()
                                             .mapToInt(script ->
-                                                    now.outputsOf(
-                                                                    script,
-                                                                    Optional.empty(),
-                                                                    Integer.MAX_VALUE)
-                                                            .size())
+                                                    now.outputsOf(script, Optional.empty(), Integer.MAX_VALUE).size())
                                             .sum());
             assertThat(coins).isEqualTo(10 * PAYMENTS);
         } while (!writer.isDone());
@@ -192,10 +185,7 @@ class IndexBacklogTest {
 
     private List<Transaction> commit() {
         List<Transaction> paid = payments.pay(PAYMENTS);
-        write(
-                payments.certify(paid, 4, 5).stream()
-                        .<Write>map(Write.SaveCertificate::new)
-                        .toList());
+        write(payments.certify(paid, 4, 5).stream().<Write>map(Write.SaveCertificate::new).toList());
         write(List.of(payments.commit(paid)));
         return paid;
     }
@@ -212,10 +202,7 @@ class IndexBacklogTest {
     private List<Object> answers(ChainStore asked) {
         List<Object> answers = new ArrayList<>(LedgerAnswers.of(asked, asked.height()));
         payments.scripts()
-                .forEach(script ->
-                        answers.add(
-                                asked.ledger()
-                                        .outputsOf(script, Optional.empty(), Integer.MAX_VALUE)));
+                .forEach(script -> answers.add(asked.ledger().outputsOf(script, Optional.empty(), Integer.MAX_VALUE)));
         return answers;
     }
 

@@ -73,10 +73,7 @@ class IndexMigrationTest {
                 more = store.isMigrating();
                 // The last step flushes, which deletes its log.
                 if (more) {
-                    Crash.cut(
-                            data,
-                            (start + Files.size(Crash.log(data))) / 2,
-                            directory.resolve("torn" + steps));
+                    Crash.cut(data, (start + Files.size(Crash.log(data))) / 2, directory.resolve("torn" + steps));
                     assertGoesOn("torn" + steps, head, expected, resting);
                 }
             }
@@ -90,12 +87,10 @@ class IndexMigrationTest {
             assertThat(LedgerAnswers.of(store, head)).isEqualTo(expected);
             Housework.migrate(store);
             assertThat(LedgerAnswers.of(store, head)).isEqualTo(expected);
-            assertThat(store.ledger().location(resting.outpoint().txid()))
-                    .contains(new TransactionLocation(2, 1));
+            assertThat(store.ledger().location(resting.outpoint().txid())).contains(new TransactionLocation(2, 1));
             assertThat(store.verify()).isEqualTo(head + 1);
         }
-        assertThat(rows(name, Column.TRANSACTIONS, Column.SPENT, Column.HISTORY, Column.FINALITY))
-                .isZero();
+        assertThat(rows(name, Column.TRANSACTIONS, Column.SPENT, Column.HISTORY, Column.FINALITY)).isZero();
     }
 
     @Test
@@ -184,32 +179,19 @@ class IndexMigrationTest {
 
             Housework.prune(store, store.height());
 
-            assertThat(store.ledger().location(resting.outpoint().txid()))
-                    .contains(new TransactionLocation(2, 1));
-            assertThat(rows("data", Column.PLACES))
-                    .isLessThanOrEqualTo(rows("data", Column.UTXOS) + 1);
-            assertThat(
-                            rows(
-                                    "data",
-                                    Column.SPENDERS,
-                                    Column.UNDO,
-                                    Column.APPROVALS,
-                                    Column.FINALITY,
-                                    Column.JOURNAL))
+            assertThat(store.ledger().location(resting.outpoint().txid())).contains(new TransactionLocation(2, 1));
+            assertThat(rows("data", Column.PLACES)).isLessThanOrEqualTo(rows("data", Column.UTXOS) + 1);
+            assertThat(rows("data", Column.SPENDERS, Column.UNDO, Column.APPROVALS, Column.FINALITY, Column.JOURNAL))
                     .isZero();
-            assertThat(rows("data", Column.OWNER_HISTORY))
-                    .as("of the first and the last block")
-                    .isLessThan(5);
+            assertThat(rows("data", Column.OWNER_HISTORY)).as("of the first and the last block").isLessThan(5);
         }
     }
 
     private long rows(String name, Column... columns) {
         try (Database database = StoreFiles.openForReading(directory.resolve(name))) {
             return Stream.of(columns)
-                    .mapToLong(column ->
-                            database.rows()
-                                    .scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE)
-                                    .size())
+                    .mapToLong(
+                            column -> database.rows().scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).size())
                     .sum();
         }
     }

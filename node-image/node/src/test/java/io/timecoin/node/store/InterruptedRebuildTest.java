@@ -56,8 +56,7 @@ class InterruptedRebuildTest {
             Write.Commit rewarded = chain.next();
             Write.Commit second = chain.next();
             spentLate = second.changes().getFirst().utxo();
-            store.write(
-                    List.of(rewarded, second, join(rewarded.changes().getFirst().utxo(), "33")));
+            store.write(List.of(rewarded, second, join(rewarded.changes().getFirst().utxo(), "33")));
             pay(store, 20);
             store.write(Stream.<Write>generate(chain::next).limit(BATCH).toList());
             pay(store, 2);
@@ -104,9 +103,7 @@ class InterruptedRebuildTest {
         // The first row that 1.4.0 changes, after which it may be killed.
         change(database -> database.clear(Column.UTXOS));
 
-        assertThat(finish())
-                .filteredOn(REPLAY::equals)
-                .hasSizeGreaterThan(chain.commits().size() - 1);
+        assertThat(finish()).filteredOn(REPLAY::equals).hasSizeGreaterThan(chain.commits().size() - 1);
     }
 
     @Test
@@ -136,12 +133,7 @@ class InterruptedRebuildTest {
         assertThatThrownBy(() -> Backup.create(directory, copies, chain.proof(), none))
                 .hasMessageContaining("a rebuild of the data is unfinished");
         assertThatThrownBy(() ->
-                        Snapshot.export(
-                                directory,
-                                copies.resolve("file"),
-                                chain.genesis(),
-                                OptionalLong.empty(),
-                                none))
+                        Snapshot.export(directory, copies.resolve("file"), chain.genesis(), OptionalLong.empty(), none))
                 .hasMessageContaining("a rebuild of the data is unfinished");
     }
 
@@ -150,8 +142,7 @@ class InterruptedRebuildTest {
         interruptInTheSecondBatch();
         change(database -> database.write(RebuildCheckpoint::delete));
 
-        assertThatThrownBy(() ->
-                        Backup.create(directory, copies, chain.proof(), ProgressListener.NONE))
+        assertThatThrownBy(() -> Backup.create(directory, copies, chain.proof(), ProgressListener.NONE))
                 .hasMessageContaining("a rebuild of the data is unfinished");
     }
 
@@ -159,7 +150,9 @@ class InterruptedRebuildTest {
         interruptWhen((_, reports) -> reports == BATCH + 3);
     }
 
-    /** @param isDue gets the subject of a report, and the number of reports on it so far */
+    /**
+     * @param isDue gets the subject of a report, and the number of reports on it so far
+     */
     private void interruptWhen(BiPredicate<String, Long> isDue) {
         List<String> subjects = new ArrayList<>();
         ProgressListener stopping =

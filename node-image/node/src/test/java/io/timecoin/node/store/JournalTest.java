@@ -35,7 +35,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The store keeps locks, transactions and certificates exactly as the simulator's store does, regardless of where they are on disk. */
+/**
+ * The store keeps locks, transactions and certificates exactly as the simulator's store does, regardless of where they
+ * are on disk.
+ */
 class JournalTest {
     @TempDir private Path directory;
     private final TestChain chain = new TestChain();
@@ -91,11 +94,7 @@ class JournalTest {
 
     @ParameterizedTest
     @ValueSource(
-            ints = {
-                JournalWriter.MIN_DIRECT_PAGE - 1,
-                JournalWriter.MIN_DIRECT_PAGE,
-                CertificatePage.CAPACITY + 1
-            })
+            ints = {JournalWriter.MIN_DIRECT_PAGE - 1, JournalWriter.MIN_DIRECT_PAGE, CertificatePage.CAPACITY + 1})
     void theCertificatesOfOneWriteSurviveAKillAndReplaceEarlierOnes(int count) throws IOException {
         try (ChainStore store = journaled(200)) {
             List<Transaction> paid = payments.pay(count);
@@ -115,9 +114,7 @@ class JournalTest {
         List<Write> batch = new ArrayList<>();
         for (int parts = 1 + random.nextInt(3); parts > 0; parts--) {
             switch (random.nextInt(6)) {
-                case 0, 1 ->
-                        batch.addAll(
-                                lock(payments.pay(1 + random.nextInt(30)), random.nextInt(99)));
+                case 0, 1 -> batch.addAll(lock(payments.pay(1 + random.nextInt(30)), random.nextInt(99)));
                 case 2 -> batch.addAll(certify(some(random, 2)));
                 case 3 -> batch.addAll(contest(some(random, 20)));
                 case 4 -> batch.addAll(lockConflicts());
@@ -135,9 +132,7 @@ class JournalTest {
         seen.addAll(transactions);
         undecided.addAll(transactions);
         transactions.forEach(transaction -> model.saveLocks(transaction, lockedAt));
-        return transactions.stream()
-                .<Write>map(transaction -> new Write.Lock(transaction, lockedAt))
-                .toList();
+        return transactions.stream().<Write>map(transaction -> new Write.Lock(transaction, lockedAt)).toList();
     }
 
     /** Locks two coins for a transaction, and creates a conflicting one that may spend one of them in a block. */
@@ -156,8 +151,7 @@ class JournalTest {
         transactions.forEach(seen::addLast);
         List<FinalityCertificate> certificates =
                 transactions.isEmpty() ? List.of() : payments.certify(transactions, 4, 5);
-        certificates.forEach(
-                certificate -> model.certificates().put(certificate.txid(), certificate));
+        certificates.forEach(certificate -> model.certificates().put(certificate.txid(), certificate));
         return certificates.stream().<Write>map(Write.SaveCertificate::new).toList();
     }
 
@@ -184,22 +178,15 @@ class JournalTest {
             Hash txid = transaction.txid();
             assertThat(money.certificate(txid)).isEqualTo(model.certificate(txid));
             assertThat(money.isInBlock(txid)).isEqualTo(model.isInBlock(txid));
-            transaction
-                    .spends()
-                    .forEach(spend ->
-                            assertThat(money.isSpent(spend)).isEqualTo(model.isSpent(spend)));
+            transaction.spends().forEach(spend -> assertThat(money.isSpent(spend)).isEqualTo(model.isSpent(spend)));
         }
     }
 
     private void assertLocksAsModel(LedgerStore money) {
-        assertThat(Set.copyOf(money.pending().toList()))
-                .isEqualTo(Set.copyOf(model.pending().toList()));
+        assertThat(Set.copyOf(money.pending().toList())).isEqualTo(Set.copyOf(model.pending().toList()));
         for (Transaction transaction : seen) {
-            assertThat(money.transaction(transaction.txid()))
-                    .isEqualTo(model.transaction(transaction.txid()));
-            transaction
-                    .spends()
-                    .forEach(spend -> assertThat(money.lock(spend)).isEqualTo(model.lock(spend)));
+            assertThat(money.transaction(transaction.txid())).isEqualTo(model.transaction(transaction.txid()));
+            transaction.spends().forEach(spend -> assertThat(money.lock(spend)).isEqualTo(model.lock(spend)));
         }
     }
 
@@ -213,10 +200,7 @@ class JournalTest {
                             () -> lock(payments.pay(200), 1),
                             () -> certify(List.copyOf(undecided)),
                             () -> List.of(commit(List.copyOf(undecided.subList(0, 150)))),
-                            () ->
-                                    IntStream.range(0, JournalWriter.MAX_AGE)
-                                            .mapToObj(_ -> commit(List.of()))
-                                            .toList(),
+                            () -> IntStream.range(0, JournalWriter.MAX_AGE).mapToObj(_ -> commit(List.of())).toList(),
                             () -> List.of(commit(List.copyOf(undecided))));
             for (int tick = 0; tick < ticks.size(); tick++) {
                 List<Write> batch = ticks.get(tick).get();
@@ -270,15 +254,12 @@ class JournalTest {
                 store.write(lock(List.of(payments.spend(List.of(payments.coin()), 18_000)), 1));
             }
 
-            assertThat(rows(Column.JOURNAL))
-                    .isEqualTo(JournalWriter.MAX_BYTES / Bincode.size(seen.getFirst()));
+            assertThat(rows(Column.JOURNAL)).isEqualTo(JournalWriter.MAX_BYTES / Bincode.size(seen.getFirst()));
             store.write(List.of(new Write.Lock(seen.getFirst(), 1)));
             model.saveLocks(seen.getFirst(), 1);
             assertThat(store.ledger().lockedPayments())
                     .as("the first is both evicted and in the journal")
-                    .isEqualTo(
-                            new LockedPayments(
-                                    seen.size(), seen.stream().mapToLong(Bincode::size).sum()));
+                    .isEqualTo(new LockedPayments(seen.size(), seen.stream().mapToLong(Bincode::size).sum()));
             assertAsModel(store.ledger());
         }
     }
@@ -301,11 +282,7 @@ class JournalTest {
         try (ChainStore other = journaled(1)) {
             Utxo coin = payments.coin();
             other.write(List.of(new Write.Lock(payments.spend(List.of(coin), 1), 1)));
-            Backup.create(
-                    directory.resolve("data"),
-                    directory.resolve("backup"),
-                    chain.proof(),
-                    ProgressListener.NONE);
+            Backup.create(directory.resolve("data"), directory.resolve("backup"), chain.proof(), ProgressListener.NONE);
             try (ChainStore own = open("own")) {
                 Housework.beginMigration(own);
                 own.write(lock(List.of(payments.spend(List.of(coin), 1)), 2));
@@ -320,9 +297,7 @@ class JournalTest {
                     ProgressListener.NONE);
 
             try (ChainStore own = open("own")) {
-                assertThat(own.ledger().lock(coin.outpoint()))
-                        .isEqualTo(model.lock(coin.outpoint()))
-                        .isPresent();
+                assertThat(own.ledger().lock(coin.outpoint())).isEqualTo(model.lock(coin.outpoint())).isPresent();
             }
         }
     }

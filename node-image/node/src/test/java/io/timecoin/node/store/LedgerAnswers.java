@@ -29,9 +29,7 @@ public final class LedgerAnswers {
             for (Transaction transaction : store.existingBlock(height).block().transactions()) {
                 answers.add(money.location(transaction.txid()).orElseThrow());
                 answers.add(money.certificate(transaction.txid()));
-                transaction
-                        .spends()
-                        .forEach(spend -> answers.add(money.spender(spend).orElseThrow()));
+                transaction.spends().forEach(spend -> answers.add(money.spender(spend).orElseThrow()));
                 transaction.outputs().forEach(output -> scripts.add(output.scriptPubkey()));
             }
             money.spentBy(height).stream()
@@ -40,10 +38,8 @@ public final class LedgerAnswers {
                     .ifPresent(spent -> answers.add(money.spent(spent)));
         }
         for (Bytes script : scripts) {
-            List<TransactionLocation> history =
-                    money.historyAfter(script, Optional.empty(), Integer.MAX_VALUE);
-            assertThat(money.history(script, Optional.empty(), Integer.MAX_VALUE))
-                    .isEqualTo(history.reversed());
+            List<TransactionLocation> history = money.historyAfter(script, Optional.empty(), Integer.MAX_VALUE);
+            assertThat(money.history(script, Optional.empty(), Integer.MAX_VALUE)).isEqualTo(history.reversed());
             answers.add(history.stream().filter(location -> location.height() <= head).toList());
         }
         return answers;

@@ -33,8 +33,7 @@ class LedgerStoreTest {
     @Test
     void whatWasLockedBeforeARestartIsLockedAfterIt() {
         Transaction payment =
-                new Transaction(
-                        1, List.of(new TxInput(COIN, Bytes.EMPTY, 0)), List.of(), 0, 1_764_547_300);
+                new Transaction(1, List.of(new TxInput(COIN, Bytes.EMPTY, 0)), List.of(), 0, 1_764_547_300);
         try (ChainStore store = open()) {
             store.write(List.of(chain.next(), new Write.Lock(payment, 5)));
         }
@@ -82,8 +81,7 @@ class LedgerStoreTest {
 
     private static ReportedPayment reported(long timestamp) {
         return new ReportedPayment(
-                new Transaction(
-                        1, List.of(new TxInput(COIN, Bytes.EMPTY, 0)), List.of(), 0, timestamp),
+                new Transaction(1, List.of(new TxInput(COIN, Bytes.EMPTY, 0)), List.of(), 0, timestamp),
                 new PublicKey(COIN.txid().bytes()),
                 ReportedPayment.UNCHECKED);
     }

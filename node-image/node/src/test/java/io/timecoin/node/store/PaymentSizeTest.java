@@ -34,8 +34,7 @@ class PaymentSizeTest {
         "1, 100, 1, 46, 7600",
         "2, 100, 1, 46, 4900"
     })
-    void aPaymentTakesAsMuchAsStated(
-            int format, int masternodes, int batch, int perBlock, long stated) {
+    void aPaymentTakesAsMuchAsStated(int format, int masternodes, int batch, int perBlock, long stated) {
         try (ChainStore store = ChainStore.open(directory.resolve("data"), chain.identity())) {
             store.write(payments.begin(COINS));
             if (format == 2) {
@@ -73,8 +72,8 @@ class PaymentSizeTest {
     }
 
     /**
-     * Spends the first coins, which share a txid and so compress better than later ones. Only the last block needs locks and certificates:
-     * it leaves the same rows behind as the last measured one.
+     * Spends the first coins, which share a txid and so compress better than later ones. Only the last block needs
+     * locks and certificates: it leaves the same rows behind as the last measured one.
      */
     private void warmUp(ChainStore store, int perBlock, int masternodes, int batch) {
         for (int i = 0; i < COINS / perBlock; i++) {

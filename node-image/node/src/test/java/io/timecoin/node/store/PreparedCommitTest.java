@@ -122,15 +122,13 @@ class PreparedCommitTest {
             assertThat(restarted.verify()).isEqualTo(reference.height() + 1);
             assertThat(answers(restarted)).isEqualTo(answers(reference));
             assertThat(restarted.ledger().pending()).containsAll(paid);
-            assertThat(List.of(store, restarted))
-                    .allMatch(asked -> asked.block(reference.height() + 1).isEmpty());
+            assertThat(List.of(store, restarted)).allMatch(asked -> asked.block(reference.height() + 1).isEmpty());
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anotherBlockOfTheSameHeightReplacesThePreparedOne(boolean isPreparedLate)
-            throws IOException {
+    void anotherBlockOfTheSameHeightReplacesThePreparedOne(boolean isPreparedLate) throws IOException {
         migrate();
         finalizePayments(paid);
         Write.Commit commit = payments.commit(paid);
@@ -138,13 +136,7 @@ class PreparedCommitTest {
         BlockHeader header = block.header();
         Block abandoned =
                 new Block(
-                        new BlockHeader(
-                                header.version(),
-                                header.height(),
-                                header.previousHash(),
-                                Hash.ZERO,
-                                0,
-                                0),
+                        new BlockHeader(header.version(), header.height(), header.previousHash(), Hash.ZERO, 0, 0),
                         List.of(),
                         List.of());
         Runnable preparation = store.prepareCommit(abandoned, List.of());
@@ -168,10 +160,7 @@ class PreparedCommitTest {
 
     private void finalizePayments(List<Transaction> some) {
         write(some.stream().<Write>map(payment -> new Write.Lock(payment, 1)).toList());
-        write(
-                payments.certify(some, 4, 8).stream()
-                        .<Write>map(Write.SaveCertificate::new)
-                        .toList());
+        write(payments.certify(some, 4, 8).stream().<Write>map(Write.SaveCertificate::new).toList());
     }
 
     private void assertSameAlsoAfterAKill() throws IOException {
@@ -181,8 +170,7 @@ class PreparedCommitTest {
                 assertThat(answers(asked)).isEqualTo(answers(reference));
                 assertThat(paid)
                         .allMatch(payment -> asked.ledger().certificate(payment.txid()).isPresent())
-                        .allMatch(payment ->
-                                asked.ledger().lock(payment.spends().getFirst()).isEmpty())
+                        .allMatch(payment -> asked.ledger().lock(payment.spends().getFirst()).isEmpty())
                         .allMatch(payment -> asked.ledger().transaction(payment.txid()).isEmpty());
             }
         }

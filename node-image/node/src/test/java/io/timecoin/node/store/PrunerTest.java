@@ -72,9 +72,7 @@ class PrunerTest {
         }
         try (ChainStore store = open()) {
             assertThat(store.load())
-                    .isEqualTo(
-                            new StoredState(
-                                    Optional.of(chain.head()), Optional.empty(), Optional.empty()));
+                    .isEqualTo(new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.empty()));
         }
     }
 
@@ -131,11 +129,9 @@ class PrunerTest {
 
     @Test
     @Timeout(120)
-    void aNodeThatKeepsTheNewestThousandForgetsTheOthersInTheBackground()
-            throws InterruptedException {
+    void aNodeThatKeepsTheNewestThousandForgetsTheOthersInTheBackground() throws InterruptedException {
         try (ChainStore store = open()) {
-            store.write(
-                    IntStream.rangeClosed(10, 2_100).<Write>mapToObj(_ -> chain.next()).toList());
+            store.write(IntStream.rangeClosed(10, 2_100).<Write>mapToObj(_ -> chain.next()).toList());
 
             try (Housekeeping _ = Housekeeping.start(store, Optional.of(1_000L))) {
                 while (store.lowest() < 1_101) {
@@ -164,8 +160,7 @@ class PrunerTest {
     @Test
     void fewerBlocksThanAnAbsenceNeedsCannotBeKept() {
         try (ChainStore store = open()) {
-            assertThatThrownBy(() -> Housekeeping.start(store, Optional.of(999L)))
-                    .hasMessageContaining("1000 blocks");
+            assertThatThrownBy(() -> Housekeeping.start(store, Optional.of(999L))).hasMessageContaining("1000 blocks");
         }
     }
 }

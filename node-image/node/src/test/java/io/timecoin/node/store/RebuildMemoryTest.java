@@ -20,8 +20,7 @@ class RebuildMemoryTest {
     private static final String HEAP = "-Xmx32m";
 
     @Test
-    void aRebuildHoldsOnlySomeOfTheBlocks(@TempDir Path data)
-            throws IOException, InterruptedException {
+    void aRebuildHoldsOnlySomeOfTheBlocks(@TempDir Path data) throws IOException, InterruptedException {
         TestChain chain = new TestChain();
         TestPayments payments = new TestPayments(chain, 1);
         try (ChainStore store = ChainStore.open(data, chain.identity())) {

@@ -44,7 +44,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A store at height 7, whose record is lower, is replaced by one at height 2 or below (finality.md, Approving after a repair). */
+/**
+ * A store at height 7, whose record is lower, is replaced by one at height 2 or below (finality.md, Approving after a
+ * repair).
+ */
 @ParameterizedClass
 @EnumSource
 @Tag("slow")
@@ -62,12 +65,7 @@ class SigningStateTest {
     }
 
     private static final Transaction LOCKED =
-            new Transaction(
-                    1,
-                    List.of(new TxInput(new OutPoint(Hash.ZERO, 1), Bytes.EMPTY, 0)),
-                    List.of(),
-                    0,
-                    0);
+            new Transaction(1, List.of(new TxInput(new OutPoint(Hash.ZERO, 1), Bytes.EMPTY, 0)), List.of(), 0, 0);
 
     /** The store, and a backup and a snapshot of it, which the tests only read. */
     @TempDir private static Path prepared;
@@ -88,11 +86,7 @@ class SigningStateTest {
             chain.write(store, 3, RECORD);
             Backup.create(data, prepared.resolve("backup"), chain.proof(), ProgressListener.NONE);
             Snapshot.export(
-                    data,
-                    prepared.resolve("snapshot"),
-                    chain.genesis(),
-                    OptionalLong.empty(),
-                    ProgressListener.NONE);
+                    data, prepared.resolve("snapshot"), chain.genesis(), OptionalLong.empty(), ProgressListener.NONE);
             chain.write(store, 5, RECORD);
             store.write(List.of(new Write.Lock(LOCKED, 1)));
         }
@@ -117,11 +111,7 @@ class SigningStateTest {
     @Test
     void anUnreadableReportedPaymentCostsTheLockHandoverAndNothingElse() {
         adopt(3);
-        damage(writes ->
-                writes.put(
-                        Column.REPORTED,
-                        Bytes.of((byte) 0).concat(LOCKED.txid().bytes()),
-                        GARBAGE));
+        damage(writes -> writes.put(Column.REPORTED, Bytes.of((byte) 0).concat(LOCKED.txid().bytes()), GARBAGE));
 
         repair(false);
 
@@ -191,8 +181,7 @@ class SigningStateTest {
                         new TreeSet<>(),
                         new TreeSet<>(),
                         new Branch(HEAD, SET_OF_A_REWIND));
-        damage(writes ->
-                writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(rewound)));
+        damage(writes -> writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(rewound)));
 
         repair(false);
 
@@ -206,10 +195,7 @@ class SigningStateTest {
     void aStoreThatWasRepairedToBelowItsRewindMayHaveLostLocks() {
         RepairedStore rewound = new RepairedStore(2 * HEAD, Hash.ZERO, SET_OF_A_REWIND, true);
         damage(writes -> {
-            writes.put(
-                    Column.CONSENSUS,
-                    LedgerStore.ADOPTED_BEFORE_REPAIR,
-                    StoreCodec.key(SET_OF_A_REWIND));
+            writes.put(Column.CONSENSUS, LedgerStore.ADOPTED_BEFORE_REPAIR, StoreCodec.key(SET_OF_A_REWIND));
             writes.put(Column.CONSENSUS, RepairTable.HEAD, rewound.toBytes());
             writes.put(Column.META, RepairTable.WHOLE, Bytes.EMPTY);
         });

@@ -76,8 +76,7 @@ class StorageFormatsTest {
 
         assertThat(format()).isEqualTo(3);
         try (Database database = StoreFiles.openForReading(directory)) {
-            assertThat(database.rows().get(Column.META, NOTE))
-                    .contains(Bytes.utf8("second and third"));
+            assertThat(database.rows().get(Column.META, NOTE)).contains(Bytes.utf8("second and third"));
         }
     }
 

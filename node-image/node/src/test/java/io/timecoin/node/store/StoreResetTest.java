@@ -39,9 +39,7 @@ class StoreResetTest {
         assertThat(aside).isNotEmptyDirectory();
         try (ChainStore store = open()) {
             assertThat(store.load())
-                    .isEqualTo(
-                            new StoredState(
-                                    Optional.empty(), Optional.empty(), Optional.of(record)));
+                    .isEqualTo(new StoredState(Optional.empty(), Optional.empty(), Optional.of(record)));
         }
     }
 
@@ -52,8 +50,7 @@ class StoreResetTest {
         StoreFiles.reset(directory, chain.identity(), false);
 
         StoreFiles.move(directory, "chain", "chain.next");
-        assertThat(StoreFiles.signingStateToKeep(directory, chain.genesis(), false))
-                .isNotSameAs(SigningState.NONE);
+        assertThat(StoreFiles.signingStateToKeep(directory, chain.genesis(), false)).isNotSameAs(SigningState.NONE);
 
         StoreFiles.move(directory, "chain", "chain.next");
         try (ChainStore store = ChainStore.open(directory, chain.identity())) {
@@ -75,8 +72,7 @@ class StoreResetTest {
     }
 
     @Test
-    void aReplacementIsKeptIfAnOlderVersionHasCreatedAnEmptyStore(@TempDir Path elsewhere)
-            throws IOException {
+    void aReplacementIsKeptIfAnOlderVersionHasCreatedAnEmptyStore(@TempDir Path elsewhere) throws IOException {
         ConsensusRecord record = TestChain.record(1);
         fill(record);
         StoreFiles.move(directory, "chain", "chain.next");

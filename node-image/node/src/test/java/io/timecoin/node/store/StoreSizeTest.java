@@ -47,8 +47,7 @@ class StoreSizeTest {
                                     Address.of(key, NetworkType.TESTNET).toString(),
                                     "free-" + key.toHex().substring(0, 4)))
                     .toList();
-    private final Genesis genesis =
-            new Genesis("size", NetworkType.TESTNET, 2, 1_764_547_200, members, List.of());
+    private final Genesis genesis = new Genesis("size", NetworkType.TESTNET, 2, 1_764_547_200, members, List.of());
 
     @Test
     @Tag("slow")
@@ -72,32 +71,20 @@ class StoreSizeTest {
                 new ChainVerifier(genesis, (_, _, _) -> true, Optional.empty(), List.of()),
                 ProgressListener.NONE);
 
-        long bytes =
-                StoreSummary.read(copy).fileBytes().values().stream()
-                        .mapToLong(Long::longValue)
-                        .sum();
+        long bytes = StoreSummary.read(copy).fileBytes().values().stream().mapToLong(Long::longValue).sum();
 
-        assertThat(bytes * 1_000 / BLOCKS)
-                .isBetween(STATED_PER_THOUSAND * 8 / 10, STATED_PER_THOUSAND * 12 / 10);
+        assertThat(bytes * 1_000 / BLOCKS).isBetween(STATED_PER_THOUSAND * 8 / 10, STATED_PER_THOUSAND * 12 / 10);
     }
 
     private List<Write> batch(Block block, ChainState after) {
         List<CommitSignature> signatures =
                 members.stream()
-                        .map(member ->
-                                new CommitSignature(
-                                        member.publicKey(),
-                                        new Signature(random(Signature.LENGTH))))
+                        .map(member -> new CommitSignature(member.publicKey(), new Signature(random(Signature.LENGTH))))
                         .toList();
         CommitCertificate certificate =
-                new CommitCertificate(
-                        block.height(), 0, block.hash(), after.utxo().digest(), signatures);
+                new CommitCertificate(block.height(), 0, block.hash(), after.utxo().digest(), signatures);
         return List.of(
-                new Write.Commit(
-                        new CertifiedBlock(block, certificate),
-                        after,
-                        created(block),
-                        Optional.empty()));
+                new Write.Commit(new CertifiedBlock(block, certificate), after, created(block), Optional.empty()));
     }
 
     private static List<UtxoChange> created(Block block) {

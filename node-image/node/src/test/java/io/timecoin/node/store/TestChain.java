@@ -68,8 +68,7 @@ public final class TestChain {
 
     /** A chain whose genesis a node accepts from a file. */
     static TestChain withValidRewardAddress() {
-        return new TestChain(
-                "test", AdmissionRule.CLOSED, Address.of(KEY, NetworkType.TESTNET).toString());
+        return new TestChain("test", AdmissionRule.CLOSED, Address.of(KEY, NetworkType.TESTNET).toString());
     }
 
     private TestChain(String network, AdmissionRule admission, String rewardAddress) {
@@ -89,7 +88,9 @@ public final class TestChain {
         return genesis;
     }
 
-    /** Writes the next blocks, starting with the genesis if needed. Each goes in its own batch with a consensus record. */
+    /**
+     * Writes the next blocks, starting with the genesis if needed. Each goes in its own batch with a consensus record.
+     */
     public void write(ChainStore store, int blocks, ConsensusRecord record) {
         for (int i = 0; i < blocks; i++) {
             store.write(List.of(new Write.SaveRecord(record.toBytes()), next()));
@@ -99,14 +100,7 @@ public final class TestChain {
     /** The consensus record of a key that has signed nothing at this height. */
     public static ConsensusRecord record(long height) {
         return new ConsensusRecord(
-                height,
-                0,
-                ConsensusStep.IDLE,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of());
+                height, 0, ConsensusStep.IDLE, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
     }
 
     public StoreIdentity identity() {
@@ -151,11 +145,8 @@ public final class TestChain {
             commit = commit(genesis.block(), state, changes(genesis.block()));
         } else {
             RuleSet rules = RuleSet.of(commits.getLast().block().block().header()).orElseThrow();
-            Block block =
-                    BlockBuilder.next(
-                            genesis, head(), membership, new BlockTerms(rules), List.of(), 0);
-            List<UtxoChange> changes =
-                    Stream.concat(changes(block).stream(), Stream.of(more)).toList();
+            Block block = BlockBuilder.next(genesis, head(), membership, new BlockTerms(rules), List.of(), 0);
+            List<UtxoChange> changes = Stream.concat(changes(block).stream(), Stream.of(more)).toList();
             commit = commit(block, head().after(block, changes), changes);
         }
         commits.add(commit);
@@ -185,9 +176,7 @@ public final class TestChain {
         Block block = plan.blocks().getLast();
         ChainState after = head().after(block, changes(block));
         RecoverySignature signature =
-                new RecoverySignature(
-                        KEY,
-                        List.of(new RecoverySignature.Precommit(after.utxo().digest(), SIGNATURE)));
+                new RecoverySignature(KEY, List.of(new RecoverySignature.Precommit(after.utxo().digest(), SIGNATURE)));
         membership = plan.membership();
         commits.add(
                 new Write.Commit(
@@ -219,13 +208,7 @@ public final class TestChain {
                         0,
                         0);
         Block block =
-                BlockBuilder.next(
-                        genesis,
-                        head(),
-                        membership,
-                        new BlockTerms(RuleSet.FIRST),
-                        List.of(payment),
-                        FEE);
+                BlockBuilder.next(genesis, head(), membership, new BlockTerms(RuleSet.FIRST), List.of(payment), FEE);
         List<UtxoChange> changes = new ArrayList<>(changes(block));
         changes.add(new UtxoChange.Spent(utxo));
         Write.Commit commit = commit(block, head().after(block, changes), changes);
@@ -235,17 +218,14 @@ public final class TestChain {
 
     /** The next block, which activates this rule set. */
     public Write.Commit nextUnder(RuleSet rules) {
-        Block block =
-                BlockBuilder.next(genesis, head(), membership, new BlockTerms(rules), List.of(), 0);
+        Block block = BlockBuilder.next(genesis, head(), membership, new BlockTerms(rules), List.of(), 0);
         commits.add(commit(block, head().after(block, changes(block)), changes(block)));
         return commits.getLast();
     }
 
     /** The next block, with transactions that spend these outputs. */
     Write.Commit nextWith(List<Transaction> payments, List<Utxo> spent) {
-        Block block =
-                BlockBuilder.next(
-                        genesis, head(), membership, new BlockTerms(RuleSet.FIRST), payments, 0);
+        Block block = BlockBuilder.next(genesis, head(), membership, new BlockTerms(RuleSet.FIRST), payments, 0);
         List<UtxoChange> changes = new ArrayList<>(changes(block));
         spent.forEach(utxo -> changes.add(new UtxoChange.Spent(utxo)));
         Write.Commit commit = commit(block, head().after(block, changes), changes);
@@ -261,8 +241,7 @@ public final class TestChain {
         Membership before = membership;
         membership = before.after(block, genesis.type(), genesis.admission());
         CommitCertificate certificate =
-                new CommitCertificate(
-                        block.height(), 0, block.hash(), after.utxo().digest(), signatures);
+                new CommitCertificate(block.height(), 0, block.hash(), after.utxo().digest(), signatures);
         return new Write.Commit(
                 new CertifiedBlock(block, certificate),
                 after,

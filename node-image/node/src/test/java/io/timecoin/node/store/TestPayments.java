@@ -94,10 +94,7 @@ public final class TestPayments {
     /** Builds the next block and makes its outputs spendable. */
     public Write.Commit commit(List<Transaction> payments) {
         List<Utxo> spent =
-                payments.stream()
-                        .flatMap(payment -> payment.spends().stream())
-                        .map(created::remove)
-                        .toList();
+                payments.stream().flatMap(payment -> payment.spends().stream()).map(created::remove).toList();
         payments.stream()
                 .flatMap(payment -> Utxo.createdBy(payment).stream())
                 .forEach(utxo -> {
@@ -108,8 +105,7 @@ public final class TestPayments {
     }
 
     /** Locks, certifies and commits payments, as a node does. */
-    void write(
-            ChainStore store, List<Transaction> payments, List<FinalityCertificate> certificates) {
+    void write(ChainStore store, List<Transaction> payments, List<FinalityCertificate> certificates) {
         store.write(payments.stream().<Write>map(payment -> new Write.Lock(payment, 1)).toList());
         store.write(certificates.stream().<Write>map(Write.SaveCertificate::new).toList());
         store.write(List.of(commit(payments)));
@@ -117,26 +113,22 @@ public final class TestPayments {
 
     private record Arrival(int time, ApprovalBatch.Entry entry) {}
 
-    /** Each masternode splits the payments into batches at different points. A certificate contains the first quorum to arrive. */
-    public List<FinalityCertificate> certify(
-            List<Transaction> payments, int masternodes, int batchSize) {
+    /**
+     * Each masternode splits the payments into batches at different points. A certificate contains the first quorum to
+     * arrive.
+     */
+    public List<FinalityCertificate> certify(List<Transaction> payments, int masternodes, int batchSize) {
         List<Hash> txids = payments.stream().map(Transaction::txid).toList();
-        List<List<Arrival>> arrivals =
-                txids.stream().<List<Arrival>>map(_ -> new ArrayList<>()).toList();
+        List<List<Arrival>> arrivals = txids.stream().<List<Arrival>>map(_ -> new ArrayList<>()).toList();
         for (PublicKey voter : voters(masternodes)) {
             for (int start = -random.nextInt(batchSize); start < txids.size(); start += batchSize) {
                 int from = Math.max(0, start);
                 int to = Math.min(txids.size(), start + batchSize);
                 ApprovalBatch batch =
-                        new ApprovalBatch(
-                                0,
-                                txids.subList(from, to),
-                                voter,
-                                new Signature(random(Signature.LENGTH)));
+                        new ApprovalBatch(0, txids.subList(from, to), voter, new Signature(random(Signature.LENGTH)));
                 int time = to + random.nextInt(DELAY);
                 for (int at = from; at < to; at++) {
-                    arrivals.get(at)
-                            .add(new Arrival(time, new ApprovalBatch.Entry(batch, at - from)));
+                    arrivals.get(at).add(new Arrival(time, new ApprovalBatch.Entry(batch, at - from)));
                 }
             }
         }
@@ -157,10 +149,7 @@ public final class TestPayments {
     private List<PublicKey> voters(int masternodes) {
         return voters.computeIfAbsent(
                 masternodes,
-                count ->
-                        Stream.generate(() -> new PublicKey(random(PublicKey.LENGTH)))
-                                .limit(count)
-                                .toList());
+                count -> Stream.generate(() -> new PublicKey(random(PublicKey.LENGTH))).limit(count).toList());
     }
 
     private Bytes random(int length) {

@@ -34,8 +34,7 @@ public record PeerAddress(String host, int port) implements Comparable<PeerAddre
         String host = text.substring(0, colon);
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
         if (!bracketed && host.indexOf(':') >= 0) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\": an IPv6 address must be in brackets, [address]:port");
+            throw new IllegalArgumentException("\"" + text + "\": an IPv6 address must be in brackets, [address]:port");
         }
         try {
             int port = Integer.parseInt(text.substring(colon + 1));

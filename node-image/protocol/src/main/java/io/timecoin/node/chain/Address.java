@@ -23,8 +23,7 @@ public record Address(NetworkType network, Bytes payload) {
 
     public Address {
         if (payload.length() != PAYLOAD_BYTES) {
-            throw new IllegalArgumentException(
-                    "an address holds " + PAYLOAD_BYTES + " bytes, not " + payload.length());
+            throw new IllegalArgumentException("an address holds " + PAYLOAD_BYTES + " bytes, not " + payload.length());
         }
     }
 
@@ -42,11 +41,7 @@ public record Address(NetworkType network, Bytes payload) {
     public static Address parse(String text) {
         if (text.length() > MAX_LENGTH || !text.startsWith(PREFIX)) {
             throw new IllegalArgumentException(
-                    "an address starts with "
-                            + PREFIX
-                            + " and has at most "
-                            + MAX_LENGTH
-                            + " characters");
+                    "an address starts with " + PREFIX + " and has at most " + MAX_LENGTH + " characters");
         }
         NetworkType network = network(text);
         Bytes content = Base58.decode(text.substring(PREFIX.length() + 1));
@@ -71,13 +66,11 @@ public record Address(NetworkType network, Bytes payload) {
 
     private static NetworkType network(String text) {
         for (NetworkType network : NETWORKS) {
-            if (text.length() > PREFIX.length()
-                    && text.charAt(PREFIX.length()) == network.addressDigit()) {
+            if (text.length() > PREFIX.length() && text.charAt(PREFIX.length()) == network.addressDigit()) {
                 return network;
             }
         }
-        throw new IllegalArgumentException(
-                "the digit after " + PREFIX + " must be 0 for testnet or 1 for mainnet");
+        throw new IllegalArgumentException("the digit after " + PREFIX + " must be 0 for testnet or 1 for mainnet");
     }
 
     /** The payload and its checksum. */

@@ -5,8 +5,9 @@ import io.timecoin.node.crypto.PublicKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what {@link OutputOwner} has confirmed about recent addresses, which costs five hashes and two Base58 conversions for each
- * payment. A new entry replaces the one in its slot, so the cache never grows. Entries are immutable and always true, so threads need no lock.
+ * Remembers what {@link OutputOwner} has confirmed about recent addresses, which costs five hashes and two Base58
+ * conversions for each payment. A new entry replaces the one in its slot, so the cache never grows. Entries are
+ * immutable and always true, so threads need no lock.
  */
 final class AddressCache {
     /** About 1 MB when full. */

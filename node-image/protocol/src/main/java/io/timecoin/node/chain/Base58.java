@@ -6,8 +6,7 @@ import java.util.stream.IntStream;
 
 /** Encodes and decodes Base58 with Bitcoin's alphabet. Each leading zero byte becomes a {@code 1}. */
 final class Base58 {
-    private static final String ALPHABET =
-            "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+    private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
     private static final int BASE = ALPHABET.length();
     private static final char ZERO = ALPHABET.charAt(0);
 

@@ -51,10 +51,7 @@ public final class Bincode {
 
     /** Returns a block's serialized size in bytes, without serializing it. */
     public static long size(Block block) {
-        long size =
-                HEADER_BYTES
-                        + BlockTransactions.of(block.transactions()).encodedSize()
-                        + Long.BYTES;
+        long size = HEADER_BYTES + BlockTransactions.of(block.transactions()).encodedSize() + Long.BYTES;
         for (MasternodeReward reward : block.masternodeRewards()) {
             size += MIN_REWARD_BYTES + Bytes.utf8(reward.address()).length();
         }
@@ -88,9 +85,7 @@ public final class Bincode {
     static BincodeWriter write(BincodeWriter out, Block block) {
         return write(out, block.header())
                 .share(BlockTransactions.of(block.transactions()).encoding())
-                .list(
-                        block.masternodeRewards(),
-                        reward -> out.text(reward.address()).u64(reward.amount()));
+                .list(block.masternodeRewards(), reward -> out.text(reward.address()).u64(reward.amount()));
     }
 
     public static Block decodeBlock(Bytes image) {
@@ -133,9 +128,7 @@ public final class Bincode {
     private static BincodeWriter write(BincodeWriter out, Transaction transaction, boolean signed) {
         out.u32(transaction.version()).u64(transaction.inputs().size());
         for (TxInput input : transaction.inputs()) {
-            out.outPoint(input.previousOutput())
-                    .bytes(signed ? input.scriptSig() : Bytes.EMPTY)
-                    .u32(input.sequence());
+            out.outPoint(input.previousOutput()).bytes(signed ? input.scriptSig() : Bytes.EMPTY).u32(input.sequence());
         }
         out.u64(transaction.outputs().size());
         for (TxOutput output : transaction.outputs()) {

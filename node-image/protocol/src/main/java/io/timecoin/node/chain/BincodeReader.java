@@ -119,8 +119,7 @@ public final class BincodeReader {
     private int count(int leastBytes) {
         long count = u64();
         if (Long.compareUnsigned(count, remaining() / leastBytes) > 0) {
-            throw malformed(
-                    Long.toUnsignedString(count) + " elements do not fit into the remaining bytes");
+            throw malformed(Long.toUnsignedString(count) + " elements do not fit into the remaining bytes");
         }
         return (int) count;
     }

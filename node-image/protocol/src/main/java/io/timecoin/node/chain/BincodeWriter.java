@@ -23,7 +23,9 @@ public final class BincodeWriter {
         this(DEFAULT_CAPACITY);
     }
 
-    /** @param expected initial capacity in bytes */
+    /**
+     * @param expected initial capacity in bytes
+     */
     public BincodeWriter(long expected) {
         out = new byte[Math.toIntExact(expected)];
     }
@@ -103,9 +105,7 @@ public final class BincodeWriter {
 
     /** Returns the SHA-256 of the bytes written so far, without a copy of them. */
     public Hash hash() {
-        return earlier.isEmpty()
-                ? Sha256.hashFirst(length, out)
-                : Sha256.hash(parts().toArray(Bytes[]::new));
+        return earlier.isEmpty() ? Sha256.hashFirst(length, out) : Sha256.hash(parts().toArray(Bytes[]::new));
     }
 
     public Bytes toBytes() {

@@ -4,10 +4,7 @@ import io.timecoin.node.crypto.Hash;
 import java.util.List;
 
 /** A block of protocol v1 (protocol.md, Types). Its hash covers the header only. */
-public record Block(
-        BlockHeader header,
-        List<Transaction> transactions,
-        List<MasternodeReward> masternodeRewards) {
+public record Block(BlockHeader header, List<Transaction> transactions, List<MasternodeReward> masternodeRewards) {
     public Block {
         transactions = BlockTransactions.of(transactions);
         masternodeRewards = List.copyOf(masternodeRewards);

@@ -19,13 +19,7 @@ public final class BlockBuilder {
 
     /** Builds the next block under rule set 1, with only a coinbase that pays the given masternodes. */
     public static Block next(Genesis genesis, ChainState state, MemberSet members) {
-        return next(
-                genesis,
-                state,
-                Membership.genesis(members),
-                new BlockTerms(RuleSet.FIRST),
-                List.of(),
-                0);
+        return next(genesis, state, Membership.genesis(members), new BlockTerms(RuleSet.FIRST), List.of(), 0);
     }
 
     /**
@@ -42,29 +36,18 @@ public final class BlockBuilder {
             List<Transaction> spends,
             long fees) {
         MemberSet members = membership.registered();
-        Optional<Hash> commitment =
-                terms.rules().hasSeats() ? Optional.of(membership.hash()) : Optional.empty();
+        Optional<Hash> commitment = terms.rules().hasSeats() ? Optional.of(membership.hash()) : Optional.empty();
         long height = state.height() + 1;
         long timestamp = genesis.slotTime(height).getEpochSecond();
         long reward = Math.addExact(Rewards.perBlock(members.size()), fees);
         List<MasternodeReward> rewards = rewards(reward, members);
         List<Transaction> transactions = new ArrayList<>();
         transactions.add(
-                new Transaction(
-                        COINBASE_VERSION,
-                        List.of(),
-                        terms.coinbaseOutputs(rewards, commitment),
-                        0,
-                        timestamp));
+                new Transaction(COINBASE_VERSION, List.of(), terms.coinbaseOutputs(rewards, commitment), 0, timestamp));
         transactions.addAll(spends);
         BlockHeader header =
                 new BlockHeader(
-                        terms.rules().number(),
-                        height,
-                        state.hash(),
-                        Merkle.rootOf(transactions),
-                        timestamp,
-                        reward);
+                        terms.rules().number(), height, state.hash(), Merkle.rootOf(transactions), timestamp, reward);
         return new Block(header, transactions, rewards);
     }
 

@@ -12,12 +12,7 @@ import io.timecoin.node.crypto.Sha256;
  * @param blockReward units of 10^-8 TIME, fees included, unsigned 64 bits
  */
 public record BlockHeader(
-        int version,
-        long height,
-        Hash previousHash,
-        Hash merkleRoot,
-        long timestamp,
-        long blockReward) {
+        int version, long height, Hash previousHash, Hash merkleRoot, long timestamp, long blockReward) {
     /** The hash of the block: SHA-256 over the header's 92 bytes (protocol.md, Types). */
     public Hash hash() {
         return Sha256.hash(Bincode.encode(this));

@@ -28,14 +28,8 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
      * @param unspent the UTXO set after the tip
      */
     public BlockVerdict check(
-            ChainState state,
-            Membership members,
-            Block block,
-            UtxoSource unspent,
-            KnownPayments known) {
-        return begin(state, members, block, unspent, known)
-                .advance(Integer.MAX_VALUE)
-                .orElseThrow();
+            ChainState state, Membership members, Block block, UtxoSource unspent, KnownPayments known) {
+        return begin(state, members, block, unspent, known).advance(Integer.MAX_VALUE).orElseThrow();
     }
 
     /** A validation in progress. Not thread-safe. */
@@ -50,45 +44,32 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     }
 
     /** Like {@link #check}, for a caller that validates in slices. The UTXO set must not change until the verdict. */
-    public Check begin(
-            ChainState state,
-            Membership members,
-            Block block,
-            UtxoSource unspent,
-            KnownPayments known) {
-        Optional<BlockTerms> stated =
-                BlockTerms.of(block).filter(terms -> mayFollow(terms.rules()));
+    public Check begin(ChainState state, Membership members, Block block, UtxoSource unspent, KnownPayments known) {
+        Optional<BlockTerms> stated = BlockTerms.of(block).filter(terms -> mayFollow(terms.rules()));
         if (stated.isEmpty()) {
             return refused(
                     new Invalid(
                             Violation.WRONG_VERSION,
                             "the version of the header must be %d or the next that this node knows, not %d"
-                                    .formatted(
-                                            rules.inForce().number(), block.header().version())));
+                                    .formatted(rules.inForce().number(), block.header().version())));
         }
         BlockTerms terms = stated.get();
         Optional<Invalid> fault =
                 header(state, block.header())
                         .or(() -> size(block))
                         .or(() -> coinbase(block))
-                        .or(() ->
-                                terms.motion()
-                                        .flatMap(motion -> motion(motion, terms.rules(), members)))
-                        .or(() ->
-                                terms.rewind().flatMap(set -> rewind(set, terms, block, members)));
+                        .or(() -> terms.motion().flatMap(motion -> motion(motion, terms.rules(), members)))
+                        .or(() -> terms.rewind().flatMap(set -> rewind(set, terms, block, members)));
         if (fault.isPresent()) {
             return refused(fault.get());
         }
-        BlockSpends spends =
-                new BlockSpends(rules.under(terms.rules()), block, unspent, state.utxo(), known);
+        BlockSpends spends = new BlockSpends(rules.under(terms.rules()), block, unspent, state.utxo(), known);
         return limit -> {
             Optional<Invalid> invalid = spends.advance(limit);
             if (invalid.isPresent()) {
                 return Optional.of(invalid.get());
             }
-            return spends.isComplete()
-                    ? Optional.of(content(state, members, terms, block, spends))
-                    : Optional.empty();
+            return spends.isComplete() ? Optional.of(content(state, members, terms, block, spends)) : Optional.empty();
         };
     }
 
@@ -117,8 +98,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     }
 
     /** No certificate of the dropped branch may decide what a rewind block holds, so it holds nothing. */
-    private Optional<Invalid> rewind(
-            long set, BlockTerms terms, Block block, Membership membership) {
+    private Optional<Invalid> rewind(long set, BlockTerms terms, Block block, Membership membership) {
         return set > membership.number()
                         && block.transactions().size() == 1
                         && terms.motion().isEmpty()
@@ -131,28 +111,19 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     }
 
     private BlockVerdict content(
-            ChainState state,
-            Membership members,
-            BlockTerms terms,
-            Block block,
-            BlockSpends spends) {
+            ChainState state, Membership members, BlockTerms terms, Block block, BlockSpends spends) {
         // The payments affect the coinbase and the rewards only through their fees.
-        Block expected =
-                BlockBuilder.next(genesis, state, members, terms, List.of(), spends.fees());
+        Block expected = BlockBuilder.next(genesis, state, members, terms, List.of(), spends.fees());
         Optional<Invalid> fault = faultOfContent(expected, spends.merkleRoot(), block);
         if (fault.isPresent()) {
             return fault.get();
         }
-        List<UtxoChange> rewards =
-                TransactionEffects.of(block.transactions().getFirst(), List.of());
+        List<UtxoChange> rewards = TransactionEffects.of(block.transactions().getFirst(), List.of());
         List<UtxoChange> changes = new ArrayList<>(rewards);
         changes.addAll(spends.changes());
         return new Valid(
                 new ChainState(
-                        block.height(),
-                        block.hash(),
-                        block.header().timestamp(),
-                        spends.accumulator().apply(rewards)),
+                        block.height(), block.hash(), block.header().timestamp(), spends.accumulator().apply(rewards)),
                 changes);
     }
 
@@ -162,8 +133,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
      */
     public static Optional<String> faultOfBody(Block block) {
         if (RuleSet.of(block.header()).isEmpty()) {
-            return Optional.of(
-                    "its rule set %d needs a later release".formatted(block.header().version()));
+            return Optional.of("its rule set %d needs a later release".formatted(block.header().version()));
         }
         // Repeating the last transactions of a list can leave its Merkle root unchanged.
         long different = block.transactions().stream().map(Transaction::txid).distinct().count();
@@ -174,16 +144,11 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
             return Optional.of("its transactions do not match its Merkle root");
         }
         List<TxOutput> paid =
-                block.transactions().stream()
-                        .limit(1)
-                        .flatMap(first -> first.outputs().stream())
-                        .toList();
+                block.transactions().stream().limit(1).flatMap(first -> first.outputs().stream()).toList();
         Optional<Hash> membership = BlockTerms.membershipOf(block);
         return BlockTerms.of(block)
                         .filter(terms -> terms.rules().hasSeats() == membership.isPresent())
-                        .filter(terms ->
-                                terms.coinbaseOutputs(block.masternodeRewards(), membership)
-                                        .equals(paid))
+                        .filter(terms -> terms.coinbaseOutputs(block.masternodeRewards(), membership).equals(paid))
                         .isPresent()
                 ? Optional.empty()
                 : Optional.of("its list of rewards does not match its coinbase");
@@ -193,11 +158,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
         long height = state.height() + 1;
         return firstDifference(
                 new Part(Violation.WRONG_HEIGHT, "height", height, header.height()),
-                new Part(
-                        Violation.WRONG_PREVIOUS_HASH,
-                        "previous hash",
-                        state.hash(),
-                        header.previousHash()),
+                new Part(Violation.WRONG_PREVIOUS_HASH, "previous hash", state.hash(), header.previousHash()),
                 new Part(
                         Violation.WRONG_TIMESTAMP,
                         "timestamp, which is the slot's time,",
@@ -209,9 +170,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
         long bytes = Bincode.size(block);
         return bytes <= MAX_BLOCK_BYTES
                 ? Optional.empty()
-                : invalid(
-                        Violation.TOO_LARGE,
-                        "the block has " + bytes + " bytes; the limit is " + MAX_BLOCK_BYTES);
+                : invalid(Violation.TOO_LARGE, "the block has " + bytes + " bytes; the limit is " + MAX_BLOCK_BYTES);
     }
 
     private static Optional<Invalid> coinbase(Block block) {
@@ -227,10 +186,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                                 "reward of the block",
                                 expected.header().blockReward(),
                                 block.header().blockReward()))
-                .or(() ->
-                        coinbase(
-                                expected.transactions().getFirst(),
-                                block.transactions().getFirst()))
+                .or(() -> coinbase(expected.transactions().getFirst(), block.transactions().getFirst()))
                 .or(() ->
                         firstDifference(
                                 new Part(
@@ -246,15 +202,13 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                 ? Optional.empty()
                 : invalid(
                         Violation.WRONG_COINBASE,
-                        "the id of the coinbase must be %s, not %s"
-                                .formatted(expected.txid(), found.txid()));
+                        "the id of the coinbase must be %s, not %s".formatted(expected.txid(), found.txid()));
     }
 
     private static Optional<Invalid> rewards(Block expected, Block block) {
         return block.masternodeRewards().equals(expected.masternodeRewards())
                 ? Optional.empty()
-                : invalid(
-                        Violation.WRONG_REWARDS, "the list of rewards does not match the coinbase");
+                : invalid(Violation.WRONG_REWARDS, "the list of rewards does not match the coinbase");
     }
 
     /** A block field whose value the rules fully determine. */

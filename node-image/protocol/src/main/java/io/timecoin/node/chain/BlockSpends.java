@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** Validates the transactions after a block's coinbase in order, a slice at a time. Each may spend earlier ones' outputs. */
+/**
+ * Validates the transactions after a block's coinbase in order, a slice at a time. Each may spend earlier ones'
+ * outputs.
+ */
 final class BlockSpends {
     private final TransactionRules rules;
     private final List<Transaction> transactions;
@@ -38,11 +41,7 @@ final class BlockSpends {
      * @param accumulator the accumulator of that set
      */
     BlockSpends(
-            TransactionRules rules,
-            Block block,
-            UtxoSource unspent,
-            UtxoAccumulator accumulator,
-            KnownPayments known) {
+            TransactionRules rules, Block block, UtxoSource unspent, UtxoAccumulator accumulator, KnownPayments known) {
         this.rules = rules;
         this.transactions = block.transactions();
         this.before = unspent;

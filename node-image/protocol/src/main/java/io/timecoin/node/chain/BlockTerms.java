@@ -27,11 +27,7 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> 
     private static final String KEY = " (?<key>[0-9a-f]{64})";
     private static final Pattern SECOND_FORM = Pattern.compile(SECOND + " (?<kind>absent)" + KEY);
     private static final Pattern THIRD_FORM =
-            Pattern.compile(
-                    THIRD
-                            + "(?<membership>[0-9a-f]{64})(?: (?<kind>seat|unseat|depart|absent)"
-                            + KEY
-                            + ")?");
+            Pattern.compile(THIRD + "(?<membership>[0-9a-f]{64})(?: (?<kind>seat|unseat|depart|absent)" + KEY + ")?");
 
     /** Creates terms without a rewind. */
     public BlockTerms(RuleSet rules, Optional<Motion> motion) {
@@ -47,10 +43,7 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> 
     public static Optional<BlockTerms> of(Block block) {
         return RuleSet.of(block.header())
                 .map(rules ->
-                        new BlockTerms(
-                                rules,
-                                statement(block, rules).flatMap(BlockTerms::motion),
-                                rewindOf(block)));
+                        new BlockTerms(rules, statement(block, rules).flatMap(BlockTerms::motion), rewindOf(block)));
     }
 
     /** Returns the number of the voter set that a rewind block begins; empty for any other block. */
@@ -99,18 +92,15 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> 
     }
 
     /**
-     * Returns the coinbase outputs: a zero-value output with the rewind, if there is one; the rewards; and a zero-value output with the
-     * commitment and the motion, if either exists.
+     * Returns the coinbase outputs: a zero-value output with the rewind, if there is one; the rewards; and a zero-value
+     * output with the commitment and the motion, if either exists.
      *
      * @param membership the membership hash; present only under rule set 3
      */
     List<TxOutput> coinbaseOutputs(List<MasternodeReward> rewards, Optional<Hash> membership) {
-        Optional<String> moved =
-                motion.map(one -> " " + one.kind().wireName() + " " + one.key().toHex());
+        Optional<String> moved = motion.map(one -> " " + one.kind().wireName() + " " + one.key().toHex());
         Optional<String> script =
-                membership
-                        .map(hash -> THIRD + hash.toHex() + moved.orElse(""))
-                        .or(() -> moved.map(SECOND::concat));
+                membership.map(hash -> THIRD + hash.toHex() + moved.orElse("")).or(() -> moved.map(SECOND::concat));
         return Stream.of(
                         rewind.stream().map(set -> new TxOutput(0, Bytes.utf8(REWIND + set))),
                         rewards.stream().map(MasternodeReward::output),

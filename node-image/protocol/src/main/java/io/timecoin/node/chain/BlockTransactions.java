@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.RandomAccess;
 
 /**
- * The immutable transaction list of a block. It caches its encoding, which the proposal's signature, each consensus record and the store
- * need within seconds. Thread-safe.
+ * The immutable transaction list of a block. It caches its encoding, which the proposal's signature, each consensus
+ * record and the store need within seconds. Thread-safe.
  */
 final class BlockTransactions extends AbstractList<Transaction> implements RandomAccess {
     private final List<Transaction> transactions;
@@ -29,9 +29,7 @@ final class BlockTransactions extends AbstractList<Transaction> implements Rando
 
     /** Returns the list itself if it is a block's, and otherwise a copy. */
     static BlockTransactions of(List<Transaction> transactions) {
-        return transactions instanceof BlockTransactions own
-                ? own
-                : new BlockTransactions(transactions);
+        return transactions instanceof BlockTransactions own ? own : new BlockTransactions(transactions);
     }
 
     @Override
@@ -54,9 +52,7 @@ final class BlockTransactions extends AbstractList<Transaction> implements Rando
         Bytes known = encoding.get();
         if (known == null) {
             BincodeWriter out = new BincodeWriter(encodedSize);
-            known =
-                    out.list(transactions, transaction -> Bincode.write(out, transaction))
-                            .toBytes();
+            known = out.list(transactions, transaction -> Bincode.write(out, transaction)).toBytes();
             encoding = new SoftReference<>(known);
         }
         return known;

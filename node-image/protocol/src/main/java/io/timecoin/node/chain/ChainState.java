@@ -22,7 +22,6 @@ public record ChainState(long height, Hash hash, long timestamp, UtxoAccumulator
 
     /** Returns the state after the next block, which the caller has validated. */
     public ChainState after(Block block, List<UtxoChange> changes) {
-        return new ChainState(
-                block.height(), block.hash(), block.header().timestamp(), utxo.apply(changes));
+        return new ChainState(block.height(), block.hash(), block.header().timestamp(), utxo.apply(changes));
     }
 }

@@ -24,8 +24,8 @@ public final class Fees {
     private Fees() {}
 
     /**
-     * Returns the fee that pays for this many serialized bytes. It is no rule of validity: a payment with less gets the block space that
-     * others leave (finality.md, Admission).
+     * Returns the fee that pays for this many serialized bytes. It is no rule of validity: a payment with less gets the
+     * block space that others leave (finality.md, Admission).
      */
     public static long forSize(long bytes) {
         return bytes * PER_BYTE;

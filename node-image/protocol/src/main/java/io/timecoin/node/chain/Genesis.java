@@ -68,14 +68,7 @@ public record Genesis(
             long genesisTime,
             List<Member> members,
             List<Allocation> allocations) {
-        this(
-                network,
-                type,
-                blockIntervalSeconds,
-                genesisTime,
-                AdmissionRule.CLOSED,
-                members,
-                allocations);
+        this(network, type, blockIntervalSeconds, genesisTime, AdmissionRule.CLOSED, members, allocations);
     }
 
     /** Returns the settings as canonical single-line JSON. */
@@ -107,8 +100,7 @@ public record Genesis(
         for (Allocation allocation : allocations) {
             outputs.add(new TxOutput(allocation.amount(), Bytes.utf8(allocation.address())));
         }
-        Transaction coinbase =
-                new Transaction(BlockBuilder.COINBASE_VERSION, List.of(), outputs, 0, genesisTime);
+        Transaction coinbase = new Transaction(BlockBuilder.COINBASE_VERSION, List.of(), outputs, 0, genesisTime);
         BlockHeader header =
                 new BlockHeader(
                         HEADER_VERSION,
@@ -132,8 +124,7 @@ public record Genesis(
 
     /** Returns the start of a height's slot, which is also its block's timestamp. */
     public Instant slotTime(long height) {
-        return Instant.ofEpochSecond(
-                Math.addExact(genesisTime, Math.multiplyExact(height, blockIntervalSeconds)));
+        return Instant.ofEpochSecond(Math.addExact(genesisTime, Math.multiplyExact(height, blockIntervalSeconds)));
     }
 
     private Hash settingsHash() {

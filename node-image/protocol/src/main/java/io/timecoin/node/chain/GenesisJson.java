@@ -50,10 +50,7 @@ final class GenesisJson {
         }
         ArrayNode allocations = root.putArray("allocations");
         for (Allocation allocation : genesis.allocations()) {
-            allocations
-                    .addObject()
-                    .put("address", allocation.address())
-                    .put("amount", allocation.amount());
+            allocations.addObject().put("address", allocation.address()).put("amount", allocation.amount());
         }
         return root.toString();
     }
@@ -61,13 +58,7 @@ final class GenesisJson {
     static Genesis read(String json) {
         SettingsNode root = new SettingsNode("genesis", tree(json));
         root.requireOnly(
-                "network",
-                "type",
-                "block_interval_seconds",
-                "genesis_time",
-                "admission",
-                "members",
-                "allocations");
+                "network", "type", "block_interval_seconds", "genesis_time", "admission", "members", "allocations");
         NetworkType type = root.field("type").convert(GenesisJson::type);
         return root.check(() ->
                 new Genesis(
@@ -95,9 +86,7 @@ final class GenesisJson {
     }
 
     private static List<Member> members(SettingsNode list, NetworkType type) {
-        return list.elements(Rewards.MAX_MASTERNODES).stream()
-                .map(element -> member(element, type))
-                .toList();
+        return list.elements(Rewards.MAX_MASTERNODES).stream().map(element -> member(element, type)).toList();
     }
 
     private static Member member(SettingsNode node, NetworkType type) {
@@ -110,9 +99,7 @@ final class GenesisJson {
     }
 
     private static List<Allocation> allocations(SettingsNode list, NetworkType type) {
-        return list.elements(MAX_ALLOCATIONS).stream()
-                .map(element -> allocation(element, type))
-                .toList();
+        return list.elements(MAX_ALLOCATIONS).stream().map(element -> allocation(element, type)).toList();
     }
 
     private static Allocation allocation(SettingsNode node, NetworkType type) {
@@ -124,9 +111,7 @@ final class GenesisJson {
 
     private static NetworkType type(String name) {
         return NetworkType.ofWireName(name)
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "\"" + name + "\" is neither mainnet nor testnet"));
+                .orElseThrow(() -> new IllegalArgumentException("\"" + name + "\" is neither mainnet nor testnet"));
     }
 
     private static AdmissionRule admission(String name) {
@@ -145,16 +130,14 @@ final class GenesisJson {
         return switch (PublicKeys.check(key)) {
             case NONE -> key;
             case NOT_CANONICAL, NOT_ON_CURVE, SMALL_ORDER ->
-                    throw new IllegalArgumentException(
-                            "\"" + hex + "\" is not a valid Ed25519 public key");
+                    throw new IllegalArgumentException("\"" + hex + "\" is not a valid Ed25519 public key");
         };
     }
 
     private static String address(String text, NetworkType type) {
         Address address = Address.parse(text);
         if (address.network() != type) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is an address of the " + address.network().wireName());
+            throw new IllegalArgumentException("\"" + text + "\" is an address of the " + address.network().wireName());
         }
         return text;
     }

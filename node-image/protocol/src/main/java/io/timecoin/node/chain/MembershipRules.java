@@ -22,8 +22,7 @@ record MembershipRules(NetworkType network, AdmissionRule admission) {
     /** Whether every membership record in the transaction is signed by its masternode. */
     boolean areSigned(Transaction transaction, Hash chainId, SignatureVerifier verifier) {
         for (TxOutput output : transaction.outputs()) {
-            Optional<MembershipRecord> parsed =
-                    MembershipRecord.parse(output.scriptPubkey(), network);
+            Optional<MembershipRecord> parsed = MembershipRecord.parse(output.scriptPubkey(), network);
             if (parsed.isPresent() && !isSigned(parsed.get(), transaction, chainId, verifier)) {
                 return false;
             }
@@ -32,13 +31,9 @@ record MembershipRules(NetworkType network, AdmissionRule admission) {
     }
 
     private static boolean isSigned(
-            MembershipRecord record,
-            Transaction transaction,
-            Hash chainId,
-            SignatureVerifier verifier) {
+            MembershipRecord record, Transaction transaction, Hash chainId, SignatureVerifier verifier) {
         Bytes signed = record.signedBytes(chainId, transaction.spends().getFirst());
-        return verifier.isTrustworthy(record.key())
-                && verifier.verify(record.key(), signed, record.proof());
+        return verifier.isTrustworthy(record.key()) && verifier.verify(record.key(), signed, record.proof());
     }
 
     private Optional<String> faultOf(MembershipRecord record, long value) {
@@ -48,9 +43,7 @@ record MembershipRules(NetworkType network, AdmissionRule admission) {
         return switch (record) {
             case MembershipRecord.Join join -> faultOf(join.member().tier(), value);
             case MembershipRecord.Leave _ ->
-                    value == 0
-                            ? Optional.empty()
-                            : Optional.of("a deregistration output must have value 0");
+                    value == 0 ? Optional.empty() : Optional.of("a deregistration output must have value 0");
         };
     }
 

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Computes the Merkle root of a block's transactions (protocol.md, Types), one leaf at a time, so that a large block can be hashed in
- * slices. Not thread-safe.
+ * Computes the Merkle root of a block's transactions (protocol.md, Types), one leaf at a time, so that a large block
+ * can be hashed in slices. Not thread-safe.
  */
 public final class Merkle {
     /** The roots of the complete subtrees so far, largest first: one for each bit that is set in {@link #leaves}. */

@@ -13,11 +13,9 @@ public final class OutputOwner {
     /** Returns the owner that a script names, or empty if the output is unspendable on this network. */
     public static Optional<Address> of(Bytes scriptPubkey, NetworkType network) {
         if (scriptPubkey.length() > Address.MAX_LENGTH) {
-            return MembershipRecord.parse(scriptPubkey, network)
-                    .map(record -> record.owner(network));
+            return MembershipRecord.parse(scriptPubkey, network).map(record -> record.owner(network));
         }
-        return Address.tryParse(scriptPubkey.toUtf8())
-                .filter(address -> address.network() == network);
+        return Address.tryParse(scriptPubkey.toUtf8()).filter(address -> address.network() == network);
     }
 
     /** Whether the key may spend an output with this script. */

@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 public record RecoveryMark(Hash record, SortedSet<PublicKey> seated) {
     private static final String RECORD = "recovery/1 record ";
     private static final String SEAT = "recovery/1 seat ";
-    private static final Pattern OUTPUT =
-            Pattern.compile("recovery/1 (?:record|seat) ([0-9a-f]{64})");
+    private static final Pattern OUTPUT = Pattern.compile("recovery/1 (?:record|seat) ([0-9a-f]{64})");
 
     public RecoveryMark {
         seated = Collections.unmodifiableSortedSet(new TreeSet<>(seated));
@@ -32,9 +31,7 @@ public record RecoveryMark(Hash record, SortedSet<PublicKey> seated) {
     /** The mark of a recovery block; empty for any other block. */
     public static Optional<RecoveryMark> of(Block block) {
         List<Transaction> transactions = block.transactions();
-        if (block.height() == 0
-                || transactions.size() != 2
-                || !transactions.getLast().inputs().isEmpty()) {
+        if (block.height() == 0 || transactions.size() != 2 || !transactions.getLast().inputs().isEmpty()) {
             return Optional.empty();
         }
         List<Bytes> values =
@@ -55,9 +52,7 @@ public record RecoveryMark(Hash record, SortedSet<PublicKey> seated) {
     /** The transaction, for a block with this timestamp in seconds since 1970. */
     public Transaction transaction(long timestamp) {
         List<TxOutput> outputs =
-                Stream.concat(
-                                Stream.of(RECORD + record.toHex()),
-                                seated.stream().map(key -> SEAT + key.toHex()))
+                Stream.concat(Stream.of(RECORD + record.toHex()), seated.stream().map(key -> SEAT + key.toHex()))
                         .map(script -> new TxOutput(0, Bytes.utf8(script)))
                         .toList();
         return new Transaction(TransactionRules.VERSION, List.of(), outputs, 0, timestamp);

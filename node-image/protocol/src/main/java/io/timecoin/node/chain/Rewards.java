@@ -43,8 +43,7 @@ public final class Rewards {
      * @param tiers of the masternodes, in the order of the result
      */
     public static List<Long> split(long total, List<MasternodeTier> tiers) {
-        BigInteger sum =
-                BigInteger.valueOf(tiers.stream().mapToLong(MasternodeTier::rewardWeight).sum());
+        BigInteger sum = BigInteger.valueOf(tiers.stream().mapToLong(MasternodeTier::rewardWeight).sum());
         return tiers.stream()
                 .map(tier ->
                         BigInteger.valueOf(total)
@@ -56,10 +55,7 @@ public final class Rewards {
 
     private static List<Long> load() {
         try (InputStream in = Rewards.class.getResourceAsStream(TABLE)) {
-            String table =
-                    new String(
-                            Objects.requireNonNull(in, TABLE).readAllBytes(),
-                            StandardCharsets.US_ASCII);
+            String table = new String(Objects.requireNonNull(in, TABLE).readAllBytes(), StandardCharsets.US_ASCII);
             return table.lines().map(Long::valueOf).toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + TABLE, e);

@@ -69,8 +69,7 @@ public record SpendProof(PublicKey key, Signature signature) {
     public static Transaction sign(Hash chainId, Transaction transaction, List<Signer> owners) {
         if (owners.size() != transaction.inputs().size()) {
             throw new IllegalArgumentException(
-                    "%d owners for %d inputs"
-                            .formatted(owners.size(), transaction.inputs().size()));
+                    "%d owners for %d inputs".formatted(owners.size(), transaction.inputs().size()));
         }
         Bytes message = signedBytes(chainId, transaction);
         return transaction.withScripts(index -> {

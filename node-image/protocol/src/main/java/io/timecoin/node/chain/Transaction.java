@@ -31,12 +31,7 @@ public final class Transaction {
      * @param lockTime unsigned 32 bits, not interpreted
      * @param timestamp seconds since 1970
      */
-    public Transaction(
-            int version,
-            List<TxInput> inputs,
-            List<TxOutput> outputs,
-            int lockTime,
-            long timestamp) {
+    public Transaction(int version, List<TxInput> inputs, List<TxOutput> outputs, int lockTime, long timestamp) {
         this.version = version;
         this.inputs = List.copyOf(inputs);
         this.outputs = List.copyOf(outputs);

@@ -39,11 +39,7 @@ public final class TransactionRules {
     }
 
     /** Creates the rules under rule set 1, with which every chain starts. */
-    public TransactionRules(
-            NetworkType network,
-            Hash chainId,
-            AdmissionRule admission,
-            SignatureVerifier verifier) {
+    public TransactionRules(NetworkType network, Hash chainId, AdmissionRule admission, SignatureVerifier verifier) {
         this(network, chainId, admission, verifier, RuleSet.FIRST);
     }
 
@@ -55,11 +51,7 @@ public final class TransactionRules {
      * @param inForce determines the amount that the fee is charged on
      */
     public TransactionRules(
-            NetworkType network,
-            Hash chainId,
-            AdmissionRule admission,
-            SignatureVerifier verifier,
-            RuleSet inForce) {
+            NetworkType network, Hash chainId, AdmissionRule admission, SignatureVerifier verifier, RuleSet inForce) {
         this(network, chainId, admission, verifier, inForce, new AddressCache(network));
     }
 
@@ -112,9 +104,7 @@ public final class TransactionRules {
         return switch (checkInputs(transaction, unspent)) {
             case Invalid invalid -> invalid;
             case Valid valid ->
-                    faultOfSignatures(transaction)
-                            .<TransactionVerdict>map(invalid -> invalid)
-                            .orElse(valid);
+                    faultOfSignatures(transaction).<TransactionVerdict>map(invalid -> invalid).orElse(valid);
         };
     }
 
@@ -129,12 +119,9 @@ public final class TransactionRules {
 
     /** Verifies all signatures, and returns the violation, if any. It is stateless, so any thread may run it early. */
     public Optional<Invalid> faultOfSignatures(Transaction transaction) {
-        return membership().areSigned(transaction, chainId, verifier)
-                        && haveOwnersSigned(transaction)
+        return membership().areSigned(transaction, chainId, verifier) && haveOwnersSigned(transaction)
                 ? Optional.empty()
-                : invalid(
-                        Violation.BAD_SIGNATURE,
-                        "a signature is invalid; sign for the network " + chainId);
+                : invalid(Violation.BAD_SIGNATURE, "a signature is invalid; sign for the network " + chainId);
     }
 
     private boolean haveOwnersSigned(Transaction transaction) {
@@ -155,9 +142,7 @@ public final class TransactionRules {
     public TransactionVerdict checkInputs(Transaction transaction, UtxoSource unspent) {
         TransactionVerdict verdict = checkFunds(transaction, unspent);
         if (verdict instanceof Valid(List<Utxo> spent, _)) {
-            return faultOfOwners(transaction, spent)
-                    .<TransactionVerdict>map(invalid -> invalid)
-                    .orElse(verdict);
+            return faultOfOwners(transaction, spent).<TransactionVerdict>map(invalid -> invalid).orElse(verdict);
         }
         return verdict;
     }
@@ -168,9 +153,7 @@ public final class TransactionRules {
         for (OutPoint outpoint : transaction.spends()) {
             Optional<Utxo> utxo = unspent.find(outpoint);
             if (utxo.isEmpty()) {
-                return new Invalid(
-                        Violation.UNKNOWN_INPUT,
-                        "the output " + outpoint + " does not exist or is spent");
+                return new Invalid(Violation.UNKNOWN_INPUT, "the output " + outpoint + " does not exist or is spent");
             }
             spent.add(utxo.get());
         }
@@ -181,20 +164,14 @@ public final class TransactionRules {
     /** Whether it spends a known output of another key. Unlike {@link #checkInputs}, it skips unknown outputs. */
     public boolean spendsForeign(Transaction transaction, UtxoSource unspent) {
         return transaction.inputs().stream()
-                .anyMatch(input ->
-                        unspent.find(input.previousOutput())
-                                .filter(utxo -> !owns(input, utxo))
-                                .isPresent());
+                .anyMatch(input -> unspent.find(input.previousOutput()).filter(utxo -> !owns(input, utxo)).isPresent());
     }
 
     private static Optional<Invalid> faultOfParts(Transaction transaction) {
         if (transaction.version() != VERSION) {
             return invalid(
                     Violation.WRONG_VERSION,
-                    "the version must be "
-                            + VERSION
-                            + ", not "
-                            + Integer.toUnsignedString(transaction.version()));
+                    "the version must be " + VERSION + ", not " + Integer.toUnsignedString(transaction.version()));
         }
         if (transaction.inputs().isEmpty()) {
             return invalid(Violation.NO_INPUTS, "the transaction has no inputs");
@@ -208,26 +185,20 @@ public final class TransactionRules {
         long bytes = Bincode.size(transaction);
         return bytes <= MAX_BYTES
                 ? Optional.empty()
-                : invalid(
-                        Violation.TOO_LARGE,
-                        "the transaction has " + bytes + " bytes; the limit is " + MAX_BYTES);
+                : invalid(Violation.TOO_LARGE, "the transaction has " + bytes + " bytes; the limit is " + MAX_BYTES);
     }
 
     private static Optional<Invalid> faultOfInputForms(Transaction transaction) {
         Set<OutPoint> seen = new LinkedHashSet<>();
         for (TxInput input : transaction.inputs()) {
             if (!seen.add(input.previousOutput())) {
-                return invalid(
-                        Violation.REPEATED_INPUT, input.previousOutput() + " is spent twice");
+                return invalid(Violation.REPEATED_INPUT, input.previousOutput() + " is spent twice");
             }
             if (input.scriptSig().length() != SpendProof.LENGTH) {
                 return invalid(
                         Violation.UNSIGNED,
                         "the script for %s has %d bytes; a public key and a signature have %d"
-                                .formatted(
-                                        input.previousOutput(),
-                                        input.scriptSig().length(),
-                                        SpendProof.LENGTH));
+                                .formatted(input.previousOutput(), input.scriptSig().length(), SpendProof.LENGTH));
             }
         }
         return Optional.empty();
@@ -269,8 +240,7 @@ public final class TransactionRules {
             if (Fees.isDust(output.value())) {
                 return invalid(
                         Violation.DUST_OUTPUT,
-                        "an output pays %d units, and the minimum is %d"
-                                .formatted(output.value(), Fees.DUST));
+                        "an output pays %d units, and the minimum is %d".formatted(output.value(), Fees.DUST));
             }
         }
         long fee = in.getAsLong() - out.getAsLong();
@@ -291,9 +261,7 @@ public final class TransactionRules {
                         "the fee is %d units, and 0.1 %% of %s is %d"
                                 .formatted(
                                         fee,
-                                        inForce.chargesGains()
-                                                ? "what addresses gain"
-                                                : "the outputs",
+                                        inForce.chargesGains() ? "what addresses gain" : "the outputs",
                                         Fees.minimumByRate(charged)))
                 : Optional.empty();
     }

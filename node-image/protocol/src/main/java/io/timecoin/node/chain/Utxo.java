@@ -14,8 +14,7 @@ import java.util.List;
 public record Utxo(OutPoint outpoint, long value, Bytes scriptPubkey, String address) {
     /** Returns the UTXO for a transaction output. */
     public static Utxo of(OutPoint outpoint, TxOutput output) {
-        return new Utxo(
-                outpoint, output.value(), output.scriptPubkey(), output.scriptPubkey().toUtf8());
+        return new Utxo(outpoint, output.value(), output.scriptPubkey(), output.scriptPubkey().toUtf8());
     }
 
     /** Returns the UTXOs that a transaction creates, in order. A coinbase commitment is unspendable and is skipped. */

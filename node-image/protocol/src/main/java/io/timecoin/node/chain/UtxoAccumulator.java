@@ -32,8 +32,7 @@ public final class UtxoAccumulator {
     /** The accumulator of the empty set. */
     public static final UtxoAccumulator EMPTY = new UtxoAccumulator(new long[BYTES / Long.BYTES]);
 
-    private static final PerThread<KeyStream> EXPANSION =
-            new PerThread<>(() -> new KeyStream(BYTES));
+    private static final PerThread<KeyStream> EXPANSION = new PerThread<>(() -> new KeyStream(BYTES));
 
     /** Each word packs four lanes. */
     private final long[] words;
@@ -110,8 +109,7 @@ public final class UtxoAccumulator {
      */
     public static UtxoAccumulator fromBytes(Bytes image) {
         if (image.length() != BYTES) {
-            throw new IllegalArgumentException(
-                    "an accumulator has " + BYTES + " bytes, not " + image.length());
+            throw new IllegalArgumentException("an accumulator has " + BYTES + " bytes, not " + image.length());
         }
         long[] words = new long[BYTES / Long.BYTES];
         ByteBuffer.wrap(image.toArray()).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().get(words);

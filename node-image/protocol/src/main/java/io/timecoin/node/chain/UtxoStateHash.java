@@ -22,8 +22,7 @@ public final class UtxoStateHash {
 
     /** Adds the next output. Outputs must arrive sorted by transaction ID. */
     public void add(Utxo utxo) {
-        if (!siblings.isEmpty()
-                && !siblings.getFirst().outpoint().txid().equals(utxo.outpoint().txid())) {
+        if (!siblings.isEmpty() && !siblings.getFirst().outpoint().txid().equals(utxo.outpoint().txid())) {
             digestSiblings();
         }
         siblings.add(utxo);
@@ -38,9 +37,7 @@ public final class UtxoStateHash {
     private void digestSiblings() {
         siblings.sort(TEXT_ORDER);
         for (Utxo utxo : siblings) {
-            digest.add(Bincode.encode(utxo.outpoint()))
-                    .add(LittleEndian.u64(utxo.value()))
-                    .add(utxo.scriptPubkey());
+            digest.add(Bincode.encode(utxo.outpoint())).add(LittleEndian.u64(utxo.value())).add(utxo.scriptPubkey());
         }
         siblings.clear();
     }

@@ -26,9 +26,7 @@ public final class Bytes implements Comparable<Bytes> {
         this.content = content;
         int first = 0;
         for (int i = 0; i < Integer.BYTES; i++) {
-            first =
-                    (first << Byte.SIZE)
-                            | (i < content.length ? Byte.toUnsignedInt(content[i]) : 0);
+            first = (first << Byte.SIZE) | (i < content.length ? Byte.toUnsignedInt(content[i]) : 0);
         }
         this.head = first;
     }
@@ -107,13 +105,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     public boolean startsWith(Bytes prefix) {
         return content.length >= prefix.content.length
-                && Arrays.equals(
-                        content,
-                        0,
-                        prefix.content.length,
-                        prefix.content,
-                        0,
-                        prefix.content.length);
+                && Arrays.equals(content, 0, prefix.content.length, prefix.content, 0, prefix.content.length);
     }
 
     /** A copy that the caller owns. */
@@ -160,9 +152,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Bytes that
-                && head == that.head
-                && Arrays.equals(content, that.content);
+        return other instanceof Bytes that && head == that.head && Arrays.equals(content, that.content);
     }
 
     @Override

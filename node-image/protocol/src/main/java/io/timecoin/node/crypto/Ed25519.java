@@ -47,14 +47,12 @@ public final class Ed25519 implements SignatureVerifier {
         provider = new AmazonCorrettoCryptoProvider();
         if (provider.getLoadingError() != null) {
             throw new IllegalStateException(
-                    "Amazon Corretto Crypto Provider has no library for this machine",
-                    provider.getLoadingError());
+                    "Amazon Corretto Crypto Provider has no library for this machine", provider.getLoadingError());
         }
         Bytes message = Bytes.utf8("self-test");
         Signer signer = signer(Bytes.of(new byte[SEED_LENGTH]));
         if (!verify(signer.publicKey(), message, signer.sign(message))) {
-            throw new IllegalStateException(
-                    "Amazon Corretto Crypto Provider refuses its own signature");
+            throw new IllegalStateException("Amazon Corretto Crypto Provider refuses its own signature");
         }
     }
 
@@ -69,10 +67,7 @@ public final class Ed25519 implements SignatureVerifier {
             // A verifier that throws is in an unknown state, so it is not returned to the cache.
             java.security.Signature verifier = kept.remove(key);
             if (verifier == null) {
-                verifier =
-                        kept.size() < CACHED_KEYS
-                                ? newSignature()
-                                : kept.pollFirstEntry().getValue();
+                verifier = kept.size() < CACHED_KEYS ? newSignature() : kept.pollFirstEntry().getValue();
                 verifier.initVerify(new EncodedPublicKey(key));
             }
             verifier.update(message.toArray());
@@ -91,8 +86,7 @@ public final class Ed25519 implements SignatureVerifier {
      */
     public Signer signer(Bytes seed) {
         if (seed.length() != SEED_LENGTH) {
-            throw new IllegalArgumentException(
-                    "a seed has " + SEED_LENGTH + " bytes, not " + seed.length());
+            throw new IllegalArgumentException("a seed has " + SEED_LENGTH + " bytes, not " + seed.length());
         }
         return new SeedSigner(publicKey(seed), new EncodedPrivateKey(seed));
     }

@@ -10,8 +10,7 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
 
     public Hash {
         if (bytes.length() != LENGTH) {
-            throw new IllegalArgumentException(
-                    "a hash has " + LENGTH + " bytes, not " + bytes.length());
+            throw new IllegalArgumentException("a hash has " + LENGTH + " bytes, not " + bytes.length());
         }
     }
 

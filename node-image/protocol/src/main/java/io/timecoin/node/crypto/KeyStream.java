@@ -33,7 +33,9 @@ public final class KeyStream {
 
     private Optional<Hash> key = Optional.empty();
 
-    /** @param length of every stream, in bytes: a multiple of 8 */
+    /**
+     * @param length of every stream, in bytes: a multiple of 8
+     */
     public KeyStream(int length) {
         zeros = new byte[length];
         stream = new long[length / Long.BYTES];
@@ -59,10 +61,7 @@ public final class KeyStream {
 
     private void encryptZeros(Hash next) {
         try {
-            cipher.init(
-                    Cipher.ENCRYPT_MODE,
-                    new SecretKeySpec(next.bytes().toArray(), "AES"),
-                    ZERO_NONCE);
+            cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(next.bytes().toArray(), "AES"), ZERO_NONCE);
             cipher.doFinal(zeros, 0, zeros.length, encrypted, 0);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("a hash is a key of AES-256", e);

@@ -7,8 +7,7 @@ public record NodeId(Bytes bytes) implements Comparable<NodeId> {
 
     public NodeId {
         if (bytes.length() != LENGTH) {
-            throw new IllegalArgumentException(
-                    "a node id has " + LENGTH + " bytes, not " + bytes.length());
+            throw new IllegalArgumentException("a node id has " + LENGTH + " bytes, not " + bytes.length());
         }
     }
 

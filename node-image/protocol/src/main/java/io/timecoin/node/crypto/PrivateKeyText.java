@@ -21,8 +21,7 @@ public final class PrivateKeyText {
     /** The secret, optionally followed by the public key. */
     private static final Pattern HEX = Pattern.compile("(?:0x)?((?:[0-9a-fA-F]{64}){1,2})");
 
-    private static final Pattern OPENSSH_PUBLIC =
-            Pattern.compile("\\s*ssh-[a-z0-9-]+ AAAA.*", Pattern.DOTALL);
+    private static final Pattern OPENSSH_PUBLIC = Pattern.compile("\\s*ssh-[a-z0-9-]+ AAAA.*", Pattern.DOTALL);
 
     private PrivateKeyText() {}
 
@@ -35,11 +34,9 @@ public final class PrivateKeyText {
      */
     public static Bytes parse(String text) {
         List<MatchResult> blocks = BLOCK.matcher(text).results().toList();
-        List<MatchResult> secrets =
-                blocks.stream().filter(block -> block.group(1).endsWith("PRIVATE KEY")).toList();
+        List<MatchResult> secrets = blocks.stream().filter(block -> block.group(1).endsWith("PRIVATE KEY")).toList();
         if (secrets.size() > 1) {
-            throw new IllegalArgumentException(
-                    "%d private keys; keep only the one to use".formatted(secrets.size()));
+            throw new IllegalArgumentException("%d private keys; keep only the one to use".formatted(secrets.size()));
         }
         if (!secrets.isEmpty()) {
             return ofBlock(secrets.getFirst().group(1), secrets.getFirst().group(2));
@@ -47,9 +44,7 @@ public final class PrivateKeyText {
         if (!blocks.isEmpty() || OPENSSH_PUBLIC.matcher(text).matches()) {
             String kind = blocks.isEmpty() ? "PUBLIC KEY" : blocks.getFirst().group(1);
             throw new IllegalArgumentException(
-                    "not a private key but a "
-                            + kind.toLowerCase(Locale.ROOT)
-                            + "; use the matching private key");
+                    "not a private key but a " + kind.toLowerCase(Locale.ROOT) + "; use the matching private key");
         }
         return ofHex(BLANK.matcher(text).replaceAll(""));
     }
@@ -78,8 +73,7 @@ public final class PrivateKeyText {
         try {
             return Bytes.of(Base64.getDecoder().decode(BLANK.matcher(base64).replaceAll("")));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "not a private key in PEM: its base64 is damaged", e);
+            throw new IllegalArgumentException("not a private key in PEM: its base64 is damaged", e);
         }
     }
 
@@ -87,14 +81,12 @@ public final class PrivateKeyText {
         Matcher hex = HEX.matcher(text);
         if (!hex.matches()) {
             throw new IllegalArgumentException(
-                    "not a private key in PEM (\"-----BEGIN PRIVATE KEY-----\" …"
-                            + " \"-----END PRIVATE KEY-----\")");
+                    "not a private key in PEM (\"-----BEGIN PRIVATE KEY-----\" …" + " \"-----END PRIVATE KEY-----\")");
         }
         Bytes key = Bytes.fromHex(hex.group(1));
         Bytes seed = key.slice(0, Ed25519.SEED_LENGTH);
         return key.length() == Ed25519.SEED_LENGTH
                 ? seed
-                : PrivateKeyEncoding.requireMatchingPublicKey(
-                        seed, key.slice(Ed25519.SEED_LENGTH, key.length()));
+                : PrivateKeyEncoding.requireMatchingPublicKey(seed, key.slice(Ed25519.SEED_LENGTH, key.length()));
     }
 }

@@ -7,8 +7,7 @@ public record PublicKey(Bytes bytes) implements Comparable<PublicKey> {
 
     public PublicKey {
         if (bytes.length() != LENGTH) {
-            throw new IllegalArgumentException(
-                    "a public key has " + LENGTH + " bytes, not " + bytes.length());
+            throw new IllegalArgumentException("a public key has " + LENGTH + " bytes, not " + bytes.length());
         }
     }
 

@@ -19,8 +19,7 @@ public final class PublicKeys {
         NONE
     }
 
-    private static final BigInteger P =
-            BigInteger.ONE.shiftLeft(255).subtract(BigInteger.valueOf(19));
+    private static final BigInteger P = BigInteger.ONE.shiftLeft(255).subtract(BigInteger.valueOf(19));
 
     private static final BigInteger D =
             BigInteger.valueOf(-121_665).multiply(BigInteger.valueOf(121_666).modInverse(P)).mod(P);
@@ -31,12 +30,7 @@ public final class PublicKeys {
 
     /** The y coordinates of the eight points whose order divides 8. */
     private static final List<BigInteger> SMALL_ORDER_Y =
-            List.of(
-                    BigInteger.ZERO,
-                    BigInteger.ONE,
-                    P.subtract(BigInteger.ONE),
-                    ORDER_8_Y,
-                    P.subtract(ORDER_8_Y));
+            List.of(BigInteger.ZERO, BigInteger.ONE, P.subtract(BigInteger.ONE), ORDER_8_Y, P.subtract(ORDER_8_Y));
 
     private PublicKeys() {}
 
@@ -83,7 +77,9 @@ public final class PublicKeys {
         return isSquare(numerator.multiply(denominator).mod(P));
     }
 
-    /** Computes the Jacobi symbol by quadratic reciprocity. Euler's criterion would cost more than a signature check. */
+    /**
+     * Computes the Jacobi symbol by quadratic reciprocity. Euler's criterion would cost more than a signature check.
+     */
     private static boolean isSquare(BigInteger number) {
         BigInteger top = number;
         BigInteger bottom = P;

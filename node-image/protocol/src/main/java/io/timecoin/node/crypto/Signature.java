@@ -7,8 +7,7 @@ public record Signature(Bytes bytes) implements Comparable<Signature> {
 
     public Signature {
         if (bytes.length() != LENGTH) {
-            throw new IllegalArgumentException(
-                    "a signature has " + LENGTH + " bytes, not " + bytes.length());
+            throw new IllegalArgumentException("a signature has " + LENGTH + " bytes, not " + bytes.length());
         }
     }
 

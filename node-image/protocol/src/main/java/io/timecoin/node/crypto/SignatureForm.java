@@ -19,9 +19,7 @@ import java.math.BigInteger;
 final class SignatureForm {
     /** The order of the base point, and the modulus of scalars. */
     private static final BigInteger L =
-            BigInteger.ONE
-                    .shiftLeft(252)
-                    .add(new BigInteger("27742317777372353535851937790883648493"));
+            BigInteger.ONE.shiftLeft(252).add(new BigInteger("27742317777372353535851937790883648493"));
 
     private SignatureForm() {}
 
@@ -29,9 +27,7 @@ final class SignatureForm {
     static boolean isCanonical(PublicKey key, Signature signature) {
         Bytes r = signature.bytes().slice(0, PublicKey.LENGTH);
         Bytes s = signature.bytes().slice(PublicKey.LENGTH, Signature.LENGTH);
-        return PublicKeys.isCanonicalPoint(key.bytes())
-                && PublicKeys.isCanonicalPoint(r)
-                && isBelowOrder(s);
+        return PublicKeys.isCanonicalPoint(key.bytes()) && PublicKeys.isCanonicalPoint(r) && isBelowOrder(s);
     }
 
     private static boolean isBelowOrder(Bytes scalar) {

@@ -21,11 +21,7 @@ public record Attestation(Hash heartbeat, String witness, long timestamp, Public
     /** The digest that the witness signs. */
     public Bytes signedBytes() {
         return Sha256.hash(
-                        DOMAIN,
-                        heartbeat.bytes(),
-                        Bytes.utf8(witness),
-                        LittleEndian.u64(timestamp),
-                        publicKey.bytes())
+                        DOMAIN, heartbeat.bytes(), Bytes.utf8(witness), LittleEndian.u64(timestamp), publicKey.bytes())
                 .bytes();
     }
 

@@ -10,11 +10,12 @@ import java.time.Instant;
 import java.util.stream.Stream;
 
 /**
- * The part of a chain since its latest rewind (rewind.md, How a rewind works). Each branch has voter set numbers and a voting ID of its own, so
- * nothing that was signed on a dropped one is valid on it.
+ * The part of a chain since its latest rewind (rewind.md, How a rewind works). Each branch has voter set numbers and a
+ * voting ID of its own, so nothing that was signed on a dropped one is valid on it.
  *
  * @param height of the rewind block; 0 for a chain that was never rewound
- * @param firstSet the number of its first voter set, which is the time of the rewind in milliseconds since 1970; 0 if there was none
+ * @param firstSet the number of its first voter set, which is the time of the rewind in milliseconds since 1970; 0 if
+ *     there was none
  */
 public record Branch(long height, long firstSet) {
     /** The branch that begins with the genesis. */
@@ -28,8 +29,8 @@ public record Branch(long height, long firstSet) {
     }
 
     /**
-     * Returns the set number for a rewind at this time. If a wrong clock has put an earlier rewind into the future, the time is added to the
-     * current number, because set numbers only grow.
+     * Returns the set number for a rewind at this time. If a wrong clock has put an earlier rewind into the future, the
+     * time is added to the current number, because set numbers only grow.
      */
     public static long firstSetAt(Instant time, long currentSet) {
         long millis = time.toEpochMilli();
@@ -61,7 +62,10 @@ public record Branch(long height, long firstSet) {
         return BlockTerms.rewindOf(block).map(set -> new Branch(block.height(), set)).orElse(this);
     }
 
-    /** Whether a chain with its head on this branch lacks the rewind block of a later one, although it has a block of that height. */
+    /**
+     * Whether a chain with its head on this branch lacks the rewind block of a later one, although it has a block of
+     * that height.
+     */
     public boolean isDroppedBy(Branch other, long head) {
         return other.firstSet > firstSet && other.height <= head;
     }

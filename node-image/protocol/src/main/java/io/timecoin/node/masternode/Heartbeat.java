@@ -35,8 +35,7 @@ public record Heartbeat(String address, long sequence, long timestamp, PublicKey
 
     /** The hash that attestations refer to. It does not cover the key. */
     public Hash hash() {
-        return Sha256.hash(
-                Bytes.utf8(address), LittleEndian.u64(sequence), LittleEndian.u64(timestamp));
+        return Sha256.hash(Bytes.utf8(address), LittleEndian.u64(sequence), LittleEndian.u64(timestamp));
     }
 
     /** Whether the timestamp is within {@link #WINDOW} of {@code now}. */

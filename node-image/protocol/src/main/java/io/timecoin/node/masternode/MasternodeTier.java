@@ -14,8 +14,7 @@ public enum MasternodeTier {
     private final long rewardWeight;
     private final int leastUptimePercent;
 
-    MasternodeTier(
-            String wireName, long collateralTime, long rewardWeight, int leastUptimePercent) {
+    MasternodeTier(String wireName, long collateralTime, long rewardWeight, int leastUptimePercent) {
         this.wireName = wireName;
         this.collateralTime = collateralTime;
         this.rewardWeight = rewardWeight;
@@ -58,7 +57,6 @@ public enum MasternodeTier {
                 return tier;
             }
         }
-        throw new IllegalArgumentException(
-                "unknown tier \"" + name + "\": Free, Bronze, Silver or Gold");
+        throw new IllegalArgumentException("unknown tier \"" + name + "\": Free, Bronze, Silver or Gold");
     }
 }

@@ -20,8 +20,7 @@ public record MemberSet(List<Member> members) {
         }
         for (int i = 1; i < members.size(); i++) {
             if (members.get(i - 1).publicKey().equals(members.get(i).publicKey())) {
-                throw new IllegalArgumentException(
-                        "two masternodes with the key " + members.get(i).publicKey());
+                throw new IllegalArgumentException("two masternodes with the key " + members.get(i).publicKey());
             }
         }
     }
@@ -69,9 +68,7 @@ public record MemberSet(List<Member> members) {
 
     /** Returns the keys in a new mutable set. */
     public SortedSet<PublicKey> keys() {
-        return members.stream()
-                .map(Member::publicKey)
-                .collect(Collectors.toCollection(TreeSet::new));
+        return members.stream().map(Member::publicKey).collect(Collectors.toCollection(TreeSet::new));
     }
 
     public boolean contains(PublicKey key) {

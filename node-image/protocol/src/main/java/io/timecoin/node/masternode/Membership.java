@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The masternodes of the next height, derived from the chain (membership.md): the genesis set, updated by
- * the registrations, deregistrations and motions in blocks. The voters change by at most one per block.
+ * The masternodes of the next height, derived from the chain (membership.md): the genesis set, updated by the
+ * registrations, deregistrations and motions in blocks. The voters change by at most one per block.
  *
  * @param number the set number: 0 at the genesis, incremented with each change of the voters, and raised by a rewind
  * @param set the voters, who decide the next height
@@ -77,16 +77,7 @@ public record Membership(
             MemberSet registered,
             SortedSet<PublicKey> departing,
             SortedSet<PublicKey> unseated) {
-        this(
-                number,
-                set,
-                earlier,
-                waiting,
-                deposits,
-                registered,
-                departing,
-                unseated,
-                Branch.ORIGINAL);
+        this(number, set, earlier, waiting, deposits, registered, departing, unseated, Branch.ORIGINAL);
     }
 
     /** A membership in which every registered masternode votes, as before rule set 3. */
@@ -140,15 +131,14 @@ public record Membership(
             return Optional.of(set);
         }
         long index = earlier.size() - (number - wanted);
-        return wanted < number && index >= 0
-                ? Optional.of(earlier.get((int) index))
-                : Optional.empty();
+        return wanted < number && index >= 0 ? Optional.of(earlier.get((int) index)) : Optional.empty();
     }
 
     /**
      * Returns the membership after the next block, which must be valid.
      *
-     * @param admission the chain's admission rule; on a closed chain, only a recovery or a rewind changes the membership
+     * @param admission the chain's admission rule; on a closed chain, only a recovery or a rewind changes the
+     *     membership
      */
     public Membership after(Block block, NetworkType network, AdmissionRule admission) {
         Optional<RecoveryMark> recovery = RecoveryMark.of(block);
@@ -158,21 +148,12 @@ public record Membership(
         Branch next = branch.after(block);
         if (!next.equals(branch)) {
             return new Membership(
-                    next.firstSet(),
-                    set,
-                    List.of(),
-                    waiting,
-                    deposits,
-                    registered,
-                    departing,
-                    unseated,
-                    next);
+                    next.firstSet(), set, List.of(), waiting, deposits, registered, departing, unseated, next);
         }
         if (admission == AdmissionRule.CLOSED) {
             return this;
         }
-        Optional<BlockTerms> seated =
-                BlockTerms.of(block).filter(terms -> terms.rules().hasSeats());
+        Optional<BlockTerms> seated = BlockTerms.of(block).filter(terms -> terms.rules().hasSeats());
         if (seated.isEmpty()) {
             List<MembershipChange> queue = new MembershipQueue(this, network).with(block).changes();
             return withoutSeats(number, set, earlier, queue, deposits).applyNextQueued();
@@ -244,10 +225,7 @@ public record Membership(
     private Optional<MembershipChange.Join> queuedJoin(PublicKey key) {
         return waiting.stream()
                 .filter(change -> change.key().equals(key))
-                .flatMap(change ->
-                        change instanceof MembershipChange.Join join
-                                ? Stream.of(join)
-                                : Stream.empty())
+                .flatMap(change -> change instanceof MembershipChange.Join join ? Stream.of(join) : Stream.empty())
                 .findFirst();
     }
 
@@ -264,23 +242,12 @@ public record Membership(
         List<Member> members = without(leave.key());
         members.add(join.member());
         return withoutSeats(
-                number,
-                new MemberSet(members),
-                earlier,
-                waitingWithout(List.of(leave, join)),
-                depositsWith(join));
+                number, new MemberSet(members), earlier, waitingWithout(List.of(leave, join)), depositsWith(join));
     }
 
     private Membership next(
-            List<Member> members,
-            List<MembershipChange> done,
-            SortedMap<OutPoint, PublicKey> nextDeposits) {
-        return withoutSeats(
-                number + 1,
-                new MemberSet(members),
-                retainedSets(),
-                waitingWithout(done),
-                nextDeposits);
+            List<Member> members, List<MembershipChange> done, SortedMap<OutPoint, PublicKey> nextDeposits) {
+        return withoutSeats(number + 1, new MemberSet(members), retainedSets(), waitingWithout(done), nextDeposits);
     }
 
     /** Returns a membership of this branch in which every registered masternode votes. */
@@ -291,15 +258,7 @@ public record Membership(
             List<MembershipChange> queue,
             SortedMap<OutPoint, PublicKey> nextDeposits) {
         return new Membership(
-                nextNumber,
-                voters,
-                retained,
-                queue,
-                nextDeposits,
-                voters,
-                new TreeSet<>(),
-                new TreeSet<>(),
-                branch);
+                nextNumber, voters, retained, queue, nextDeposits, voters, new TreeSet<>(), new TreeSet<>(), branch);
     }
 
     private List<Member> with(Member member) {

@@ -18,16 +18,17 @@ public final class MembershipCodec {
 
     private MembershipCodec() {}
 
-    /** Serializes for storage. Seats and the branch are appended only if needed, so older releases can read the states that they know. */
+    /**
+     * Serializes for storage. Seats and the branch are appended only if needed, so older releases can read the states
+     * that they know.
+     */
     public static Bytes write(Membership membership) {
         BincodeWriter out = new BincodeWriter().u64(membership.number());
         write(out, membership.set());
         out.list(membership.earlier(), set -> write(out, set));
         writeRequests(out, membership);
         Branch branch = membership.branch();
-        if (!membership.standbys().isEmpty()
-                || !membership.departing().isEmpty()
-                || branch.isRewound()) {
+        if (!membership.standbys().isEmpty() || !membership.departing().isEmpty() || branch.isRewound()) {
             writeSeats(out, membership);
         }
         if (branch.isRewound()) {
@@ -36,7 +37,10 @@ public final class MembershipCodec {
         return out.toBytes();
     }
 
-    /** Returns the bytes that {@link Membership#hash} covers: everything except the earlier sets and the branch, which the number implies. */
+    /**
+     * Returns the bytes that {@link Membership#hash} covers: everything except the earlier sets and the branch, which
+     * the number implies.
+     */
     static Bytes committed(Membership membership) {
         BincodeWriter out = new BincodeWriter().u64(membership.number());
         write(out, membership.set());
@@ -81,15 +85,7 @@ public final class MembershipCodec {
         Branch branch = in.hasRemaining() ? new Branch(in.u64(), in.u64()) : Branch.ORIGINAL;
         in.end();
         return new Membership(
-                number,
-                set,
-                earlier,
-                waiting,
-                deposits,
-                new MemberSet(registered),
-                departing,
-                unseated,
-                branch);
+                number, set, earlier, waiting, deposits, new MemberSet(registered), departing, unseated, branch);
     }
 
     private static SortedSet<PublicKey> readKeys(BincodeReader in) {
@@ -112,8 +108,7 @@ public final class MembershipCodec {
     }
 
     private static Member readMember(BincodeReader in) {
-        return new Member(
-                in.publicKey(), MasternodeTier.fromWireName(in.text()), in.text(), in.text());
+        return new Member(in.publicKey(), MasternodeTier.fromWireName(in.text()), in.text(), in.text());
     }
 
     private static void write(BincodeWriter out, MembershipChange change) {

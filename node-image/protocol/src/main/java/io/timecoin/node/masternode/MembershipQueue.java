@@ -48,8 +48,7 @@ final class MembershipQueue {
         if (member != null) {
             leave(member);
         }
-        changes.removeIf(change ->
-                change instanceof MembershipChange.Join join && join.deposit().equals(outpoint));
+        changes.removeIf(change -> change instanceof MembershipChange.Join join && join.deposit().equals(outpoint));
     }
 
     private void add(MembershipRecord record, OutPoint outpoint) {

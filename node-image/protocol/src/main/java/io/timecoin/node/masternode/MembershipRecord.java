@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An output script that registers or deregisters a masternode (membership.md). It is one line of text, so
- * that users can read it and so can protocol v1 nodes, which treat scripts as text.
+ * An output script that registers or deregisters a masternode (membership.md). It is one line of text, so that users
+ * can read it and so can protocol v1 nodes, which treat scripts as text.
  *
  * <p>The masternode signs it; otherwise anyone could register someone else's key with their own reward address. The
  * signature covers the chain ID and the transaction's first input, which can be spent only once, so a record cannot be
@@ -115,8 +115,7 @@ public sealed interface MembershipRecord {
     }
 
     /** Signs a registration for a transaction whose first input is {@code firstInput}. */
-    static Join join(
-            Member member, Address owner, Hash chainId, OutPoint firstInput, Signer masternode) {
+    static Join join(Member member, Address owner, Hash chainId, OutPoint firstInput, Signer masternode) {
         Bytes message = signedBytes(Join.content(member, owner), chainId, firstInput);
         return new Join(member, owner, masternode.sign(message));
     }
@@ -124,8 +123,7 @@ public sealed interface MembershipRecord {
     /** Signs a deregistration for a transaction whose first input is {@code firstInput}. */
     static Leave leave(Hash chainId, OutPoint firstInput, Signer masternode) {
         PublicKey key = masternode.publicKey();
-        return new Leave(
-                key, masternode.sign(signedBytes(Leave.content(key), chainId, firstInput)));
+        return new Leave(key, masternode.sign(signedBytes(Leave.content(key), chainId, firstInput)));
     }
 
     /** Parses a script, or returns empty unless it is a canonical record for this network. */
@@ -137,8 +135,7 @@ public sealed interface MembershipRecord {
             return Optional.empty();
         }
         try {
-            return read(script.toUtf8().split(" ", -1), network)
-                    .filter(record -> record.toScript().equals(script));
+            return read(script.toUtf8().split(" ", -1), network).filter(record -> record.toScript().equals(script));
         } catch (IllegalArgumentException notARecord) {
             // A script may hold arbitrary bytes. A malformed record is just an unspendable output.
             return Optional.empty();
@@ -147,9 +144,7 @@ public sealed interface MembershipRecord {
 
     private static Optional<MembershipRecord> read(String[] words, NetworkType network) {
         return switch (words.length) {
-            case 4 ->
-                    Optional.of(
-                            new Leave(PublicKey.fromHex(words[2]), Signature.fromHex(words[3])));
+            case 4 -> Optional.of(new Leave(PublicKey.fromHex(words[2]), Signature.fromHex(words[3])));
             case 8 -> Optional.of(join(words)).filter(join -> isOf(join, network));
             default -> Optional.empty();
         };
@@ -157,11 +152,7 @@ public sealed interface MembershipRecord {
 
     private static MembershipRecord join(String[] words) {
         Member member =
-                new Member(
-                        PublicKey.fromHex(words[2]),
-                        MasternodeTier.fromWireName(words[3]),
-                        words[4],
-                        words[6]);
+                new Member(PublicKey.fromHex(words[2]), MasternodeTier.fromWireName(words[3]), words[4], words[6]);
         return new Join(member, Address.parse(words[5]), Signature.fromHex(words[7]));
     }
 
@@ -173,7 +164,6 @@ public sealed interface MembershipRecord {
     }
 
     private static Bytes signedBytes(String content, Hash chainId, OutPoint firstInput) {
-        return Sha256.hash(DOMAIN, chainId.bytes(), Bincode.encode(firstInput), Bytes.utf8(content))
-                .bytes();
+        return Sha256.hash(DOMAIN, chainId.bytes(), Bincode.encode(firstInput), Bytes.utf8(content)).bytes();
     }
 }

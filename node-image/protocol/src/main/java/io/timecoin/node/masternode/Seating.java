@@ -139,8 +139,7 @@ final class Seating {
         List<Member> all = List.copyOf(registered.values());
         return new Membership(
                 number,
-                new MemberSet(
-                        all.stream().filter(one -> voters.contains(one.publicKey())).toList()),
+                new MemberSet(all.stream().filter(one -> voters.contains(one.publicKey())).toList()),
                 earlier,
                 List.of(),
                 deposits,

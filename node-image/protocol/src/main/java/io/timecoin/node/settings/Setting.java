@@ -18,48 +18,32 @@ public enum Setting {
             "keepBlocks",
             "",
             "Number of recent blocks to keep; commit certificates are never pruned. Unset, all blocks are kept."),
-    TRUSTED_HEIGHT(
-            "sync.trustedHeight", "", "Height of a trusted block; requires sync.trustedHash."),
+    TRUSTED_HEIGHT("sync.trustedHeight", "", "Height of a trusted block; requires sync.trustedHash."),
     TRUSTED_HASH("sync.trustedHash", "", "Hash of the trusted block, 64 hex digits."),
     RECOVERIES(
             "sync.recoveries",
             "",
             "IDs of the recoveries that the node accepts, besides those in recoveries.txt next to peersFile."),
-    GENESIS_FILE(
-            "genesisFile",
-            "/etc/time/genesis.json",
-            "Genesis file, identical on all nodes of a network."),
+    GENESIS_FILE("genesisFile", "/etc/time/genesis.json", "Genesis file, identical on all nodes of a network."),
     GENESIS_HASH(
             "genesisHash",
             "",
             "Genesis hash. Without a genesis file, the node fetches the genesis from its peers and caches it in dataDir."),
-    KEY_FILE(
-            "keyFile",
-            "/etc/time/key.pem",
-            "Private key file; create one with time-node keys generate."),
-    STOP_TIMEOUT(
-            "stopTimeout",
-            "10m",
-            "Maximum time that a masternode delays its shutdown to protect the quorum."),
-    NEW_RULES_AFTER(
-            "newRulesAfter",
-            "24h",
-            "Uptime after which a masternode signals its release's protocol upgrade."),
+    KEY_FILE("keyFile", "/etc/time/key.pem", "Private key file; create one with time-node keys generate."),
+    STOP_TIMEOUT("stopTimeout", "10m", "Maximum time that a masternode delays its shutdown to protect the quorum."),
+    NEW_RULES_AFTER("newRulesAfter", "24h", "Uptime after which a masternode signals its release's protocol upgrade."),
     P2P_LISTEN(
             "p2p.listen",
             "0.0.0.0:24100",
             "P2P listen address, host:port; port 0 picks a free port. The Mainnet default is 24000."),
     P2P_ADVERTISE("p2p.advertise", "", "Public host:port, if it differs from the listen address."),
-    P2P_ENCRYPTION(
-            "p2p.encryption", "preferred", "TLS for peer connections: off, preferred or required."),
+    P2P_ENCRYPTION("p2p.encryption", "preferred", "TLS for peer connections: off, preferred or required."),
     RPC_LISTEN(
             "rpc.listen",
             "127.0.0.1:24101",
             "RPC listen address, host:port; port 0 picks a free port. The Mainnet default is 24001."),
     RPC_TOKEN_FILE(
-            "rpc.tokenFile",
-            "",
-            "File with a token for JSON-RPC, for clients that cannot read the node's cookie."),
+            "rpc.tokenFile", "", "File with a token for JSON-RPC, for clients that cannot read the node's cookie."),
     RPC_CLIENT_TOKEN_DIR(
             "rpc.clientTokenDir",
             "/etc/time/rpc-clients",
@@ -68,13 +52,9 @@ public enum Setting {
             "rpc.tls.certFile",
             "/etc/time/rpc-tls/tls.crt",
             "PEM certificate chain, reloaded on change. With it the RPC port also serves TLS. The default may be absent."),
-    RPC_TLS_KEY_FILE(
-            "rpc.tls.keyFile", "/etc/time/rpc-tls/tls.key", "PEM private key of that certificate."),
+    RPC_TLS_KEY_FILE("rpc.tls.keyFile", "/etc/time/rpc-tls/tls.key", "PEM private key of that certificate."),
     RPC_METHODS("rpc.methods", "", "JSON-RPC methods to serve. Unset, all are served."),
-    RPC_ORIGINS(
-            "rpc.origins",
-            "",
-            "Additional browser origins allowed to call, such as https://wallet.example."),
+    RPC_ORIGINS("rpc.origins", "", "Additional browser origins allowed to call, such as https://wallet.example."),
     RPC_CALLS_PER_SECOND("rpc.callsPerSecond", "10000", "Rate limit per client address."),
     PEERS("peers", "", "Static peers, each {id, address, name}."),
     PEERS_FILE("peersFile", "", "File with a peer list, reloaded on change."),
@@ -87,8 +67,7 @@ public enum Setting {
             "text",
             "text, or ecs for JSON with flat fields (from 1.1.0), or json for Logback's own JSON."),
     LOG_LEVEL("log.level", "info", "Minimum log level: error, warn, info, debug or trace."),
-    HANDSHAKE_TIMEOUT(
-            "handshakeTimeout", "10s", "Time allowed for a peer to complete its handshake."),
+    HANDSHAKE_TIMEOUT("handshakeTimeout", "10s", "Time allowed for a peer to complete its handshake."),
     DIAL_BACKOFF_INITIAL(
             "dialBackoffInitial",
             "10s",
@@ -100,9 +79,7 @@ public enum Setting {
             "600ms",
             "Propose timeout, at least a twentieth of the block interval; it doubles with each round, as the next two do."),
     CONSENSUS_PREVOTE(
-            "consensus.prevote",
-            "300ms",
-            "Prevote timeout, which starts when a quorum has prevoted without agreeing."),
+            "consensus.prevote", "300ms", "Prevote timeout, which starts when a quorum has prevoted without agreeing."),
     CONSENSUS_PRECOMMIT(
             "consensus.precommit",
             "300ms",
@@ -112,9 +89,7 @@ public enum Setting {
             "500ms",
             "Shortest interval for resending the messages of an undecided height; it backs off to 4 s."),
     CONSENSUS_MAX(
-            "consensus.max",
-            "8s",
-            "Consensus timeouts double up to this, then grow by an eighth of it each round.");
+            "consensus.max", "8s", "Consensus timeouts double up to this, then grow by an eighth of it each round.");
 
     /** The prefix of every setting's environment variable. */
     public static final String VARIABLE_PREFIX = "TIME_";
@@ -147,9 +122,7 @@ public enum Setting {
     /** The environment variable: {@code p2p.listen} is {@code TIME_P2P_LISTEN}. */
     public String variable() {
         return VARIABLE_PREFIX
-                + key.replace('.', '_')
-                        .replaceAll("([a-z0-9])([A-Z])", "$1_$2")
-                        .toUpperCase(Locale.ROOT);
+                + key.replace('.', '_').replaceAll("([a-z0-9])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
     }
 
     /** Writes a value for this setting into the tree of a configuration file. */
@@ -170,10 +143,7 @@ public enum Setting {
         ObjectNode section = file;
         String[] path = key.split("\\.", -1);
         for (int i = 0; i < path.length - 1; i++) {
-            section =
-                    section.get(path[i]) instanceof ObjectNode known
-                            ? known
-                            : section.putObject(path[i]);
+            section = section.get(path[i]) instanceof ObjectNode known ? known : section.putObject(path[i]);
         }
         return section;
     }
@@ -187,9 +157,7 @@ public enum Setting {
     }
 
     public static Optional<Setting> ofVariable(String variable) {
-        return Arrays.stream(values())
-                .filter(setting -> setting.variable().equals(variable))
-                .findFirst();
+        return Arrays.stream(values()).filter(setting -> setting.variable().equals(variable)).findFirst();
     }
 
     /** Whether the key is the parent of other keys, as {@code p2p} is of {@code p2p.listen}. */

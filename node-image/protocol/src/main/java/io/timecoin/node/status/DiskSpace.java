@@ -13,14 +13,9 @@ import java.util.OptionalDouble;
  * @param secondsLeft the time until it is full at that rate; empty unless it is filling
  */
 public record DiskSpace(
-        long totalBytes,
-        long freeBytes,
-        long dataBytes,
-        OptionalDouble bytesPerSecond,
-        OptionalDouble secondsLeft) {
+        long totalBytes, long freeBytes, long dataBytes, OptionalDouble bytesPerSecond, OptionalDouble secondsLeft) {
     /** Creates an instance whose time left follows from the rate. */
-    public static DiskSpace of(
-            long totalBytes, long freeBytes, long dataBytes, OptionalDouble bytesPerSecond) {
+    public static DiskSpace of(long totalBytes, long freeBytes, long dataBytes, OptionalDouble bytesPerSecond) {
         double rate = bytesPerSecond.orElse(0);
         return new DiskSpace(
                 totalBytes,

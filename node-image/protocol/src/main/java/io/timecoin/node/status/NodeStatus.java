@@ -279,9 +279,7 @@ public record NodeStatus(
         }
 
         private Optional<String> haltReason() {
-            return reason.startsWith(HALTED)
-                    ? Optional.of(reason.substring(HALTED.length()))
-                    : Optional.empty();
+            return reason.startsWith(HALTED) ? Optional.of(reason.substring(HALTED.length())) : Optional.empty();
         }
     }
 
@@ -295,14 +293,19 @@ public record NodeStatus(
         /** A node that does not report it is assumed to approve. */
         public static final Payments UNTOLD = new Payments(true, "", false);
 
-        /** The reason reported by a masternode whose store was lost or repaired. It must match the text of release 1.0.0. */
+        /**
+         * The reason reported by a masternode whose store was lost or repaired. It must match the text of release
+         * 1.0.0.
+         */
         public static final String ABSTAINS =
                 "lacks the record of what its key has approved, and waits until blocks carry that";
 
         /** The prefix of the reason reported by a masternode with a full mempool. */
         public static final String BUSY = "refuses payments as BUSY until a block makes room: ";
 
-        /** Whether approvals are suspended by a lost or repaired store or a full mempool, which later blocks resolve. */
+        /**
+         * Whether approvals are suspended by a lost or repaired store or a full mempool, which later blocks resolve.
+         */
         public boolean waitsForBlocks() {
             return !approves && (reason.equals(ABSTAINS) || reason.startsWith(BUSY));
         }
@@ -333,11 +336,7 @@ public record NodeStatus(
      * @param backfillLeft the number of historical blocks still to download, below the stored ones
      */
     public record Sync(
-            SyncState state,
-            long target,
-            double blocksPerSecond,
-            OptionalDouble secondsLeft,
-            long backfillLeft) {
+            SyncState state, long target, double blocksPerSecond, OptionalDouble secondsLeft, long backfillLeft) {
         static final Sync UNTOLD = new Sync(SyncState.UNKNOWN, 0, 0, OptionalDouble.empty(), 0);
 
         public Sync {
@@ -377,8 +376,7 @@ public record NodeStatus(
 
         /** Returns the head's slot time, if the next block is overdue by more than five minutes. */
         public Optional<Instant> laggingHeadTime(Duration blockInterval, Instant now) {
-            return headTime.filter(
-                    slot -> slot.plus(blockInterval).plus(NOTABLE_LAG).isBefore(now));
+            return headTime.filter(slot -> slot.plus(blockInterval).plus(NOTABLE_LAG).isBefore(now));
         }
     }
 
@@ -416,8 +414,7 @@ public record NodeStatus(
         }
 
         /** Creates an instance with only the fields that rollouts use. */
-        public Consensus(
-                int active, int total, int quorum, long height, List<MemberActivity> members) {
+        public Consensus(int active, int total, int quorum, long height, List<MemberActivity> members) {
             this(active, total, quorum, height, 0, "", "", members, List.of());
         }
     }
@@ -447,26 +444,13 @@ public record NodeStatus(
          */
         @Deprecated(since = "1.5.0")
         public MemberActivity(String nodeId, String name, long lastSignedHeight) {
-            this(
-                    nodeId,
-                    name,
-                    false,
-                    lastSignedHeight,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
+            this(nodeId, name, false, lastSignedHeight, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         /** Returns the activity of a member of which only the height of its last signature is known. */
         public static MemberActivity signedAt(String nodeId, String name, long lastSignedHeight) {
             return new MemberActivity(
-                    nodeId,
-                    name,
-                    false,
-                    lastSignedHeight,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
+                    nodeId, name, false, lastSignedHeight, Optional.empty(), Optional.empty(), Optional.empty());
         }
     }
 
@@ -492,12 +476,7 @@ public record NodeStatus(
      *     configured with its node ID. 0 before release 1.4.0
      */
     public record Handshakes(
-            long begun,
-            long completed,
-            long failed,
-            long refused,
-            long duplicates,
-            long failedWithStrangers) {
+            long begun, long completed, long failed, long refused, long duplicates, long failedWithStrangers) {
         public static final Handshakes NONE = new Handshakes(0, 0, 0, 0, 0, 0);
 
         /**

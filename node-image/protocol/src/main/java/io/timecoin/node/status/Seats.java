@@ -27,8 +27,7 @@ public record Seats(
         Optional<String> frozenUntil) {
 
     /** The default for a node that does not report seats. */
-    public static final Seats UNTOLD =
-            new Seats(false, 0, 0, List.of(), List.of(), List.of(), 0, Optional.empty());
+    public static final Seats UNTOLD = new Seats(false, 0, 0, List.of(), List.of(), List.of(), 0, Optional.empty());
 
     public Seats {
         voters = List.copyOf(voters);
@@ -61,12 +60,7 @@ public record Seats(
      * @param silentSeconds time without a vote, counted only while this node ran and blocks were committed
      */
     public record Voter(
-            String nodeId,
-            String name,
-            boolean live,
-            boolean tookOver,
-            boolean departing,
-            long silentSeconds) {}
+            String nodeId, String name, boolean live, boolean tookOver, boolean departing, long silentSeconds) {}
 
     /**
      * A registered masternode without a seat. Only voters track the heartbeats of standbys.

@@ -18,11 +18,12 @@ import java.util.List;
  * list or optional is zero, false or empty.
  */
 public final class StatusCodec {
-    /** The value of the {@code Prefer} header (RFC 7240) that asks for {@link #toMinimalTree}. Older nodes ignore it. */
+    /**
+     * The value of the {@code Prefer} header (RFC 7240) that asks for {@link #toMinimalTree}. Older nodes ignore it.
+     */
     public static final String PREFER_MINIMAL = "return=minimal";
 
-    private static final JsonSetter.Value EMPTY_IF_ABSENT =
-            JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);
+    private static final JsonSetter.Value EMPTY_IF_ABSENT = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);
 
     private static final JsonMapper JSON =
             JsonMapper.builder()
@@ -52,12 +53,14 @@ public final class StatusCodec {
             }
             return status;
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(
-                    "the answer is not a status: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("the answer is not a status: " + e.getOriginalMessage(), e);
         }
     }
 
-    /** The JSON of a status without what no rollout gate reads: how each peer is connected, and the members' unknown times. */
+    /**
+     * The JSON of a status without what no rollout gate reads: how each peer is connected, and the members' unknown
+     * times.
+     */
     public static JsonNode toMinimalTree(NodeStatus status) {
         JsonNode tree = toTree(status);
         tree.path("peers").forEach(peer -> ((ObjectNode) peer).remove(ONLY_FOR_PEOPLE));

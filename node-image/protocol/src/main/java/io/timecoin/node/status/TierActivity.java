@@ -8,9 +8,4 @@ package io.timecoin.node.status;
  * @param belowUptime number of members below the tier's expected uptime
  */
 public record TierActivity(
-        String tier,
-        int masternodes,
-        int active,
-        double uptime,
-        double witnesses,
-        int belowUptime) {}
+        String tier, int masternodes, int active, double uptime, double witnesses, int belowUptime) {}

@@ -58,11 +58,7 @@ public final class TextDecoder {
      *     content, and can be appended to the file name
      */
     public static String decode(byte[] content) {
-        Encoding encoding =
-                ENCODINGS.stream()
-                        .filter(known -> known.matches(content))
-                        .findFirst()
-                        .orElseThrow();
+        Encoding encoding = ENCODINGS.stream().filter(known -> known.matches(content)).findFirst().orElseThrow();
         ByteBuffer in = ByteBuffer.wrap(content);
         in.position(encoding.markLength());
         CharBuffer out = CharBuffer.allocate(in.remaining());

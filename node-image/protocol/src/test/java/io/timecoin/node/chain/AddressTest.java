@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class AddressTest {
     /** The reference node rejects every address of the length that it generates itself (protocol.md, Keys, trap a). */
-    private static final String REFUSED_BY_THE_REFERENCE_ONLY =
-            "TIME0K8wwmqtqkdG34pdjmMqrXX85TFH7bpM3X";
+    private static final String REFUSED_BY_THE_REFERENCE_ONLY = "TIME0K8wwmqtqkdG34pdjmMqrXX85TFH7bpM3X";
 
     @ParameterizedTest
     @MethodSource("addresses")
@@ -44,8 +43,7 @@ class AddressTest {
 
     @Test
     void anAddressThatOnlyTheReferenceRefusesIsTaken() {
-        assertThat(Address.parse(REFUSED_BY_THE_REFERENCE_ONLY))
-                .hasToString(REFUSED_BY_THE_REFERENCE_ONLY);
+        assertThat(Address.parse(REFUSED_BY_THE_REFERENCE_ONLY)).hasToString(REFUSED_BY_THE_REFERENCE_ONLY);
     }
 
     @Test

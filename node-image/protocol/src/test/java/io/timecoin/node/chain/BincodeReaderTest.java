@@ -30,8 +30,7 @@ class BincodeReaderTest {
         int length = Math.floorMod(position, image.length());
         Bytes cut = Bytes.of(Arrays.copyOf(image.toArray(), length));
 
-        assertThatExceptionOfType(BincodeException.class)
-                .isThrownBy(() -> Bincode.decodeBlock(cut));
+        assertThatExceptionOfType(BincodeException.class).isThrownBy(() -> Bincode.decodeBlock(cut));
     }
 
     /** U+FFFD replaces invalid UTF-8, but is also a valid character itself. */

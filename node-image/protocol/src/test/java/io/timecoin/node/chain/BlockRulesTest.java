@@ -23,8 +23,7 @@ class BlockRulesTest {
     private static final ChainState STATE = ChainState.genesis(GENESIS);
     private static final Ed25519 SIGNATURES = new Ed25519();
     private static final BlockRules RULES =
-            new BlockRules(
-                    GENESIS, new TransactionRules(GENESIS.type(), GENESIS.hash(), SIGNATURES));
+            new BlockRules(GENESIS, new TransactionRules(GENESIS.type(), GENESIS.hash(), SIGNATURES));
     private static final Block NEXT = BlockBuilder.next(GENESIS, STATE, MEMBERS);
 
     @Test
@@ -65,10 +64,8 @@ class BlockRulesTest {
         Bytes encoded = Bincode.encode(NEXT);
 
         assertThat(Bincode.digest(NEXT)).isEqualTo(Sha256.hash(encoded));
-        assertThat(new BincodeWriter().block(NEXT).toBytes())
-                .isEqualTo(new BincodeWriter().bytes(encoded).toBytes());
-        assertThat(new BincodeWriter(encoded.length() + 1L).raw(encoded).hash())
-                .isEqualTo(Sha256.hash(encoded));
+        assertThat(new BincodeWriter().block(NEXT).toBytes()).isEqualTo(new BincodeWriter().bytes(encoded).toBytes());
+        assertThat(new BincodeWriter(encoded.length() + 1L).raw(encoded).hash()).isEqualTo(Sha256.hash(encoded));
     }
 
     @Test
@@ -89,34 +86,24 @@ class BlockRulesTest {
 
     @Test
     void anotherHeightIsRefused() {
-        assertRefused(
-                withHeader(header(2, STATE.hash(), NEXT.header().timestamp())),
-                Violation.WRONG_HEIGHT);
+        assertRefused(withHeader(header(2, STATE.hash(), NEXT.header().timestamp())), Violation.WRONG_HEIGHT);
     }
 
     @Test
     void anotherParentIsRefused() {
-        assertRefused(
-                withHeader(header(1, Hash.ZERO, NEXT.header().timestamp())),
-                Violation.WRONG_PREVIOUS_HASH);
+        assertRefused(withHeader(header(1, Hash.ZERO, NEXT.header().timestamp())), Violation.WRONG_PREVIOUS_HASH);
     }
 
     @Test
     void aTimestampThatIsNotTheSlotsTimeIsRefused() {
-        assertRefused(
-                withHeader(header(1, STATE.hash(), NEXT.header().timestamp() + 1)),
-                Violation.WRONG_TIMESTAMP);
+        assertRefused(withHeader(header(1, STATE.hash(), NEXT.header().timestamp() + 1)), Violation.WRONG_TIMESTAMP);
     }
 
     @Test
     void aBlockAboveTheSizeLimitIsRefused() {
         Transaction huge =
                 new Transaction(
-                        1,
-                        List.of(),
-                        List.of(new TxOutput(0, Bytes.of(new byte[BlockRules.MAX_BLOCK_BYTES]))),
-                        0,
-                        0);
+                        1, List.of(), List.of(new TxOutput(0, Bytes.of(new byte[BlockRules.MAX_BLOCK_BYTES]))), 0, 0);
 
         assertRefused(withTransactions(List.of(huge)), Violation.TOO_LARGE);
     }
@@ -203,10 +190,7 @@ class BlockRulesTest {
                 .contains("its transactions do not match its Merkle root");
         assertThat(
                         BlockRules.faultOfBody(
-                                new Block(
-                                        NEXT.header(),
-                                        NEXT.transactions(),
-                                        NEXT.masternodeRewards().reversed())))
+                                new Block(NEXT.header(), NEXT.transactions(), NEXT.masternodeRewards().reversed())))
                 .contains("its list of rewards does not match its coinbase");
     }
 
@@ -215,15 +199,13 @@ class BlockRulesTest {
         Transaction coinbase = NEXT.transactions().getFirst();
         Block repeating = withTransactions(List.of(coinbase, empty(1), empty(2), empty(2)));
 
-        assertThat(repeating.hash())
-                .isEqualTo(withTransactions(List.of(coinbase, empty(1), empty(2))).hash());
+        assertThat(repeating.hash()).isEqualTo(withTransactions(List.of(coinbase, empty(1), empty(2))).hash());
         assertThat(BlockRules.faultOfBody(repeating)).contains("it carries a transaction twice");
     }
 
     @Test
     void aBodyMustFitTheRuleSetThatItsHeaderNames() {
-        assertThat(BlockRules.faultOfBody(withVersion(99)))
-                .contains("its rule set 99 needs a later release");
+        assertThat(BlockRules.faultOfBody(withVersion(99))).contains("its rule set 99 needs a later release");
         assertThat(BlockRules.faultOfBody(withVersion(RuleSet.THIRD.number())))
                 .as("without a commitment to the membership")
                 .isPresent();
@@ -234,8 +216,7 @@ class BlockRulesTest {
     }
 
     private static BlockVerdict check(ChainState state, Block block) {
-        return RULES.check(
-                state, Membership.genesis(MEMBERS), block, _ -> Optional.empty(), _ -> false);
+        return RULES.check(state, Membership.genesis(MEMBERS), block, _ -> Optional.empty(), _ -> false);
     }
 
     private static void assertRefused(Block block, Violation code) {
@@ -248,12 +229,7 @@ class BlockRulesTest {
 
     private static BlockHeader header(long height, Hash previousHash, long timestamp) {
         return new BlockHeader(
-                1,
-                height,
-                previousHash,
-                NEXT.header().merkleRoot(),
-                timestamp,
-                NEXT.header().blockReward());
+                1, height, previousHash, NEXT.header().merkleRoot(), timestamp, NEXT.header().blockReward());
     }
 
     private static Block withTransactions(List<Transaction> transactions) {
@@ -284,13 +260,7 @@ class BlockRulesTest {
 
     private static Block padded(int bytes) {
         return withTransactions(
-                List.of(
-                        new Transaction(
-                                1,
-                                List.of(),
-                                List.of(new TxOutput(0, Bytes.of(new byte[bytes]))),
-                                0,
-                                0)));
+                List.of(new Transaction(1, List.of(), List.of(new TxOutput(0, Bytes.of(new byte[bytes]))), 0, 0)));
     }
 
     private static Transaction empty(long timestamp) {

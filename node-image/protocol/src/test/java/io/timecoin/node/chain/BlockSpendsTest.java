@@ -25,8 +25,7 @@ class BlockSpendsTest {
     private static final ChainState STATE = ChainState.genesis(GENESIS);
     private static final Ed25519 SIGNATURES = new Ed25519();
     private static final BlockRules RULES =
-            new BlockRules(
-                    GENESIS, new TransactionRules(GENESIS.type(), GENESIS.hash(), SIGNATURES));
+            new BlockRules(GENESIS, new TransactionRules(GENESIS.type(), GENESIS.hash(), SIGNATURES));
 
     @Test
     void spendsOfABlockBuildUponOneAnotherAndTheirFeesArePaidToTheMembers() {
@@ -45,8 +44,7 @@ class BlockSpendsTest {
 
         Valid valid = (Valid) check(block, only(coin));
 
-        assertThat(block.header().blockReward())
-                .isEqualTo(blockOf(List.of(), 0).header().blockReward() + 2_000_000);
+        assertThat(block.header().blockReward()).isEqualTo(blockOf(List.of(), 0).header().blockReward() + 2_000_000);
         assertThat(valid.changes().subList(MEMBERS.size(), valid.changes().size()))
                 .containsExactly(
                         new UtxoChange.Spent(coin),
@@ -61,20 +59,12 @@ class BlockSpendsTest {
         Signer alice = TestKeys.signer("alice");
         Utxo coin = coin(alice, 10_000_000);
         List<Transaction> spends =
-                List.of(
-                        spend(alice, coin.outpoint(), 9_000_000),
-                        spend(alice, coin.outpoint(), 8_000_000));
+                List.of(spend(alice, coin.outpoint(), 9_000_000), spend(alice, coin.outpoint(), 8_000_000));
         Block block =
                 BlockBuilder.next(
-                        GENESIS,
-                        STATE,
-                        Membership.genesis(MEMBERS),
-                        new BlockTerms(RuleSet.FIRST),
-                        spends,
-                        3_000_000);
+                        GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.FIRST), spends, 3_000_000);
 
-        assertThat(((Invalid) check(block, only(coin))).code())
-                .isEqualTo(Violation.INVALID_TRANSACTION);
+        assertThat(((Invalid) check(block, only(coin))).code()).isEqualTo(Violation.INVALID_TRANSACTION);
     }
 
     @Test
@@ -85,8 +75,7 @@ class BlockSpendsTest {
         Transaction second = spend(alice, new OutPoint(first.txid(), 0), 8_000_000);
         Block block = blockOf(List.of(first, second), 2_000_000);
         List<Hash> visited = new ArrayList<>();
-        BlockRules.Check sliced =
-                RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), visited::add);
+        BlockRules.Check sliced = RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), visited::add);
 
         assertThat(sliced.advance(2)).isEmpty();
         assertThat(visited).containsExactly(first.txid());
@@ -104,8 +93,7 @@ class BlockSpendsTest {
         Transaction first = spend(alice, coin.outpoint(), 9_000_000);
         Transaction second = spend(alice, new OutPoint(first.txid(), 0), 8_000_000);
         Block block = blockOf(List.of(first, second), 2_000_000);
-        UtxoAccumulator ofSecond =
-                UtxoAccumulator.EMPTY.apply(TransactionEffects.of(second, Utxo.createdBy(first)));
+        UtxoAccumulator ofSecond = UtxoAccumulator.EMPTY.apply(TransactionEffects.of(second, Utxo.createdBy(first)));
         KnownPayments known =
                 new KnownPayments() {
                     @Override
@@ -118,8 +106,7 @@ class BlockSpendsTest {
                         return new PartialSum(ofSecond, index -> index == 2);
                     }
                 };
-        BlockRules.Check sliced =
-                RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), known);
+        BlockRules.Check sliced = RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), known);
 
         assertThat(sliced.advance(2)).isEmpty();
         assertThat(sliced.advance(2)).contains(check(block, only(coin)));
@@ -130,8 +117,7 @@ class BlockSpendsTest {
         Signer alice = TestKeys.signer("alice");
         Utxo coin = coin(alice, 10_000_000);
         Transaction parent = spend(alice, coin.outpoint(), 9_000_000);
-        IntFunction<Transaction> child =
-                vout -> spend(alice, new OutPoint(parent.txid(), vout), 8_000_000);
+        IntFunction<Transaction> child = vout -> spend(alice, new OutPoint(parent.txid(), vout), 8_000_000);
         Transaction conflicting = spend(alice, new OutPoint(parent.txid(), 0), 7_000_000);
 
         for (List<Transaction> spends :
@@ -141,8 +127,7 @@ class BlockSpendsTest {
                         List.of(child.apply(0), parent),
                         List.of(parent, child.apply(0), conflicting),
                         List.of(parent, parent))) {
-            assertThat(((Invalid) check(blockOf(spends, 2_000_000), only(coin))).sentence())
-                    .contains("UNKNOWN_INPUT");
+            assertThat(((Invalid) check(blockOf(spends, 2_000_000), only(coin))).sentence()).contains("UNKNOWN_INPUT");
         }
     }
 
@@ -152,40 +137,27 @@ class BlockSpendsTest {
         Utxo coin = coin(alice, 10_000_000);
         Block block =
                 blockOf(
-                        List.of(
-                                spend(alice, coin.outpoint(), 9_000_000),
-                                spend(alice, coin.outpoint(), 8_000_000)),
+                        List.of(spend(alice, coin.outpoint(), 9_000_000), spend(alice, coin.outpoint(), 8_000_000)),
                         3_000_000);
-        BlockRules.Check sliced =
-                RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), _ -> true);
+        BlockRules.Check sliced = RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), _ -> true);
 
         assertThat(sliced.advance(1)).isEmpty();
-        assertThat(((Invalid) sliced.advance(1).orElseThrow()).code())
-                .isEqualTo(Violation.INVALID_TRANSACTION);
+        assertThat(((Invalid) sliced.advance(1).orElseThrow()).code()).isEqualTo(Violation.INVALID_TRANSACTION);
     }
 
     @Test
     void feesThatNobodyPaidAreNotPaidOut() {
         Block block =
                 BlockBuilder.next(
-                        GENESIS,
-                        STATE,
-                        Membership.genesis(MEMBERS),
-                        new BlockTerms(RuleSet.FIRST),
-                        List.of(),
-                        1);
+                        GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.FIRST), List.of(), 1);
 
-        assertThat(((Invalid) check(block, _ -> Optional.empty())).code())
-                .isEqualTo(Violation.WRONG_BLOCK_REWARD);
+        assertThat(((Invalid) check(block, _ -> Optional.empty())).code()).isEqualTo(Violation.WRONG_BLOCK_REWARD);
     }
 
     @Test
     void ownersAreCheckedUnlessThePaymentWasCheckedBefore() {
         Utxo coin = coin(TestKeys.signer("alice"), 10_000_000);
-        Block theft =
-                blockOf(
-                        List.of(spend(TestKeys.signer("thief"), coin.outpoint(), 9_000_000)),
-                        1_000_000);
+        Block theft = blockOf(List.of(spend(TestKeys.signer("thief"), coin.outpoint(), 9_000_000)), 1_000_000);
 
         assertThat(((Invalid) check(theft, only(coin))).sentence()).contains("NOT_THE_OWNER");
         assertThat(RULES.check(STATE, Membership.genesis(MEMBERS), theft, only(coin), _ -> true))
@@ -194,21 +166,14 @@ class BlockSpendsTest {
 
     @Test
     void aBlockWithAMissingInputHasNoEffects() {
-        Transaction payment =
-                spend(TestKeys.signer("alice"), new OutPoint(Hash.ZERO, 3), 9_000_000);
+        Transaction payment = spend(TestKeys.signer("alice"), new OutPoint(Hash.ZERO, 3), 9_000_000);
 
-        assertThat(TransactionEffects.of(blockOf(List.of(payment), 0), _ -> Optional.empty()))
-                .isEmpty();
+        assertThat(TransactionEffects.of(blockOf(List.of(payment), 0), _ -> Optional.empty())).isEmpty();
     }
 
     private static Block blockOf(List<Transaction> spends, long fees) {
         return BlockBuilder.next(
-                GENESIS,
-                STATE,
-                Membership.genesis(MEMBERS),
-                new BlockTerms(RuleSet.FIRST),
-                spends,
-                fees);
+                GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.FIRST), spends, fees);
     }
 
     private static Utxo coin(Signer owner, long value) {

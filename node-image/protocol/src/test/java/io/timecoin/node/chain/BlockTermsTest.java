@@ -43,8 +43,7 @@ class BlockTermsTest {
     void whoIsNamedAsAbsentLeavesWithThatBlock() {
         Block block = block(OPEN, REMOVAL);
 
-        Membership after =
-                Membership.genesis(OPEN.memberSet()).after(block, OPEN.type(), OPEN.admission());
+        Membership after = Membership.genesis(OPEN.memberSet()).after(block, OPEN.type(), OPEN.admission());
 
         assertThat(violation(OPEN, RuleSet.SECOND, REMOVAL)).isEmpty();
         assertThat(BlockRules.faultOfBody(block)).isEmpty();
@@ -57,9 +56,7 @@ class BlockTermsTest {
                         violation(
                                 OPEN,
                                 RuleSet.FIRST,
-                                new BlockTerms(
-                                        RuleSet.FIRST,
-                                        Optional.of(new Motion(Motion.Kind.ABSENT, ABSENT)))))
+                                new BlockTerms(RuleSet.FIRST, Optional.of(new Motion(Motion.Kind.ABSENT, ABSENT)))))
                 .contains(BlockVerdict.Violation.WRONG_COINBASE);
     }
 
@@ -73,32 +70,23 @@ class BlockTermsTest {
 
     @Test
     void aBlockOfTheThirdRulesCommitsToItsMembership() {
-        Membership later =
-                new Membership(1, OPEN.memberSet(), List.of(), List.of(), new TreeMap<>());
+        Membership later = new Membership(1, OPEN.memberSet(), List.of(), List.of(), new TreeMap<>());
         BlockTerms third = new BlockTerms(RuleSet.THIRD);
         Block other = BlockBuilder.next(OPEN, ChainState.genesis(OPEN), later, third, List.of(), 0);
 
         assertThat(violation(OPEN, RuleSet.SECOND, third)).isEmpty();
         assertThat(violation(CLOSED, RuleSet.THIRD, third)).isEmpty();
-        assertThat(violation(OPEN, RuleSet.THIRD, other))
-                .contains(BlockVerdict.Violation.WRONG_COINBASE);
+        assertThat(violation(OPEN, RuleSet.THIRD, other)).contains(BlockVerdict.Violation.WRONG_COINBASE);
     }
 
     @Test
     void theBlockThatActivatesSeatsCarriesNoMotion() {
-        Member fifth =
-                new Member(
-                        TestKeys.signer("fifth").publicKey(),
-                        MasternodeTier.FREE,
-                        "TIME0fifth",
-                        "fifth");
+        Member fifth = new Member(TestKeys.signer("fifth").publicKey(), MasternodeTier.FREE, "TIME0fifth", "fifth");
         Genesis five = open(Stream.concat(OPEN.members().stream(), Stream.of(fifth)).toList());
-        BlockTerms unseating =
-                new BlockTerms(RuleSet.THIRD, Optional.of(new Motion(Motion.Kind.UNSEAT, ABSENT)));
+        BlockTerms unseating = new BlockTerms(RuleSet.THIRD, Optional.of(new Motion(Motion.Kind.UNSEAT, ABSENT)));
 
         assertThat(violation(five, RuleSet.THIRD, unseating)).isEmpty();
-        assertThat(violation(five, RuleSet.SECOND, unseating))
-                .contains(BlockVerdict.Violation.WRONG_MOTION);
+        assertThat(violation(five, RuleSet.SECOND, unseating)).contains(BlockVerdict.Violation.WRONG_MOTION);
     }
 
     @Test
@@ -112,28 +100,15 @@ class BlockTermsTest {
     void aCoinbaseWithoutOutputsStatesNoMotion() {
         Transaction coinbase = new Transaction(1, List.of(), List.of(), 0, 0);
 
-        assertThat(
-                        BlockTerms.of(
-                                new Block(
-                                        block(OPEN, REMOVAL).header(),
-                                        List.of(coinbase),
-                                        List.of())))
+        assertThat(BlockTerms.of(new Block(block(OPEN, REMOVAL).header(), List.of(coinbase), List.of())))
                 .contains(new BlockTerms(RuleSet.SECOND));
     }
 
     @Test
     void everyOutputOfACoinbaseButItsCommitmentCanBeSpent() {
-        TxOutput commitment =
-                block(OPEN, new BlockTerms(RuleSet.THIRD))
-                        .transactions()
-                        .getFirst()
-                        .outputs()
-                        .getLast();
+        TxOutput commitment = block(OPEN, new BlockTerms(RuleSet.THIRD)).transactions().getFirst().outputs().getLast();
         List<TxOutput> outputs =
-                List.of(
-                        new TxOutput(1, commitment.scriptPubkey()),
-                        new TxOutput(0, Bytes.utf8("owner")),
-                        commitment);
+                List.of(new TxOutput(1, commitment.scriptPubkey()), new TxOutput(0, Bytes.utf8("owner")), commitment);
 
         assertThat(Utxo.createdBy(new Transaction(1, List.of(), outputs, 0, 0)))
                 .extracting(utxo -> utxo.outpoint().vout())
@@ -162,19 +137,15 @@ class BlockTermsTest {
 
     @Test
     void laterChangesOfTheVotersStayOnTheBranch() {
-        Block rewind =
-                block(OPEN, new BlockTerms(RuleSet.SECOND, Optional.empty(), Optional.of(1_000L)));
-        Membership rewound =
-                Membership.genesis(OPEN.memberSet()).after(rewind, OPEN.type(), OPEN.admission());
+        Block rewind = block(OPEN, new BlockTerms(RuleSet.SECOND, Optional.empty(), Optional.of(1_000L)));
+        Membership rewound = Membership.genesis(OPEN.memberSet()).after(rewind, OPEN.type(), OPEN.admission());
 
         List<Membership> changed =
                 List.of(
                         rewound.after(block(OPEN, REMOVAL), OPEN.type(), OPEN.admission()),
                         rewound.recovered(Set.of(ABSENT)));
 
-        assertThat(changed)
-                .allMatch(after ->
-                        after.number() == 1_001 && after.branch().equals(rewound.branch()));
+        assertThat(changed).allMatch(after -> after.number() == 1_001 && after.branch().equals(rewound.branch()));
     }
 
     @Test
@@ -182,67 +153,39 @@ class BlockTermsTest {
         Optional<Long> set = Optional.of(1_000L);
         BlockTerms plain = new BlockTerms(RuleSet.SECOND, Optional.empty(), set);
         Block rewind = block(OPEN, plain);
-        Membership rewound =
-                Membership.genesis(OPEN.memberSet()).after(rewind, OPEN.type(), OPEN.admission());
+        Membership rewound = Membership.genesis(OPEN.memberSet()).after(rewind, OPEN.type(), OPEN.admission());
         Block paying =
                 new Block(
                         rewind.header(),
                         List.of(rewind.transactions().getFirst(), rewind.transactions().getFirst()),
                         rewind.masternodeRewards());
-        TransactionRules rules =
-                new TransactionRules(OPEN.type(), OPEN.hash(), new Ed25519()).under(RuleSet.SECOND);
+        TransactionRules rules = new TransactionRules(OPEN.type(), OPEN.hash(), new Ed25519()).under(RuleSet.SECOND);
 
-        assertThat(violation(OPEN, RuleSet.FIRST, plain))
+        assertThat(violation(OPEN, RuleSet.FIRST, plain)).contains(BlockVerdict.Violation.WRONG_COINBASE);
+        assertThat(violation(OPEN, RuleSet.SECOND, new BlockTerms(RuleSet.SECOND, REMOVAL.motion(), set)))
                 .contains(BlockVerdict.Violation.WRONG_COINBASE);
-        assertThat(
-                        violation(
-                                OPEN,
-                                RuleSet.SECOND,
-                                new BlockTerms(RuleSet.SECOND, REMOVAL.motion(), set)))
-                .contains(BlockVerdict.Violation.WRONG_COINBASE);
-        assertThat(violation(OPEN, RuleSet.SECOND, paying))
-                .contains(BlockVerdict.Violation.WRONG_COINBASE);
+        assertThat(violation(OPEN, RuleSet.SECOND, paying)).contains(BlockVerdict.Violation.WRONG_COINBASE);
         assertThat(
                         new BlockRules(OPEN, rules)
-                                .check(
-                                        ChainState.genesis(OPEN),
-                                        rewound,
-                                        rewind,
-                                        _ -> Optional.empty(),
-                                        _ -> false))
+                                .check(ChainState.genesis(OPEN), rewound, rewind, _ -> Optional.empty(), _ -> false))
                 .isInstanceOf(BlockVerdict.Invalid.class);
     }
 
     private static Genesis open(List<Member> members) {
-        return new Genesis(
-                "open",
-                CLOSED.type(),
-                2,
-                CLOSED.genesisTime(),
-                AdmissionRule.FREE,
-                members,
-                List.of());
+        return new Genesis("open", CLOSED.type(), 2, CLOSED.genesisTime(), AdmissionRule.FREE, members, List.of());
     }
 
     private static Block block(Genesis genesis, BlockTerms terms) {
         return BlockBuilder.next(
-                genesis,
-                ChainState.genesis(genesis),
-                Membership.genesis(genesis.memberSet()),
-                terms,
-                List.of(),
-                0);
+                genesis, ChainState.genesis(genesis), Membership.genesis(genesis.memberSet()), terms, List.of(), 0);
     }
 
-    private static Optional<BlockVerdict.Violation> violation(
-            Genesis genesis, RuleSet inForce, BlockTerms terms) {
+    private static Optional<BlockVerdict.Violation> violation(Genesis genesis, RuleSet inForce, BlockTerms terms) {
         return violation(genesis, inForce, block(genesis, terms));
     }
 
-    private static Optional<BlockVerdict.Violation> violation(
-            Genesis genesis, RuleSet inForce, Block block) {
-        TransactionRules rules =
-                new TransactionRules(genesis.type(), genesis.hash(), new Ed25519()).under(inForce);
+    private static Optional<BlockVerdict.Violation> violation(Genesis genesis, RuleSet inForce, Block block) {
+        TransactionRules rules = new TransactionRules(genesis.type(), genesis.hash(), new Ed25519()).under(inForce);
         BlockVerdict verdict =
                 new BlockRules(genesis, rules)
                         .check(
@@ -251,8 +194,6 @@ class BlockTermsTest {
                                 block,
                                 _ -> Optional.empty(),
                                 _ -> false);
-        return verdict instanceof BlockVerdict.Invalid invalid
-                ? Optional.of(invalid.code())
-                : Optional.empty();
+        return verdict instanceof BlockVerdict.Invalid invalid ? Optional.of(invalid.code()) : Optional.empty();
     }
 }

@@ -18,8 +18,7 @@ class FeesTest {
         assertThat(Fees.sum(List.of(1L, 2L), Long::longValue)).hasValue(3);
         assertThat(Fees.sum(List.of(-1L, 9_990_000_001L), Long::longValue)).isEmpty();
         assertThat(Fees.sum(List.of(Long.MAX_VALUE, 1L), Long::longValue)).isEmpty();
-        assertThat(Fees.sum(List.of(Long.MAX_VALUE, Long.MAX_VALUE, 3L), Long::longValue))
-                .isEmpty();
+        assertThat(Fees.sum(List.of(Long.MAX_VALUE, Long.MAX_VALUE, 3L), Long::longValue)).isEmpty();
     }
 
     @Test

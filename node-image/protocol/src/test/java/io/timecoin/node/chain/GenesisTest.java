@@ -61,14 +61,8 @@ class GenesisTest {
         assertThat(block.masternodeRewards()).isEmpty();
         assertThat(coinbase.outputs())
                 .containsExactly(
-                        new TxOutput(
-                                0,
-                                Bytes.utf8(
-                                        "genesis:"
-                                                + Sha256.hash(Bytes.utf8(GENESIS.toJson()))
-                                                        .toHex())),
-                        new TxOutput(
-                                1_000_000, Bytes.utf8(GENESIS.allocations().getFirst().address())));
+                        new TxOutput(0, Bytes.utf8("genesis:" + Sha256.hash(Bytes.utf8(GENESIS.toJson())).toHex())),
+                        new TxOutput(1_000_000, Bytes.utf8(GENESIS.allocations().getFirst().address())));
     }
 
     @Test

@@ -58,10 +58,7 @@ class LegacyStorageTest {
     @MethodSource("wallets")
     void aWalletFileReadsAsTheReferenceWroteIt(JsonNode vector) {
         BincodeReader in = reader(vector, "file_hex");
-        NetworkType network =
-                text(vector, "network").equals("Mainnet")
-                        ? NetworkType.MAINNET
-                        : NetworkType.TESTNET;
+        NetworkType network = text(vector, "network").equals("Mainnet") ? NetworkType.MAINNET : NetworkType.TESTNET;
 
         assertThat(in.u32()).isEqualTo(1);
         assertThat(in.u32()).isEqualTo(network == NetworkType.MAINNET ? 0 : 1);
@@ -79,8 +76,7 @@ class LegacyStorageTest {
 
     @Test
     void aSignedHeartbeatAndAVoteEndWithTheirSignatures() {
-        BincodeReader heartbeat =
-                reader(Vectors.file("storage.json"), "signed_heartbeat_bincode_hex");
+        BincodeReader heartbeat = reader(Vectors.file("storage.json"), "signed_heartbeat_bincode_hex");
         assertThat(heartbeat.text()).isEqualTo("10.0.0.1");
         assertThat(heartbeat.u64()).isEqualTo(1);
         assertThat(heartbeat.u64()).isEqualTo(1_764_547_200);

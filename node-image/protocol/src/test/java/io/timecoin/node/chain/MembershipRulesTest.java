@@ -41,34 +41,22 @@ class MembershipRulesTest {
 
     @Test
     void lessThanTheCollateralIsRefused() {
-        assertThat(
-                        violation(
-                                check(
-                                        AdmissionRule.FREE,
-                                        join(MasternodeTier.BRONZE),
-                                        1_000 * TIME - 1)))
+        assertThat(violation(check(AdmissionRule.FREE, join(MasternodeTier.BRONZE), 1_000 * TIME - 1)))
                 .isEqualTo(Violation.BAD_MEMBERSHIP);
     }
 
     @Test
     void freeMasternodesJoinOnlyWhereTheGenesisAdmitsThem() {
-        assertThat(check(AdmissionRule.FREE, join(MasternodeTier.FREE), 0))
-                .isInstanceOf(Valid.class);
+        assertThat(check(AdmissionRule.FREE, join(MasternodeTier.FREE), 0)).isInstanceOf(Valid.class);
         assertThat(violation(check(AdmissionRule.COLLATERAL, join(MasternodeTier.FREE), 0)))
                 .isEqualTo(Violation.BAD_MEMBERSHIP);
     }
 
     @Test
     void whereMasternodesNeverChangeNobodyJoinsOrLeaves() {
-        assertThat(
-                        violation(
-                                check(
-                                        AdmissionRule.CLOSED,
-                                        join(MasternodeTier.BRONZE),
-                                        1_000 * TIME)))
+        assertThat(violation(check(AdmissionRule.CLOSED, join(MasternodeTier.BRONZE), 1_000 * TIME)))
                 .isEqualTo(Violation.BAD_MEMBERSHIP);
-        assertThat(violation(check(AdmissionRule.CLOSED, leave(), 0)))
-                .isEqualTo(Violation.BAD_MEMBERSHIP);
+        assertThat(violation(check(AdmissionRule.CLOSED, leave(), 0))).isEqualTo(Violation.BAD_MEMBERSHIP);
     }
 
     @Test
@@ -81,55 +69,40 @@ class MembershipRulesTest {
                         violation(
                                 check(
                                         AdmissionRule.FREE,
-                                        MembershipRecord.join(
-                                                member, address(owner), CHAIN, COIN, masternode),
+                                        MembershipRecord.join(member, address(owner), CHAIN, COIN, masternode),
                                         0)))
                 .isEqualTo(Violation.BAD_SIGNATURE);
         assertThat(
                         violation(
                                 check(
                                         AdmissionRule.FREE,
-                                        MembershipRecord.join(
-                                                own, address(owner), CHAIN, elsewhere, masternode),
+                                        MembershipRecord.join(own, address(owner), CHAIN, elsewhere, masternode),
                                         0)))
                 .isEqualTo(Violation.BAD_SIGNATURE);
-        assertThat(
-                        violation(
-                                check(
-                                        AdmissionRule.FREE,
-                                        MembershipRecord.leave(Hash.ZERO, COIN, masternode),
-                                        0)))
+        assertThat(violation(check(AdmissionRule.FREE, MembershipRecord.leave(Hash.ZERO, COIN, masternode), 0)))
                 .isEqualTo(Violation.BAD_SIGNATURE);
     }
 
     @Test
     void coinsOfWhoLeavesStandElsewhere() {
-        assertThat(violation(check(AdmissionRule.FREE, leave(), TIME)))
-                .isEqualTo(Violation.BAD_MEMBERSHIP);
+        assertThat(violation(check(AdmissionRule.FREE, leave(), TIME))).isEqualTo(Violation.BAD_MEMBERSHIP);
     }
 
     @Test
     void theOwnerAndNobodyElseSpendsTheCollateral() {
-        Transaction join =
-                transaction(owner, COIN, join(MasternodeTier.BRONZE).toScript(), 1_000 * TIME);
+        Transaction join = transaction(owner, COIN, join(MasternodeTier.BRONZE).toScript(), 1_000 * TIME);
         Utxo collateral = Utxo.createdBy(join).getFirst();
         Bytes receiver = Bytes.utf8(address(owner).toString());
 
         assertThat(
                         rules(AdmissionRule.COLLATERAL)
-                                .check(
-                                        transaction(owner, collateral.outpoint(), receiver, TIME),
-                                        only(collateral)))
+                                .check(transaction(owner, collateral.outpoint(), receiver, TIME), only(collateral)))
                 .isInstanceOf(Valid.class);
         assertThat(
                         violation(
                                 rules(AdmissionRule.COLLATERAL)
                                         .check(
-                                                transaction(
-                                                        masternode,
-                                                        collateral.outpoint(),
-                                                        receiver,
-                                                        TIME),
+                                                transaction(masternode, collateral.outpoint(), receiver, TIME),
                                                 only(collateral))))
                 .isEqualTo(Violation.NOT_THE_OWNER);
     }
@@ -138,17 +111,11 @@ class MembershipRulesTest {
     void aKeyThatAnyoneCanSignForDoesNotJoin() {
         SignatureVerifier lenient = (_, _, _) -> true;
         PublicKey neutralPoint = PublicKey.fromHex("01" + "00".repeat(31));
-        Member weak =
-                new Member(neutralPoint, MasternodeTier.FREE, address(owner).toString(), "new-0");
-        Bytes script =
-                MembershipRecord.join(weak, address(owner), CHAIN, COIN, masternode).toScript();
+        Member weak = new Member(neutralPoint, MasternodeTier.FREE, address(owner).toString(), "new-0");
+        Bytes script = MembershipRecord.join(weak, address(owner), CHAIN, COIN, masternode).toScript();
         MembershipRules rules = new MembershipRules(NetworkType.TESTNET, AdmissionRule.FREE);
 
-        assertThat(
-                        rules.areSigned(
-                                transaction(owner, COIN, join(MasternodeTier.FREE).toScript(), 0),
-                                CHAIN,
-                                lenient))
+        assertThat(rules.areSigned(transaction(owner, COIN, join(MasternodeTier.FREE).toScript(), 0), CHAIN, lenient))
                 .isTrue();
         assertThat(rules.areSigned(transaction(owner, COIN, script, 0), CHAIN, lenient)).isFalse();
     }
@@ -163,8 +130,7 @@ class MembershipRulesTest {
     }
 
     private MembershipRecord join(MasternodeTier tier) {
-        return MembershipRecord.join(
-                member(tier, masternode), address(owner), CHAIN, COIN, masternode);
+        return MembershipRecord.join(member(tier, masternode), address(owner), CHAIN, COIN, masternode);
     }
 
     private MembershipRecord leave() {
@@ -176,12 +142,8 @@ class MembershipRulesTest {
     }
 
     private TransactionVerdict check(AdmissionRule admission, MembershipRecord record, long value) {
-        Utxo coin =
-                Utxo.of(
-                        COIN,
-                        new TxOutput(1_000_000 * TIME, Bytes.utf8(address(owner).toString())));
-        return rules(admission)
-                .check(transaction(owner, COIN, record.toScript(), value), only(coin));
+        Utxo coin = Utxo.of(COIN, new TxOutput(1_000_000 * TIME, Bytes.utf8(address(owner).toString())));
+        return rules(admission).check(transaction(owner, COIN, record.toScript(), value), only(coin));
     }
 
     private TransactionRules rules(AdmissionRule admission) {
@@ -196,11 +158,7 @@ class MembershipRulesTest {
         return SpendProof.sign(
                 CHAIN,
                 new Transaction(
-                        1,
-                        List.of(new TxInput(coin, Bytes.EMPTY, 0)),
-                        List.of(new TxOutput(value, script)),
-                        0,
-                        0),
+                        1, List.of(new TxInput(coin, Bytes.EMPTY, 0)), List.of(new TxOutput(value, script)), 0, 0),
                 signer);
     }
 

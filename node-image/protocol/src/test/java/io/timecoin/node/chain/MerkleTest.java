@@ -19,9 +19,7 @@ class MerkleTest {
             leaves.add(Sha256.hash(LittleEndian.u32(i)));
             tree.add(leaves.getLast());
 
-            assertThat(tree.root())
-                    .as("root of %d leaves", leaves.size())
-                    .isEqualTo(byLevels(leaves));
+            assertThat(tree.root()).as("root of %d leaves", leaves.size()).isEqualTo(byLevels(leaves));
         }
     }
 

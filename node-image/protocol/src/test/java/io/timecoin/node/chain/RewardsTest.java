@@ -32,11 +32,7 @@ class RewardsTest {
         List<Long> shares = Rewards.split(vector.required("total_reward").longValue(), tiers);
 
         assertThat(shares)
-                .isEqualTo(
-                        vector.required("rewards")
-                                .valueStream()
-                                .map(pair -> pair.get(1).longValue())
-                                .toList());
+                .isEqualTo(vector.required("rewards").valueStream().map(pair -> pair.get(1).longValue()).toList());
     }
 
     /** ln n is the sum of ln(k/(k−1)) = 2·artanh(1/(2k−1)) for k = 2 … n. */
@@ -58,8 +54,7 @@ class RewardsTest {
     @Test
     void aNetworkOutsideOfTheTableHasNoReward() {
         assertThatIllegalArgumentException().isThrownBy(() -> Rewards.perBlock(0));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> Rewards.perBlock(Rewards.MAX_MASTERNODES + 1));
+        assertThatIllegalArgumentException().isThrownBy(() -> Rewards.perBlock(Rewards.MAX_MASTERNODES + 1));
     }
 
     private static BigDecimal twiceArtanhOfInverse(long denominator) {

@@ -34,26 +34,22 @@ class TransactionRulesTest {
     private final Ed25519 signatures = new Ed25519();
     private final Signer alice = TestKeys.signer("alice");
     private final Signer bob = TestKeys.signer("bob");
-    private final TransactionRules rules =
-            new TransactionRules(NetworkType.TESTNET, CHAIN, signatures);
+    private final TransactionRules rules = new TransactionRules(NetworkType.TESTNET, CHAIN, signatures);
     private final Map<OutPoint, Utxo> unspent = new TreeMap<>();
 
     @Test
     void theOwnersSignatureSpendsAnOutput() {
         Transaction transaction = signed(alice, spend(List.of(coin(1, alice, 10 * TIME)), TIME));
 
-        assertThat(check(transaction))
-                .isEqualTo(new Valid(List.copyOf(unspent.values()), 9 * TIME));
+        assertThat(check(transaction)).isEqualTo(new Valid(List.copyOf(unspent.values()), 9 * TIME));
     }
 
     @Test
     void outputsOfSeveralOwnersAreSpentTogether() {
         Transaction bare = spend(List.of(coin(1, alice, TIME), coin(2, bob, TIME)), TIME);
 
-        assertThat(check(SpendProof.sign(CHAIN, bare, List.of(alice, bob))))
-                .isInstanceOf(Valid.class);
-        assertThat(violation(SpendProof.sign(CHAIN, bare, List.of(bob, alice))))
-                .isEqualTo(Violation.NOT_THE_OWNER);
+        assertThat(check(SpendProof.sign(CHAIN, bare, List.of(alice, bob)))).isInstanceOf(Valid.class);
+        assertThat(violation(SpendProof.sign(CHAIN, bare, List.of(bob, alice)))).isEqualTo(Violation.NOT_THE_OWNER);
     }
 
     @Test
@@ -70,14 +66,7 @@ class TransactionRulesTest {
         Transaction transaction = signed(alice, spend(List.of(coin(1, alice, TIME)), TIME / 2));
         TxOutput other = new TxOutput(TIME / 4, script(bob));
 
-        assertThat(
-                        violation(
-                                new Transaction(
-                                        1,
-                                        transaction.inputs(),
-                                        List.of(other),
-                                        0,
-                                        transaction.timestamp())))
+        assertThat(violation(new Transaction(1, transaction.inputs(), List.of(other), 0, transaction.timestamp())))
                 .isEqualTo(Violation.BAD_SIGNATURE);
         assertThat(violation(new Transaction(1, transaction.inputs(), transaction.outputs(), 0, 1)))
                 .isEqualTo(Violation.BAD_SIGNATURE);
@@ -87,23 +76,20 @@ class TransactionRulesTest {
     void aSpendOfAnotherNetworkMeansNothingHere() {
         Transaction bare = spend(List.of(coin(1, alice, TIME)), TIME / 2);
 
-        assertThat(violation(SpendProof.sign(Hash.ZERO, bare, alice)))
-                .isEqualTo(Violation.BAD_SIGNATURE);
+        assertThat(violation(SpendProof.sign(Hash.ZERO, bare, alice))).isEqualTo(Violation.BAD_SIGNATURE);
     }
 
     @Test
     void anInputThatStandsTwiceDoesNotCountTwice() {
         OutPoint coin = coin(1, alice, TIME);
 
-        assertThat(violation(signed(alice, spend(List.of(coin, coin), 2 * TIME))))
-                .isEqualTo(Violation.REPEATED_INPUT);
+        assertThat(violation(signed(alice, spend(List.of(coin, coin), 2 * TIME)))).isEqualTo(Violation.REPEATED_INPUT);
     }
 
     @Test
     void sumsDoNotWrap() {
         OutPoint coin = coin(1, alice, TIME);
-        assertThat(violation(signed(alice, spend(List.of(coin), -1L, TIME))))
-                .isEqualTo(Violation.SUM_TOO_LARGE);
+        assertThat(violation(signed(alice, spend(List.of(coin), -1L, TIME)))).isEqualTo(Violation.SUM_TOO_LARGE);
         assertThat(violation(signed(alice, spend(List.of(coin), Long.MAX_VALUE, Long.MAX_VALUE))))
                 .isEqualTo(Violation.SUM_TOO_LARGE);
     }
@@ -112,8 +98,7 @@ class TransactionRulesTest {
     void whatDoesNotExistIsNotSpent() {
         OutPoint unknown = new OutPoint(Hash.ZERO, 7);
 
-        assertThat(violation(signed(alice, spend(List.of(unknown), TIME))))
-                .isEqualTo(Violation.UNKNOWN_INPUT);
+        assertThat(violation(signed(alice, spend(List.of(unknown), TIME)))).isEqualTo(Violation.UNKNOWN_INPUT);
     }
 
     @Test
@@ -121,10 +106,8 @@ class TransactionRulesTest {
         OutPoint coin = coin(1, alice, TIME);
         String mainnet = Address.of(bob.publicKey(), NetworkType.MAINNET).toString();
 
-        assertThat(violation(signed(alice, pay(coin, "nobody"))))
-                .isEqualTo(Violation.UNKNOWN_RECEIVER);
-        assertThat(violation(signed(alice, pay(coin, mainnet))))
-                .isEqualTo(Violation.UNKNOWN_RECEIVER);
+        assertThat(violation(signed(alice, pay(coin, "nobody")))).isEqualTo(Violation.UNKNOWN_RECEIVER);
+        assertThat(violation(signed(alice, pay(coin, mainnet)))).isEqualTo(Violation.UNKNOWN_RECEIVER);
     }
 
     @Test
@@ -134,26 +117,19 @@ class TransactionRulesTest {
 
         assertThat(violation(new Transaction(2, good.inputs(), good.outputs(), 0, 0)))
                 .isEqualTo(Violation.WRONG_VERSION);
-        assertThat(violation(new Transaction(1, List.of(), good.outputs(), 0, 0)))
-                .isEqualTo(Violation.NO_INPUTS);
-        assertThat(violation(new Transaction(1, good.inputs(), List.of(), 0, 0)))
-                .isEqualTo(Violation.NO_OUTPUTS);
+        assertThat(violation(new Transaction(1, List.of(), good.outputs(), 0, 0))).isEqualTo(Violation.NO_INPUTS);
+        assertThat(violation(new Transaction(1, good.inputs(), List.of(), 0, 0))).isEqualTo(Violation.NO_OUTPUTS);
         List<TxOutput> many = Collections.nCopies(20_000, good.outputs().getFirst());
-        assertThat(violation(new Transaction(1, good.inputs(), many, 0, 0)))
-                .isEqualTo(Violation.TOO_LARGE);
+        assertThat(violation(new Transaction(1, good.inputs(), many, 0, 0))).isEqualTo(Violation.TOO_LARGE);
     }
 
     @ParameterizedTest
     @MethodSource("fees")
     void aFeeThatTheReferenceRefusesIsRefused(JsonNode vector) {
         long in = vector.required("input_sum").longValue();
-        long[] outputs =
-                vector.required("outputs").valueStream().mapToLong(JsonNode::longValue).toArray();
+        long[] outputs = vector.required("outputs").valueStream().mapToLong(JsonNode::longValue).toArray();
         long fee = in - Arrays.stream(outputs).sum();
-        boolean accepted =
-                vector.required("accepted").booleanValue()
-                        && fee >= Fees.MINIMUM
-                        && outputs.length > 0;
+        boolean accepted = vector.required("accepted").booleanValue() && fee >= Fees.MINIMUM && outputs.length > 0;
 
         Transaction transaction = signed(alice, spend(List.of(coin(1, alice, in)), outputs));
 
@@ -162,8 +138,7 @@ class TransactionRulesTest {
 
     @Test
     void theSizeIsThatOfTheBinaryForm() {
-        Transaction transaction =
-                signed(alice, spend(List.of(coin(1, alice, TIME), coin(2, alice, TIME)), 1, 2));
+        Transaction transaction = signed(alice, spend(List.of(coin(1, alice, TIME), coin(2, alice, TIME)), 1, 2));
 
         assertThat(Bincode.size(transaction)).isEqualTo(Bincode.encode(transaction).length());
     }
@@ -171,15 +146,12 @@ class TransactionRulesTest {
     /** Alice pays 10 TIME to Bob, who adds one of his own coins as an input and gets it back. */
     @ParameterizedTest
     @CsvSource({"FIRST, 1000000, false", "SECOND, 1000000, true", "SECOND, 999999, false"})
-    void byTheSecondRulesTheFeeIsAShareOfWhatAddressesGain(
-            RuleSet inForce, long fee, boolean isValid) {
+    void byTheSecondRulesTheFeeIsAShareOfWhatAddressesGain(RuleSet inForce, long fee, boolean isValid) {
         Transaction bare =
                 new Transaction(
                         1,
                         inputs(List.of(coin(1, alice, 500 * TIME), coin(2, bob, 70 * TIME))),
-                        List.of(
-                                new TxOutput(80 * TIME, script(bob)),
-                                new TxOutput(490 * TIME - fee, script(alice))),
+                        List.of(new TxOutput(80 * TIME, script(bob)), new TxOutput(490 * TIME - fee, script(alice))),
                         0,
                         0);
 
@@ -205,16 +177,14 @@ class TransactionRulesTest {
 
         assertThat(check(signed(alice, spend(coins, 0, Fees.DUST)))).isInstanceOf(Valid.class);
         assertThat(violation(signed(alice, spend(coins, 1)))).isEqualTo(Violation.DUST_OUTPUT);
-        assertThat(violation(signed(alice, spend(coins, Fees.DUST - 1))))
-                .isEqualTo(Violation.DUST_OUTPUT);
+        assertThat(violation(signed(alice, spend(coins, Fees.DUST - 1)))).isEqualTo(Violation.DUST_OUTPUT);
     }
 
     @Test
     void exactlyTheMinimumFeeIsEnough() {
         List<OutPoint> coins = List.of(coin(1, alice, TIME));
 
-        assertThat(check(signed(alice, spend(coins, TIME - Fees.MINIMUM))))
-                .isInstanceOf(Valid.class);
+        assertThat(check(signed(alice, spend(coins, TIME - Fees.MINIMUM)))).isInstanceOf(Valid.class);
         assertThat(violation(signed(alice, spend(coins, TIME - Fees.MINIMUM + 1))))
                 .isEqualTo(Violation.FEE_BELOW_MINIMUM);
     }
@@ -249,8 +219,7 @@ class TransactionRulesTest {
     void signingNeedsOneOwnerForEachInput() {
         Transaction bare = spend(List.of(coin(1, alice, TIME)), TIME / 2);
 
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> SpendProof.sign(CHAIN, bare, List.of(alice, bob)));
+        assertThatIllegalArgumentException().isThrownBy(() -> SpendProof.sign(CHAIN, bare, List.of(alice, bob)));
     }
 
     private TransactionVerdict check(Transaction transaction) {
@@ -293,9 +262,7 @@ class TransactionRulesTest {
         return transaction.withScripts(index ->
                 new SpendProof(
                                 alice.publicKey(),
-                                SpendProof.parse(transaction.inputs().get(index).scriptSig())
-                                        .orElseThrow()
-                                        .signature())
+                                SpendProof.parse(transaction.inputs().get(index).scriptSig()).orElseThrow().signature())
                         .toScriptSig());
     }
 
@@ -308,7 +275,6 @@ class TransactionRulesTest {
     }
 
     private boolean spendsForeign(Transaction transaction) {
-        return rules.spendsForeign(
-                transaction, outpoint -> Optional.ofNullable(unspent.get(outpoint)));
+        return rules.spendsForeign(transaction, outpoint -> Optional.ofNullable(unspent.get(outpoint)));
     }
 }

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class UtxoAccumulatorTest {
     @Property(tries = 50)
-    void theOrderOfChangesDoesNotMatter(
-            @ForAll @IntRange(min = 1, max = 20) int size, @ForAll long seed) {
+    void theOrderOfChangesDoesNotMatter(@ForAll @IntRange(min = 1, max = 20) int size, @ForAll long seed) {
         List<UtxoChange> changes = created(size);
         List<UtxoChange> shuffled = new ArrayList<>(changes);
         Collections.shuffle(shuffled, new Random(seed));
@@ -54,10 +53,7 @@ class UtxoAccumulatorTest {
     void bothSetsTogetherAreTheSumOfTheirAccumulators() {
         List<UtxoChange> all = created(5);
 
-        assertThat(
-                        UtxoAccumulator.EMPTY
-                                .apply(all.subList(0, 2))
-                                .plus(UtxoAccumulator.EMPTY.apply(all.subList(2, 5))))
+        assertThat(UtxoAccumulator.EMPTY.apply(all.subList(0, 2)).plus(UtxoAccumulator.EMPTY.apply(all.subList(2, 5))))
                 .isEqualTo(UtxoAccumulator.EMPTY.apply(all));
     }
 
@@ -80,27 +76,21 @@ class UtxoAccumulatorTest {
 
     @Test
     void anotherNumberOfBytesIsRefused() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> UtxoAccumulator.fromBytes(Bytes.EMPTY));
+        assertThatIllegalArgumentException().isThrownBy(() -> UtxoAccumulator.fromBytes(Bytes.EMPTY));
     }
 
     /** Computed by an independent program. It must never change, because certificates sign it. */
     @Test
     void theDigestOfAKnownSetNeverChanges() {
         assertThat(UtxoAccumulator.EMPTY.apply(created(3)).digest())
-                .isEqualTo(
-                        Hash.fromHex(
-                                "99e690c04cb4b15567ebbd2f535dff5fa0439588bef46d001e9d7f23abe58065"));
+                .isEqualTo(Hash.fromHex("99e690c04cb4b15567ebbd2f535dff5fa0439588bef46d001e9d7f23abe58065"));
     }
 
     private static List<UtxoChange> created(int size) {
-        return IntStream.range(0, size)
-                .mapToObj(i -> (UtxoChange) new UtxoChange.Created(utxo(i, 100L + i)))
-                .toList();
+        return IntStream.range(0, size).mapToObj(i -> (UtxoChange) new UtxoChange.Created(utxo(i, 100L + i))).toList();
     }
 
     private static Utxo utxo(int vout, long value) {
-        return Utxo.of(
-                new OutPoint(Hash.ZERO, vout), new TxOutput(value, Bytes.utf8("TIME0owner")));
+        return Utxo.of(new OutPoint(Hash.ZERO, vout), new TxOutput(value, Bytes.utf8("TIME0owner")));
     }
 }

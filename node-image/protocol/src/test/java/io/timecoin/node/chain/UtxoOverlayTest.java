@@ -14,8 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UtxoOverlayTest {
-    private static final Utxo COIN =
-            Utxo.of(new OutPoint(Hash.ZERO, 1), new TxOutput(1_000, Bytes.utf8("owner")));
+    private static final Utxo COIN = Utxo.of(new OutPoint(Hash.ZERO, 1), new TxOutput(1_000, Bytes.utf8("owner")));
 
     private final Map<OutPoint, Utxo> stored = new HashMap<>();
     private int reads;

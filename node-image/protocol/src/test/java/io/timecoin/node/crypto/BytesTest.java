@@ -30,9 +30,7 @@ class BytesTest {
         for (Bytes one : all) {
             for (Bytes other : all) {
                 int order = Integer.signum(Arrays.compareUnsigned(one.toArray(), other.toArray()));
-                assertThat(Integer.signum(one.compareTo(other)))
-                        .as("%s against %s", one, other)
-                        .isEqualTo(order);
+                assertThat(Integer.signum(one.compareTo(other))).as("%s against %s", one, other).isEqualTo(order);
                 assertThat(one.equals(other)).as("%s equals %s", one, other).isEqualTo(order == 0);
             }
         }

@@ -46,13 +46,11 @@ class Ed25519Test {
     void aKeyThatWasReadBeforeHoldsForItsOwnSignaturesAlone() {
         List<Signer> signers =
                 IntStream.range(0, Ed25519.CACHED_KEYS + 10)
-                        .mapToObj(number ->
-                                ed25519.signer(Sha256.hash(Bytes.utf8("key " + number)).bytes()))
+                        .mapToObj(number -> ed25519.signer(Sha256.hash(Bytes.utf8("key " + number)).bytes()))
                         .toList();
         Signature foreign = ed25519.signer(seed(1)).sign(MESSAGE);
 
-        for (Signer signer :
-                Stream.concat(signers.stream(), signers.reversed().stream()).toList()) {
+        for (Signer signer : Stream.concat(signers.stream(), signers.reversed().stream()).toList()) {
             Signature own = signer.sign(MESSAGE);
             assertThat(ed25519.verify(signer.publicKey(), MESSAGE, foreign)).isFalse();
             assertThat(ed25519.verify(signer.publicKey(), MESSAGE, own)).isTrue();
@@ -93,8 +91,7 @@ class Ed25519Test {
     void aScalarIsCanonicalBelowTheOrderOfTheBasePoint(String scalar, boolean canonical) {
         PublicKey point = ed25519.signer(seed(1)).publicKey();
 
-        assertThat(SignatureForm.isCanonical(point, Signature.fromHex(point.toHex() + scalar)))
-                .isEqualTo(canonical);
+        assertThat(SignatureForm.isCanonical(point, Signature.fromHex(point.toHex() + scalar))).isEqualTo(canonical);
     }
 
     /** Some libraries and builds also accept non-canonical encodings. */
@@ -117,21 +114,16 @@ class Ed25519Test {
 
         boolean valid =
                 SignatureForm.isCanonical(key, signature)
-                        && platformVerifies(
-                                key, Bytes.fromHex(text(vector, "signed_bytes_hex")), signature);
+                        && platformVerifies(key, Bytes.fromHex(text(vector, "signed_bytes_hex")), signature);
 
-        assertThat(valid)
-                .as(text(vector, "case"))
-                .isEqualTo(vector.required("valid").booleanValue());
+        assertThat(valid).as(text(vector, "case")).isEqualTo(vector.required("valid").booleanValue());
     }
 
     private static boolean platformVerifies(PublicKey key, Bytes message, Signature signature)
             throws GeneralSecurityException {
         byte[] encoded = Bytes.fromHex("302a300506032b6570032100").concat(key.bytes()).toArray();
         java.security.Signature verifier = java.security.Signature.getInstance("Ed25519", "SunEC");
-        verifier.initVerify(
-                KeyFactory.getInstance("Ed25519", "SunEC")
-                        .generatePublic(new X509EncodedKeySpec(encoded)));
+        verifier.initVerify(KeyFactory.getInstance("Ed25519", "SunEC").generatePublic(new X509EncodedKeySpec(encoded)));
         verifier.update(message.toArray());
         return verifier.verify(signature.bytes().toArray());
     }

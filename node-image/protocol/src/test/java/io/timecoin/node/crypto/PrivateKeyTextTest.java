@@ -11,12 +11,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the keys of RFC 8410, section 10.3, which gives them with and without the public key. */
 class PrivateKeyTextTest {
-    private static final String SEED =
-            "d4ee72dbf913584ad5b6d8f1f769f8ad3afe7c28cbf1d4fbe097a88f44755842";
-    private static final String PUBLIC =
-            "19bf44096984cdfe8541bac167dc3b96c85086aa30b6b6cb0c5c38ad703166e1";
-    private static final String V1 =
-            "MC4CAQAwBQYDK2VwBCIEINTuctv5E1hK1bbY8fdp+K06/nwoy/HU++CXqI9EdVhC";
+    private static final String SEED = "d4ee72dbf913584ad5b6d8f1f769f8ad3afe7c28cbf1d4fbe097a88f44755842";
+    private static final String PUBLIC = "19bf44096984cdfe8541bac167dc3b96c85086aa30b6b6cb0c5c38ad703166e1";
+    private static final String V1 = "MC4CAQAwBQYDK2VwBCIEINTuctv5E1hK1bbY8fdp+K06/nwoy/HU++CXqI9EdVhC";
     private static final String V2 =
             "MHICAQEwBQYDK2VwBCIEINTuctv5E1hK1bbY8fdp+K06/nwoy/HU++CXqI9EdVhC"
                     + "oB8wHQYKKoZIhvcNAQkJFDEPDA1DdXJkbGUgQ2hhaXJzgSEAGb9ECWmEzf6FQbrB"
@@ -63,8 +60,7 @@ class PrivateKeyTextTest {
 
     @Test
     void aPublicKeyThatIsWrappedOnceMoreIsTheSame() {
-        Bytes key =
-                Bytes.fromHex("3053020101300506032b657004220420" + SEED + "a123032100" + PUBLIC);
+        Bytes key = Bytes.fromHex("3053020101300506032b657004220420" + SEED + "a123032100" + PUBLIC);
 
         assertThat(PrivateKeyText.parse(key(key)).toHex()).isEqualTo(SEED);
     }
@@ -74,8 +70,7 @@ class PrivateKeyTextTest {
         String other = "00".repeat(32);
         Bytes key = Bytes.fromHex("3051020101300506032b657004220420" + SEED + "812100" + other);
 
-        assertThatThrownBy(() -> PrivateKeyText.parse(key(key)))
-                .hasMessageContaining("belongs to another private key");
+        assertThatThrownBy(() -> PrivateKeyText.parse(key(key))).hasMessageContaining("belongs to another private key");
         assertThatThrownBy(() -> PrivateKeyText.parse(SEED + other))
                 .hasMessageContaining("belongs to another private key");
     }
@@ -124,14 +119,12 @@ class PrivateKeyTextTest {
 
     @Test
     void whatIsNoUsableKeyIsToldWithWhatToDo() {
-        assertThatThrownBy(() -> PrivateKeyText.parse(OPENSSH_ENCRYPTED))
-                .hasMessageContaining("ssh-keygen -p");
+        assertThatThrownBy(() -> PrivateKeyText.parse(OPENSSH_ENCRYPTED)).hasMessageContaining("ssh-keygen -p");
         assertThatThrownBy(() -> PrivateKeyText.parse("ssh-ed25519 AAAAC3NzaC1lZDI1 me@host\n"))
                 .hasMessageContaining("public key");
         assertThatThrownBy(() -> PrivateKeyText.parse(OPENSSH + pem("PRIVATE KEY", V1)))
                 .hasMessageContaining("2 private keys");
-        assertThatThrownBy(() -> PrivateKeyText.parse("secret"))
-                .hasMessageContaining("not a private key in PEM");
+        assertThatThrownBy(() -> PrivateKeyText.parse("secret")).hasMessageContaining("not a private key in PEM");
     }
 
     /** Truncated or corrupted input is rejected, and causes no other kind of exception. */
@@ -141,8 +134,7 @@ class PrivateKeyTextTest {
             byte[] whole = Base64.getDecoder().decode(base64);
             for (int length = 0; length < whole.length; length++) {
                 String cut = key(Bytes.of(whole).slice(0, length));
-                assertThatThrownBy(() -> PrivateKeyText.parse(cut))
-                        .isInstanceOf(IllegalArgumentException.class);
+                assertThatThrownBy(() -> PrivateKeyText.parse(cut)).isInstanceOf(IllegalArgumentException.class);
             }
         }
     }

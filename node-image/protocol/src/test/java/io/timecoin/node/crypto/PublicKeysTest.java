@@ -18,15 +18,13 @@ class PublicKeysTest {
     void keysAreTakenFromTheWireExactlyWhereTheReferenceTakesThem(JsonNode one) {
         PublicKey key = PublicKey.fromHex(one.required("public_key_hex").textValue());
 
-        assertThat(PublicKeys.isCurvePoint(key))
-                .isEqualTo(one.required("reference_accepts").booleanValue());
+        assertThat(PublicKeys.isCurvePoint(key)).isEqualTo(one.required("reference_accepts").booleanValue());
     }
 
     @Test
     void theCurveCheckAgreesWithEulersCriterion() {
         BigInteger p = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));
-        BigInteger d =
-                BigInteger.valueOf(-121_665).multiply(BigInteger.valueOf(121_666).modInverse(p));
+        BigInteger d = BigInteger.valueOf(-121_665).multiply(BigInteger.valueOf(121_666).modInverse(p));
         Random random = new Random(1);
 
         for (int i = 0; i < 2_000; i++) {
@@ -34,8 +32,7 @@ class PublicKeysTest {
             random.nextBytes(bytes);
             BigInteger ySquared = PublicKeys.littleEndian(bytes).clearBit(255).pow(2);
             BigInteger xSquared =
-                    ySquared.subtract(BigInteger.ONE)
-                            .multiply(d.multiply(ySquared).add(BigInteger.ONE).modInverse(p));
+                    ySquared.subtract(BigInteger.ONE).multiply(d.multiply(ySquared).add(BigInteger.ONE).modInverse(p));
             PublicKey key = new PublicKey(Bytes.of(bytes));
 
             assertThat(PublicKeys.isCurvePoint(key))
@@ -71,7 +68,6 @@ class PublicKeysTest {
     }
 
     private static Stream<String> honestKeys() {
-        return Vectors.list("addresses.json", "addresses")
-                .map(one -> one.required("public_key_hex").textValue());
+        return Vectors.list("addresses.json", "addresses").map(one -> one.required("public_key_hex").textValue());
     }
 }

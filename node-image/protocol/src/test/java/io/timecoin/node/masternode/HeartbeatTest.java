@@ -31,8 +31,7 @@ class HeartbeatTest {
 
         assertThat(heartbeat.hash().toHex()).isEqualTo(text(vector, "heartbeat_hash_hex"));
         assertThat(heartbeat.signedBytes().toHex()).isEqualTo(text(vector, "signed_bytes_hex"));
-        assertThat(signer.sign(heartbeat.signedBytes()).toHex())
-                .isEqualTo(text(vector, "signature_hex"));
+        assertThat(signer.sign(heartbeat.signedBytes()).toHex()).isEqualTo(text(vector, "signature_hex"));
     }
 
     @ParameterizedTest
@@ -47,8 +46,7 @@ class HeartbeatTest {
                         signer.publicKey());
 
         assertThat(attestation.signedBytes().toHex()).isEqualTo(text(vector, "signed_bytes_hex"));
-        assertThat(signer.sign(attestation.signedBytes()).toHex())
-                .isEqualTo(text(vector, "signature_hex"));
+        assertThat(signer.sign(attestation.signedBytes()).toHex()).isEqualTo(text(vector, "signature_hex"));
     }
 
     @ParameterizedTest

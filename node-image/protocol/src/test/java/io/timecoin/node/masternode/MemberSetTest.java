@@ -28,8 +28,7 @@ class MemberSetTest {
             int index = vector.required("index_mod_" + candidates).intValue();
 
             assertThat(members.leader(tip, height + 1, 0)).isEqualTo(members.members().get(index));
-            assertThat(members.leader(tip, height + 1, 1))
-                    .isEqualTo(members.members().get((index + 1) % candidates));
+            assertThat(members.leader(tip, height + 1, 1)).isEqualTo(members.members().get((index + 1) % candidates));
         }
     }
 
@@ -44,8 +43,7 @@ class MemberSetTest {
         "7, 5, 2, 3",
         "100, 67, 33, 34"
     })
-    void aQuorumIsTwoThirdsAndFewerThanAThirdMayBeFaulty(
-            int size, int quorum, int faulty, int honestWitness) {
+    void aQuorumIsTwoThirdsAndFewerThanAThirdMayBeFaulty(int size, int quorum, int faulty, int honestWitness) {
         MemberSet members = of(size);
 
         assertThat(members.quorum()).isEqualTo(quorum);
@@ -59,8 +57,7 @@ class MemberSetTest {
         MemberSet members = new MemberSet(all.subList(1, 8));
 
         assertThat(members.members())
-                .allSatisfy(
-                        member -> assertThat(members.find(member.publicKey())).contains(member));
+                .allSatisfy(member -> assertThat(members.find(member.publicKey())).contains(member));
         assertThat(members.contains(all.getFirst().publicKey())).isFalse();
         assertThat(members.contains(all.getLast().publicKey())).isFalse();
     }
@@ -70,8 +67,7 @@ class MemberSetTest {
         Member member = of(1).members().getFirst();
 
         assertThatIllegalArgumentException().isThrownBy(() -> new MemberSet(List.of()));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> new MemberSet(List.of(member, member)));
+        assertThatIllegalArgumentException().isThrownBy(() -> new MemberSet(List.of(member, member)));
     }
 
     private static MemberSet of(int size) {

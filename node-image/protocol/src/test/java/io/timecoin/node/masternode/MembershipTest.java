@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Test;
 class MembershipTest {
     private static final NetworkType NETWORK = NetworkType.TESTNET;
     private static final Membership FOUR =
-            Membership.genesis(
-                    new MemberSet(
-                            Stream.of("a", "b", "c", "d").map(MembershipTest::member).toList()));
+            Membership.genesis(new MemberSet(Stream.of("a", "b", "c", "d").map(MembershipTest::member).toList()));
 
     private int coins;
 
@@ -84,8 +82,7 @@ class MembershipTest {
         OutPoint deposit = new OutPoint(join.txid(), 0);
         Membership joined = after(FOUR, join, late);
 
-        assertThat(joined.collateral())
-                .containsExactlyInAnyOrder(deposit, new OutPoint(late.txid(), 0));
+        assertThat(joined.collateral()).containsExactlyInAnyOrder(deposit, new OutPoint(late.txid(), 0));
         assertThat(after(after(joined), leave("e")).collateral()).doesNotContain(deposit);
     }
 
@@ -116,9 +113,7 @@ class MembershipTest {
         OutPoint deposit = new OutPoint(join.txid(), 0);
         Transaction renewal =
                 transaction(
-                        deposit,
-                        MembershipRecord.join(
-                                other, owner("e"), Hash.ZERO, deposit, TestKeys.signer("e")));
+                        deposit, MembershipRecord.join(other, owner("e"), Hash.ZERO, deposit, TestKeys.signer("e")));
 
         Membership renewed = after(five, renewal);
 
@@ -158,23 +153,17 @@ class MembershipTest {
     void aScriptHasOneForm() {
         Bytes script = join("e").outputs().getFirst().scriptPubkey();
 
-        assertThat(MembershipRecord.parse(script, NETWORK).map(MembershipRecord::toScript))
-                .contains(script);
+        assertThat(MembershipRecord.parse(script, NETWORK).map(MembershipRecord::toScript)).contains(script);
         assertThat(MembershipRecord.parse(script, NetworkType.MAINNET)).isEmpty();
         assertThat(MembershipRecord.parse(script.concat(Bytes.utf8(" ")), NETWORK)).isEmpty();
-        assertThat(
-                        MembershipRecord.parse(
-                                Bytes.utf8(script.toUtf8().replace(" join ", " jo in ")), NETWORK))
-                .isEmpty();
+        assertThat(MembershipRecord.parse(Bytes.utf8(script.toUtf8().replace(" join ", " jo in ")), NETWORK)).isEmpty();
         assertThat(MembershipRecord.parse(Bytes.utf8(address("e")), NETWORK)).isEmpty();
     }
 
     private Transaction join(String name) {
         OutPoint coin = coin();
         return transaction(
-                coin,
-                MembershipRecord.join(
-                        member(name), owner(name), Hash.ZERO, coin, TestKeys.signer(name)));
+                coin, MembershipRecord.join(member(name), owner(name), Hash.ZERO, coin, TestKeys.signer(name)));
     }
 
     private Transaction leave(String name) {

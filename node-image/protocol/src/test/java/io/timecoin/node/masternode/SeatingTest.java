@@ -86,11 +86,7 @@ class SeatingTest {
         Transaction spent = join("f");
         commit(join("e"), spent, join("g"));
 
-        carry(
-                Kind.ABSENT,
-                "e",
-                transaction(new OutPoint(spent.txid(), 0), Bytes.EMPTY),
-                leave("g"));
+        carry(Kind.ABSENT, "e", transaction(new OutPoint(spent.txid(), 0), Bytes.EMPTY), leave("g"));
 
         assertThat(membership).isEqualTo(Membership.genesis(GENESIS.memberSet()));
     }
@@ -150,10 +146,7 @@ class SeatingTest {
 
     @Test
     void thereAreAtMostAHundredSeats() {
-        commit(
-                IntStream.rangeClosed(5, 101)
-                        .mapToObj(i -> join("new-" + i))
-                        .toArray(Transaction[]::new));
+        commit(IntStream.rangeClosed(5, 101).mapToObj(i -> join("new-" + i)).toArray(Transaction[]::new));
         IntStream.rangeClosed(5, 100).forEach(i -> carry(Kind.SEAT, "new-" + i));
 
         assertThat(membership.set().size()).isEqualTo(100);
@@ -211,19 +204,12 @@ class SeatingTest {
     private Block commit(BlockTerms terms, Transaction... spends) {
         Block block = BlockBuilder.next(GENESIS, head, membership, terms, List.of(spends), 0);
         List<CommitSignature> signatures =
-                membership.set().keys().stream()
-                        .map(key -> new CommitSignature(key, UNCHECKED))
-                        .toList();
+                membership.set().keys().stream().map(key -> new CommitSignature(key, UNCHECKED)).toList();
         head = head.after(block, List.of());
         blocks.add(
                 new CertifiedBlock(
                         block,
-                        new CommitCertificate(
-                                block.height(),
-                                0,
-                                block.hash(),
-                                head.utxo().digest(),
-                                signatures)));
+                        new CommitCertificate(block.height(), 0, block.hash(), head.utxo().digest(), signatures)));
         membership = membership.after(block, NETWORK, GENESIS.admission());
         return block;
     }
@@ -233,8 +219,7 @@ class SeatingTest {
     }
 
     private boolean isAdmissible(Kind kind, String name) {
-        return new Motion(kind, key(name))
-                .isAdmissible(membership, RuleSet.THIRD, GENESIS.admission());
+        return new Motion(kind, key(name)).isAdmissible(membership, RuleSet.THIRD, GENESIS.admission());
     }
 
     private Transaction join(String name) {
@@ -242,9 +227,7 @@ class SeatingTest {
     }
 
     private static Transaction join(Member member, OutPoint coin) {
-        return transaction(
-                coin,
-                new MembershipRecord.Join(member, address(member.name()), UNCHECKED).toScript());
+        return transaction(coin, new MembershipRecord.Join(member, address(member.name()), UNCHECKED).toScript());
     }
 
     private Transaction leave(String name) {
@@ -252,12 +235,7 @@ class SeatingTest {
     }
 
     private static Transaction transaction(OutPoint coin, Bytes script) {
-        return new Transaction(
-                1,
-                List.of(new TxInput(coin, Bytes.EMPTY, 0)),
-                List.of(new TxOutput(0, script)),
-                0,
-                0);
+        return new Transaction(1, List.of(new TxInput(coin, Bytes.EMPTY, 0)), List.of(new TxOutput(0, script)), 0, 0);
     }
 
     private OutPoint coin() {

@@ -50,8 +50,7 @@ class StatusCodecTest {
         NodeStatus minimal = StatusCodec.parse(StatusCodec.toMinimalTree(whole).toString());
 
         assertThat(minimal).usingRecursiveComparison().ignoringFields("peers").isEqualTo(whole);
-        assertThat(minimal.peers())
-                .containsExactly(new NodeStatus.Peer("bb", "", 9.1, 0, "1.0.0", 1, 0));
+        assertThat(minimal.peers()).containsExactly(new NodeStatus.Peer("bb", "", 9.1, 0, "1.0.0", 1, 0));
     }
 
     @ParameterizedTest
@@ -95,8 +94,7 @@ class StatusCodecTest {
     @Test
     void enumValuesOfALaterVersionAreUnknown() {
         NodeStatus status =
-                StatusCodec.parse(
-                        "{\"sync\":{\"state\":\"Snapshot\"},\"peers\":[{\"direction\":\"Relayed\"}]}");
+                StatusCodec.parse("{\"sync\":{\"state\":\"Snapshot\"},\"peers\":[{\"direction\":\"Relayed\"}]}");
 
         assertThat(status.sync().state()).isEqualTo(NodeStatus.SyncState.UNKNOWN);
         assertThat(status.peers().getFirst().direction()).isEqualTo(NodeStatus.Direction.UNKNOWN);
@@ -134,9 +132,7 @@ class StatusCodecTest {
         } else if (value instanceof Record) {
             for (RecordComponent component : value.getClass().getRecordComponents()) {
                 Object part = component.getAccessor().invoke(value);
-                assertThat(part)
-                        .as("%s.%s", value.getClass().getSimpleName(), component.getName())
-                        .isNotNull();
+                assertThat(part).as("%s.%s", value.getClass().getSimpleName(), component.getName()).isNotNull();
                 assertNoNull(part);
             }
         }

@@ -24,8 +24,7 @@ class TextDecoderTest {
 
     @Test
     void everyLineEndsTheSameWay() {
-        assertThat(TextDecoder.decode("a\r\nb\rc\n\r\n".getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo("a\nb\nc\n\n");
+        assertThat(TextDecoder.decode("a\r\nb\rc\n\r\n".getBytes(StandardCharsets.UTF_8))).isEqualTo("a\nb\nc\n\n");
     }
 
     @Test

@@ -97,15 +97,11 @@ public final class FinalityCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         Hash id = InputParser.transactionId(txid);
         Genesis network =
-                genesis.isPresent()
-                        ? SavedResult.genesis(genesis.get())
-                        : node.call(context, Calls.genesis());
+                genesis.isPresent() ? SavedResult.genesis(genesis.get()) : node.call(context, Calls.genesis());
         FinalityCertificate proof = parse(certificateText(id));
         MemberSet masternodes = masternodes(network, proof.set());
         Optional<String> fault = fault(proof, id, network.hash(), masternodes);
-        if (fault.isEmpty()
-                && certificate.isPresent()
-                && (genesis.isEmpty() || proof.set() != GENESIS_SET)) {
+        if (fault.isEmpty() && certificate.isPresent() && (genesis.isEmpty() || proof.set() != GENESIS_SET)) {
             fault = faultAfterRewind(proof);
         }
         int approvals = proof.approvals().size();
@@ -116,8 +112,7 @@ public final class FinalityCommand implements Callable<Integer> {
                             fault.map(reason -> "not proven: " + reason)
                                     .orElse(
                                             "final: certificate %d/%d is valid for genesis %s"
-                                                    .formatted(
-                                                            approvals, members, network.hash())));
+                                                    .formatted(approvals, members, network.hash())));
         } else {
             ObjectNode result =
                     JsonNodeFactory.instance
@@ -134,23 +129,19 @@ public final class FinalityCommand implements Callable<Integer> {
     }
 
     /** Returns why the certificate does not prove the transaction final; empty if it does. */
-    private static Optional<String> fault(
-            FinalityCertificate proof, Hash txid, Hash chainId, MemberSet masternodes) {
+    private static Optional<String> fault(FinalityCertificate proof, Hash txid, Hash chainId, MemberSet masternodes) {
         return proof.txid().equals(txid)
-                ? new FinalityVerifier(chainId, proof.set(), masternodes, new Ed25519())
-                        .faultOf(proof)
+                ? new FinalityVerifier(chainId, proof.set(), masternodes, new Ed25519()).faultOf(proof)
                 : Optional.of("the certificate is for another transaction, " + proof.txid());
     }
 
     /** A node serves no certificate that a rewind has ended, but a payer may have kept one. */
-    private Optional<String> faultAfterRewind(FinalityCertificate proof)
-            throws RpcException, InterruptedException {
+    private Optional<String> faultAfterRewind(FinalityCertificate proof) throws RpcException, InterruptedException {
         try (RpcClient client = node.client(context)) {
             boolean counts =
                     proof.set() >= client.status().seats().firstSet()
                             || client.find(Calls.transaction(proof.txid()))
-                                    .filter(known ->
-                                            known.state() != Results.KnownTransaction.State.PENDING)
+                                    .filter(known -> known.state() != Results.KnownTransaction.State.PENDING)
                                     .isPresent();
             return counts
                     ? Optional.empty()
@@ -160,8 +151,7 @@ public final class FinalityCommand implements Callable<Integer> {
         }
     }
 
-    private MemberSet masternodes(Genesis network, long set)
-            throws RpcException, InterruptedException {
+    private MemberSet masternodes(Genesis network, long set) throws RpcException, InterruptedException {
         if (set == GENESIS_SET) {
             return network.memberSet();
         }

@@ -38,9 +38,7 @@ public final class MemberSetVerifier {
     public static MemberSetVerifier trusting(Genesis genesis, RpcClient node)
             throws RpcException, InterruptedException {
         List<RecoveryId> recoveries =
-                node.callIfSupported(RecoveryCalls.state())
-                        .map(RecoveryCalls.State::completed)
-                        .orElse(List.of());
+                node.callIfSupported(RecoveryCalls.state()).map(RecoveryCalls.State::completed).orElse(List.of());
         return new MemberSetVerifier(genesis, node, recoveries);
     }
 
@@ -60,11 +58,8 @@ public final class MemberSetVerifier {
         }
         return proof.members()
                 .setOf(number)
-                .orElseThrow(() ->
-                        unproven(
-                                "the blocks skip set "
-                                        + number
-                                        + ", as they do if a rewind has dropped it"));
+                .orElseThrow(
+                        () -> unproven("the blocks skip set " + number + ", as they do if a rewind has dropped it"));
     }
 
     /** Returns a key's registration as of the newest block, even if it has not taken effect yet. */
@@ -101,8 +96,7 @@ public final class MemberSetVerifier {
 
     private void verifyBlock(long height) throws RpcException, InterruptedException {
         CertifiedBlock block =
-                new CertifiedBlock(
-                        node.call(Calls.rawBlock(height)), node.call(Calls.blockProof(height)));
+                new CertifiedBlock(node.call(Calls.rawBlock(height)), node.call(Calls.blockProof(height)));
         proof.take(block)
                 .ifPresent(fault -> {
                     throw unproven(

@@ -66,11 +66,7 @@ final class ArgumentReader {
     /** Parses a list separated by white space or commas, as other commands print them. */
     private static JsonNode list(String text) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        SEPARATOR
-                .splitAsStream(text)
-                .map(InputParser::token)
-                .filter(item -> !item.isEmpty())
-                .forEach(list::add);
+        SEPARATOR.splitAsStream(text).map(InputParser::token).filter(item -> !item.isEmpty()).forEach(list::add);
         return list;
     }
 
@@ -98,8 +94,7 @@ final class ArgumentReader {
         return types;
     }
 
-    private static CommandException invalid(
-            ApiMethod.Parameter parameter, String text, String what) {
+    private static CommandException invalid(ApiMethod.Parameter parameter, String text, String what) {
         return CommandException.badInput(parameter.name() + ": \"" + text + "\": " + what);
     }
 }

@@ -88,23 +88,15 @@ public final class MethodCommand implements Callable<Integer> {
             case "sendrawtransaction" ->
                     Optional.of(
                             "the node may have the transaction, which may then become final. Sending the same bytes again is safe, and prints its ID");
-            case "stop" ->
-                    Optional.of(
-                            "the node may be stopping; time-cli uptime fails once it has stopped");
-            case "declarerecovery",
-                    "stagerecovery",
-                    "signrecovery",
-                    "completerecovery",
-                    "withdrawrecovery" ->
-                    Optional.of(
-                            "the node may have taken this step; time-cli get-recovery shows its state");
+            case "stop" -> Optional.of("the node may be stopping; time-cli uptime fails once it has stopped");
+            case "declarerecovery", "stagerecovery", "signrecovery", "completerecovery", "withdrawrecovery" ->
+                    Optional.of("the node may have taken this step; time-cli get-recovery shows its state");
             default -> Optional.empty();
         };
     }
 
     /** What a result does not show by itself: whose coins it is about, or that it is incomplete. */
-    private Optional<String> remark(RpcClient client, int arguments)
-            throws RpcException, InterruptedException {
+    private Optional<String> remark(RpcClient client, int arguments) throws RpcException, InterruptedException {
         if (method.name().equals("getaddresshistory")) {
             return client.callIfSupported(Calls.historyFrom())
                     .filter(lowest -> lowest > 0)
@@ -114,8 +106,7 @@ public final class MethodCommand implements Callable<Integer> {
         }
         boolean isOfNode =
                 (method.name().equals("getbalance") && arguments == 0)
-                        || (method.name().equals("listunspent")
-                                && arguments <= CONFIRMATION_LIMITS);
+                        || (method.name().equals("listunspent") && arguments <= CONFIRMATION_LIMITS);
         return isOfNode && output.isForPerson(context.terminal())
                 ? Optional.of(
                         "these are the coins of the node's own address; for those of your wallet, run time-cli wallet balance")

@@ -41,15 +41,10 @@ public final class JsonText {
     private static void alignZeros(JsonNode value) {
         int places = Amounts.decimal(1).scale();
         if (value instanceof ObjectNode object
-                && object.valueStream()
-                        .anyMatch(one ->
-                                one.isBigDecimal() && one.decimalValue().scale() == places)) {
+                && object.valueStream().anyMatch(one -> one.isBigDecimal() && one.decimalValue().scale() == places)) {
             object.properties().stream()
-                    .filter(field ->
-                            field.getValue().isBigDecimal()
-                                    && field.getValue().decimalValue().signum() == 0)
-                    .forEach(field ->
-                            field.setValue(DecimalNode.valueOf(BigDecimal.valueOf(0, places))));
+                    .filter(field -> field.getValue().isBigDecimal() && field.getValue().decimalValue().signum() == 0)
+                    .forEach(field -> field.setValue(DecimalNode.valueOf(BigDecimal.valueOf(0, places))));
         }
         value.forEach(JsonText::alignZeros);
     }
@@ -69,9 +64,7 @@ public final class JsonText {
         if (isInline(value)) {
             return Stream.of(name + " ".repeat(width - name.length() + 2) + inline(value));
         }
-        return Stream.concat(
-                Stream.of("", name + ":"),
-                lines(value, maxWidth - 2).stream().map(line -> "  " + line));
+        return Stream.concat(Stream.of("", name + ":"), lines(value, maxWidth - 2).stream().map(line -> "  " + line));
     }
 
     private static List<String> list(JsonNode list, int maxWidth) {
@@ -86,10 +79,7 @@ public final class JsonText {
         return new Table(
                         columns.stream().map(name -> name.toUpperCase(Locale.ROOT)).toList(),
                         list.valueStream()
-                                .map(row ->
-                                        columns.stream()
-                                                .map(name -> inline(row.path(name)))
-                                                .toList())
+                                .map(row -> columns.stream().map(name -> inline(row.path(name))).toList())
                                 .toList())
                 .lines(maxWidth);
     }

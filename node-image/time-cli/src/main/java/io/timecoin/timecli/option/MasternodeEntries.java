@@ -7,8 +7,7 @@ import java.util.Set;
 
 /** Rewrites the entries of a masternode list for people. Their fields are those of the reference node. */
 final class MasternodeEntries {
-    private static final Set<String> EPOCH_SECONDS =
-            Set.of("last_heartbeat", "registered_at", "uptime_start");
+    private static final Set<String> EPOCH_SECONDS = Set.of("last_heartbeat", "registered_at", "uptime_start");
 
     private MasternodeEntries() {}
 

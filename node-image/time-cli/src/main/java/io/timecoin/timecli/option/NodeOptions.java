@@ -25,8 +25,7 @@ public final class NodeOptions {
     @Option(
             names = {"-n", "--network"},
             paramLabel = "NAME",
-            description =
-                    "The local network to connect to. Default: the wallet's, or the only running one.")
+            description = "The local network to connect to. Default: the wallet's, or the only running one.")
     private Optional<String> network = Optional.empty();
 
     @Option(
@@ -71,13 +70,11 @@ public final class NodeOptions {
     /** Creates a client for the selected node, which defaults to a local node of the wallet's chain. */
     public RpcClient client(CliContext context, Wallet wallet) {
         LocalNodes nodes = new LocalNodes(context);
-        return client(
-                nodes, named(nodes).or(() -> nodes.of(wallet.chainId())).orElseGet(nodes::only));
+        return client(nodes, named(nodes).or(() -> nodes.of(wallet.chainId())).orElseGet(nodes::only));
     }
 
     private RpcClient client(LocalNodes nodes, URI uri) {
-        Optional<Path> file =
-                cookie.or(() -> hasPassword(uri) ? Optional.empty() : nodes.cookie(uri));
+        Optional<Path> file = cookie.or(() -> hasPassword(uri) ? Optional.empty() : nodes.cookie(uri));
         NodeAccess access = new NodeAccess(uri, file.map(NodeOptions::read));
         return new RpcClient(ca.map(authorities -> trusting(access, authorities)).orElse(access));
     }
@@ -98,8 +95,7 @@ public final class NodeOptions {
 
     private Optional<URI> named(LocalNodes nodes) {
         if (network.isPresent() && url.isPresent()) {
-            throw CommandException.badInput(
-                    "-n and --rpc-url both choose a node; give one of them");
+            throw CommandException.badInput("-n and --rpc-url both choose a node; give one of them");
         }
         return network.map(nodes::of)
                 .or(() ->
@@ -112,9 +108,7 @@ public final class NodeOptions {
         InputFile.refuseSecretInPlaceOf(file, "token");
         if (Files.notExists(file)) {
             throw CommandException.notFound(
-                    "there is no cookie "
-                            + file
-                            + ": is the node running? It writes rpc.cookie into its data folder");
+                    "there is no cookie " + file + ": is the node running? It writes rpc.cookie into its data folder");
         }
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw CommandException.failed("the cookie " + file + " cannot be read");

@@ -19,8 +19,7 @@ public final class OutputOption {
             case TEXT ->
                     JsonText.lines(
                                     terminal.interactive()
-                                            ? JsonText.withAlignedZeros(
-                                                    MasternodeEntries.readable(result))
+                                            ? JsonText.withAlignedZeros(MasternodeEntries.readable(result))
                                             : result,
                                     terminal.width())
                             .forEach(terminal::print);

@@ -44,8 +44,7 @@ public final class SavedResult {
     private static Optional<String> json(String text, String name) {
         try {
             JsonNode part = JSON.readTree(text).path(name);
-            return Optional.of(part.isTextual() ? part.textValue() : part.toString())
-                    .filter(found -> !found.isEmpty());
+            return Optional.of(part.isTextual() ? part.textValue() : part.toString()).filter(found -> !found.isEmpty());
         } catch (JacksonException e) {
             return Optional.empty();
         }

@@ -33,8 +33,7 @@ final class Addresses extends WalletSubcommand {
         try (WalletFile file = wallet.open(context)) {
             Set<Address> own = file.wallet().keys().keySet();
             AddressBook book = file.wallet().book();
-            if (!output.isText()
-                    || (context.terminal().interactive() && !book.equals(AddressBook.EMPTY))) {
+            if (!output.isText() || (context.terminal().interactive() && !book.equals(AddressBook.EMPTY))) {
                 output.print(context.terminal(), table(own, book));
             } else {
                 own.forEach(address -> context.terminal().print(address.toString()));

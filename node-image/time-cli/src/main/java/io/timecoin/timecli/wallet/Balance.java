@@ -23,8 +23,7 @@ import picocli.CommandLine.Mixin;
 /** Shows the wallet's balance. */
 @Command(
         name = "balance",
-        description =
-                "Shows what the wallet holds: in total, and what is spendable, pending, locked or frozen.")
+        description = "Shows what the wallet holds: in total, and what is spendable, pending, locked or frozen.")
 final class Balance extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
@@ -46,9 +45,7 @@ final class Balance extends WalletSubcommand {
             }
             result.put("balance", Amounts.decimal(balances.total()));
             for (Holdings.State state : Holdings.State.values()) {
-                if (!output.isText()
-                        || state == Holdings.State.SPENDABLE
-                        || !holdings.coins(state).isEmpty()) {
+                if (!output.isText() || state == Holdings.State.SPENDABLE || !holdings.coins(state).isEmpty()) {
                     result.put(name(state), Amounts.decimal(balances.sum(state)));
                 }
             }
@@ -67,8 +64,7 @@ final class Balance extends WalletSubcommand {
             output.print(context.terminal(), result);
             if (output.isText() && !online.node().listsHeldCoins()) {
                 context.terminal()
-                        .printErr(
-                                "this node is older than release 1.1.0 and does not list collateral or frozen coins");
+                        .printErr("this node is older than release 1.1.0 and does not list collateral or frozen coins");
             }
         }
         return ExitCode.OK.number();
@@ -78,18 +74,14 @@ final class Balance extends WalletSubcommand {
     private static ArrayNode causes(Holdings holdings) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         holdings.entries().stream()
-                .collect(
-                        Collectors.groupingBy(
-                                Holdings.Entry::cause, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(Holdings.Entry::cause, TreeMap::new, Collectors.toList()))
                 .forEach((cause, entries) ->
                         rows.addObject()
                                 .put("state", name(entries.getFirst().state()))
                                 .put(
                                         "amount",
                                         Amounts.decimal(
-                                                entries.stream()
-                                                        .mapToLong(entry -> entry.coin().value())
-                                                        .sum()))
+                                                entries.stream().mapToLong(entry -> entry.coin().value()).sum()))
                                 .put("cause", cause));
         return rows;
     }

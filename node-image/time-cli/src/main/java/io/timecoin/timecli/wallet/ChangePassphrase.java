@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 /** Re-encrypts the wallet with a new passphrase. */
 @Command(
         name = "change-passphrase",
-        description =
-                "Encrypts the wallet file under a new passphrase. Existing copies still open with the old one.")
+        description = "Encrypts the wallet file under a new passphrase. Existing copies still open with the old one.")
 final class ChangePassphrase extends WalletSubcommand {
 
     @Option(
@@ -32,16 +31,14 @@ final class ChangePassphrase extends WalletSubcommand {
     @Override
     public Integer call() throws Exception {
         if (source.isEmpty() && context.terminal().prompter().isEmpty()) {
-            throw CommandException.badInput(
-                    "no new passphrase: give --new-passphrase-file, or run this in a terminal");
+            throw CommandException.badInput("no new passphrase: give --new-passphrase-file, or run this in a terminal");
         }
         try (WalletFile file = wallet.open(context)) {
             char[] passphrase =
                     source.isPresent()
                             ? WalletOptions.firstLine(source.get())
                             : WalletOptions.promptTwice(context.terminal());
-            beforeSaving(
-                    "keep both passphrases until time-cli wallet addresses has opened the wallet with one");
+            beforeSaving("keep both passphrases until time-cli wallet addresses has opened the wallet with one");
             try {
                 file.changePassphrase(passphrase);
             } finally {

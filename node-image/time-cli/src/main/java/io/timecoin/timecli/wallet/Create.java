@@ -36,9 +36,7 @@ final class Create extends WalletSubcommand {
         NewWallet.check(context, wallet);
         Mnemonic mnemonic = Mnemonic.generate();
         Genesis network =
-                genesis.isPresent()
-                        ? SavedResult.genesis(genesis.get())
-                        : node.call(context, Calls.genesis());
+                genesis.isPresent() ? SavedResult.genesis(genesis.get()) : node.call(context, Calls.genesis());
         try (NewWallet created = new NewWallet(context, wallet)) {
             created.store(network, Wallet.create(network.type(), network.hash(), mnemonic));
         }
@@ -49,9 +47,7 @@ final class Create extends WalletSubcommand {
         context.terminal().printErr("");
 
         List<String> phrase =
-                context.terminal().isErrShown()
-                        ? PhraseRows.of(mnemonic)
-                        : List.of("    " + mnemonic.words());
+                context.terminal().isErrShown() ? PhraseRows.of(mnemonic) : List.of("    " + mnemonic.words());
         phrase.forEach(context.terminal()::printErr);
         context.terminal().printErr("");
         // The recovery phrase is a result too, although it goes to standard error.

@@ -37,9 +37,7 @@ final class Deposits extends WalletSubcommand {
                     "List only deposits after this cursor; a cursor that a rewind has dropped is rejected. Default: from the first block.")
     private String after = "";
 
-    @Option(
-            names = "--watched",
-            description = "For the watched addresses instead of the wallet's own.")
+    @Option(names = "--watched", description = "For the watched addresses instead of the wallet's own.")
     private boolean watched;
 
     Deposits(CliContext context) {
@@ -51,24 +49,19 @@ final class Deposits extends WalletSubcommand {
         Optional<DepositCursor> start =
                 after.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(
-                                CommandException.validate(
-                                        "--after: ", () -> DepositCursor.parse(after)));
+                        : Optional.of(CommandException.validate("--after: ", () -> DepositCursor.parse(after)));
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().await(NodeSync.DEFAULT_TIMEOUT);
             Set<Address> owners =
                     watched
                             ? watchedAddresses(online)
-                            : DepositFeed.addressesOf(
-                                    online.file(), online.scan(), gap.addresses());
+                            : DepositFeed.addressesOf(online.file(), online.scan(), gap.addresses());
             // The listing may be long, and a withdrawal need not wait for it.
             online.file().close();
             DepositFeed.Reader printer =
                     output.isText()
                             ? (page, _) ->
-                                    page.deposits().stream()
-                                            .map(Deposits::line)
-                                            .forEach(context.terminal()::print)
+                                    page.deposits().stream().map(Deposits::line).forEach(context.terminal()::print)
                             : new DepositsJson(context.terminal());
             new DepositFeed(online.node())
                     .read(
@@ -79,9 +72,7 @@ final class Deposits extends WalletSubcommand {
                                 page.collateral().forEach(this::reportCollateral);
                                 if (!isLast) {
                                     online.progress()
-                                            .accept(
-                                                    "reading the deposits: at block "
-                                                            + page.cursor().height());
+                                            .accept("reading the deposits: at block " + page.cursor().height());
                                 }
                             });
         }
@@ -91,8 +82,7 @@ final class Deposits extends WalletSubcommand {
     private static Set<Address> watchedAddresses(OnlineWallet online) {
         Set<Address> addresses = Set.copyOf(online.wallet().book().watched());
         if (addresses.isEmpty()) {
-            throw CommandException.badInput(
-                    "the wallet watches no address; add one with time-cli wallet watch");
+            throw CommandException.badInput("the wallet watches no address; add one with time-cli wallet watch");
         }
         return addresses;
     }
@@ -101,17 +91,11 @@ final class Deposits extends WalletSubcommand {
         context.terminal()
                 .printErr(
                         "%s is left out: its %s TIME for %s are the collateral of a masternode, and not spendable"
-                                .formatted(
-                                        coin.outpoint(), Amounts.text(coin.value()), coin.owner()));
+                                .formatted(coin.outpoint(), Amounts.text(coin.value()), coin.owner()));
     }
 
     private static String line(DepositFeed.Deposit deposit) {
         Coin coin = deposit.coin();
-        return "%s %s %s %s"
-                .formatted(
-                        deposit.cursor(),
-                        coin.outpoint(),
-                        coin.owner(),
-                        Amounts.text(coin.value()));
+        return "%s %s %s %s".formatted(deposit.cursor(), coin.outpoint(), coin.owner(), Amounts.text(coin.value()));
     }
 }

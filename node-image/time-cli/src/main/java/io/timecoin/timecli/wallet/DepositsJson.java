@@ -7,7 +7,10 @@ import io.timecoin.cli.Terminal;
 import io.timecoin.wallet.DepositFeed;
 import java.io.IOException;
 
-/** Prints pages of deposits as one JSON object, without holding them. The cursor comes last unless there is only one page. */
+/**
+ * Prints pages of deposits as one JSON object, without holding them. The cursor comes last unless there is only one
+ * page.
+ */
 final class DepositsJson implements DepositFeed.Reader {
     private final Terminal terminal;
     private final JsonGenerator json;

@@ -28,9 +28,7 @@ import picocli.CommandLine.Parameters;
 final class Forget extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
 
-    @Option(
-            names = "--force",
-            description = "Does not ask a node whether the transaction may have been paid.")
+    @Option(names = "--force", description = "Does not ask a node whether the transaction may have been paid.")
     private boolean force;
 
     @Parameters(paramLabel = "TXID", description = "The transaction ID.")
@@ -47,9 +45,7 @@ final class Forget extends WalletSubcommand {
             PendingSpend spend =
                     file.wallet()
                             .pending(id)
-                            .orElseThrow(() ->
-                                    CommandException.notFound(
-                                            "the wallet has no pending spend " + txid));
+                            .orElseThrow(() -> CommandException.notFound("the wallet has no pending spend " + txid));
             if (!force && mayBePaid(file, spend)) {
                 throw CommandException.failed(
                         "the node does not have the coins of "
@@ -63,16 +59,12 @@ final class Forget extends WalletSubcommand {
         return ExitCode.OK.number();
     }
 
-    private boolean mayBePaid(WalletFile file, PendingSpend spend)
-            throws IOException, InterruptedException {
+    private boolean mayBePaid(WalletFile file, PendingSpend spend) throws IOException, InterruptedException {
         try (OnlineWallet online = OnlineWallet.connect(context, file, node)) {
             online.sync().check();
             return !online.outbox().isUnspent(spend);
         } catch (RpcException | NodeException | CommandException e) {
-            context.terminal()
-                    .printErr(
-                            "warning: not checked against the chain, so it may be paid: "
-                                    + e.getMessage());
+            context.terminal().printErr("warning: not checked against the chain, so it may be paid: " + e.getMessage());
             return false;
         }
     }

@@ -9,8 +9,7 @@ final class GapOption {
     @Option(
             names = "--gap",
             paramLabel = "NUMBER",
-            description =
-                    "Unused addresses in a row after which the scan ends. Default: ${DEFAULT-VALUE}.")
+            description = "Unused addresses in a row after which the scan ends. Default: ${DEFAULT-VALUE}.")
     private int gap = AddressScan.GAP;
 
     int addresses() {

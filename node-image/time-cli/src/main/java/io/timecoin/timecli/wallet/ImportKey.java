@@ -33,9 +33,7 @@ final class ImportKey extends WalletSubcommand {
     /** The version prefix of a time-wallet.dat, which no text file starts with. */
     private static final Bytes LEGACY_VERSION = Bytes.fromHex("01000000");
 
-    @Parameters(
-            paramLabel = "FILE",
-            description = "The key file, or a folder whose *.pem files are all imported.")
+    @Parameters(paramLabel = "FILE", description = "The key file, or a folder whose *.pem files are all imported.")
     private Path source = Path.of("");
 
     ImportKey(CliContext context) {
@@ -54,8 +52,7 @@ final class ImportKey extends WalletSubcommand {
             beforeSaving();
             for (Bytes seed : seeds) {
                 file.update(content -> content.withImported(seed));
-                context.terminal()
-                        .print(OwnedKey.of(seed).address(file.wallet().network()).toString());
+                context.terminal().print(OwnedKey.of(seed).address(file.wallet().network()).toString());
             }
             int added = file.wallet().imported().size() - before;
             context.terminal()
@@ -63,8 +60,7 @@ final class ImportKey extends WalletSubcommand {
                             added == 0
                                     ? "the wallet has these keys already"
                                     : "imported %s. The recovery phrase does not restore imported keys, so back up %s; time-cli wallet balance includes their coins"
-                                            .formatted(
-                                                    Plural.of(added, "key"), wallet.file(context)));
+                                            .formatted(Plural.of(added, "key"), wallet.file(context)));
         }
         return ExitCode.OK.number();
     }
@@ -75,11 +71,9 @@ final class ImportKey extends WalletSubcommand {
             return List.of(source);
         }
         try (Stream<Path> files = Files.list(source)) {
-            List<Path> keys =
-                    files.filter(file -> file.toString().endsWith(".pem")).sorted().toList();
+            List<Path> keys = files.filter(file -> file.toString().endsWith(".pem")).sorted().toList();
             if (keys.isEmpty()) {
-                throw CommandException.notFound(
-                        "the folder " + source + " has no key file named *.pem");
+                throw CommandException.notFound("the folder " + source + " has no key file named *.pem");
             }
             return keys;
         }

@@ -9,9 +9,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** Prints the recovery phrase. */
-@Command(
-        name = "words",
-        description = "Shows the recovery phrase. Anyone who sees it can spend the wallet's coins.")
+@Command(name = "words", description = "Shows the recovery phrase. Anyone who sees it can spend the wallet's coins.")
 final class MnemonicDisplay extends WalletSubcommand {
 
     MnemonicDisplay(CliContext context) {
@@ -22,10 +20,7 @@ final class MnemonicDisplay extends WalletSubcommand {
     public Integer call() throws Exception {
         try (WalletFile file = wallet.open(context)) {
             Mnemonic mnemonic = file.wallet().mnemonic();
-            List<String> lines =
-                    context.terminal().interactive()
-                            ? PhraseRows.of(mnemonic)
-                            : List.of(mnemonic.words());
+            List<String> lines = context.terminal().interactive() ? PhraseRows.of(mnemonic) : List.of(mnemonic.words());
             lines.forEach(context.terminal()::print);
         }
         return ExitCode.OK.number();

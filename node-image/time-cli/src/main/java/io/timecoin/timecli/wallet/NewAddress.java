@@ -39,9 +39,7 @@ final class NewAddress extends WalletSubcommand {
                             + " unused addresses in a row; a restore then needs a wider --gap.")
     private boolean beyondGap;
 
-    @Option(
-            names = "--offline",
-            description = "Does not ask a node whether the addresses were paid before.")
+    @Option(names = "--offline", description = "Does not ask a node whether the addresses were paid before.")
     private boolean offline;
 
     NewAddress(CliContext context) {
@@ -67,9 +65,7 @@ final class NewAddress extends WalletSubcommand {
                     .addresses(before, after)
                     .forEach(address -> context.terminal().print(address.toString()));
             if (context.terminal().outFailed()) {
-                context.terminal()
-                        .printErr(
-                                "time-cli: the addresses were added; time-cli wallet addresses lists them");
+                context.terminal().printErr("time-cli: the addresses were added; time-cli wallet addresses lists them");
             }
         }
         return ExitCode.OK.number();
@@ -79,10 +75,7 @@ final class NewAddress extends WalletSubcommand {
         if (count < 1 || count > Wallet.MAX_ADDRESSES - content.derived()) {
             throw CommandException.badInput(
                     "cannot add %s: a wallet has at most %d, and this one has %d"
-                            .formatted(
-                                    Plural.of(count, "address"),
-                                    Wallet.MAX_ADDRESSES,
-                                    content.derived()));
+                            .formatted(Plural.of(count, "address"), Wallet.MAX_ADDRESSES, content.derived()));
         }
     }
 

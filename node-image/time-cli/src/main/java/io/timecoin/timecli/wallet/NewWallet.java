@@ -31,8 +31,7 @@ final class NewWallet implements AutoCloseable {
     }
 
     /** Refuses what can be refused before the user types anything. */
-    static void check(CliContext context, WalletOptions options)
-            throws WalletException, IOException {
+    static void check(CliContext context, WalletOptions options) throws WalletException, IOException {
         context.terminal().onInterrupt("no wallet was created");
         Path file = options.file(context);
         Optional<String> mistake = PathText.mistakeInNew(file);
@@ -45,9 +44,7 @@ final class NewWallet implements AutoCloseable {
             WalletFile.requireAbsent(file);
         } catch (WalletException e) {
             throw new WalletException(
-                    e.reason(),
-                    e.getMessage() + ". Name another file with -w FILE, or move this one away",
-                    e);
+                    e.reason(), e.getMessage() + ". Name another file with -w FILE, or move this one away", e);
         }
         Optional<Path> folder =
                 Stream.iterate(file.toAbsolutePath().getParent(), Objects::nonNull, Path::getParent)
@@ -70,16 +67,10 @@ final class NewWallet implements AutoCloseable {
                                 + " may have been created; if so, time-cli wallet words shows its recovery phrase");
         WalletFile.create(file, wallet, passphrase).close();
         context.terminal()
-                .printErr(
-                        "wallet "
-                                + file
-                                + " for the network "
-                                + genesis.network()
-                                + "; its first address:");
+                .printErr("wallet " + file + " for the network " + genesis.network() + "; its first address:");
         context.terminal().print(address);
         if (context.terminal().outFailed()) {
-            context.terminal()
-                    .printErr(address + " (the wallet was created; do not create it again)");
+            context.terminal().printErr(address + " (the wallet was created; do not create it again)");
         }
     }
 

@@ -44,10 +44,7 @@ final class Pending extends WalletSubcommand {
             Map<Hash, String> ids = new HashMap<>();
             file.wallet()
                     .orders()
-                    .forEach(order ->
-                            order.id()
-                                    .ifPresent(id ->
-                                            order.txids().forEach(txid -> ids.put(txid, id))));
+                    .forEach(order -> order.id().ifPresent(id -> order.txids().forEach(txid -> ids.put(txid, id))));
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
             for (PendingSpend spend : file.wallet().pending()) {
                 TxOutput first = spend.transaction().outputs().getFirst();
@@ -72,10 +69,7 @@ final class Pending extends WalletSubcommand {
             online.sync().await(Duration.ZERO);
             online.settle();
         } catch (RpcException | NodeException | CommandException e) {
-            context.terminal()
-                    .printErr(
-                            "the list may include payments that are already final: "
-                                    + e.getMessage());
+            context.terminal().printErr("the list may include payments that are already final: " + e.getMessage());
         }
     }
 }

@@ -39,8 +39,7 @@ final class Rescan extends WalletSubcommand {
         return ExitCode.OK.number();
     }
 
-    static void warnIfPruned(WalletNode node, Terminal terminal)
-            throws NodeException, InterruptedException {
+    static void warnIfPruned(WalletNode node, Terminal terminal) throws NodeException, InterruptedException {
         if (node.isPruned()) {
             terminal.printErr(
                     "warning: this node has pruned old blocks, so history is missing, and addresses that were emptied count as unused."

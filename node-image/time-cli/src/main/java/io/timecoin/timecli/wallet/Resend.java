@@ -48,15 +48,13 @@ final class Resend extends WalletSubcommand {
             online.sync().await(timeout);
             Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(online.outbox().settle());
             if (!online.wallet().pending().isEmpty()) {
-                online.reportOnInterrupt(
-                        online.wallet().pending().stream().map(PendingSpend::txid).toList());
+                online.reportOnInterrupt(online.wallet().pending().stream().map(PendingSpend::txid).toList());
             }
             outcomes.putAll(online.outbox().deliver(online.wallet().pending(), timeout, false));
             if (outcomes.isEmpty()) {
                 context.terminal().printErr("no payment is pending");
             }
-            outcomes.forEach((txid, outcome) ->
-                    context.terminal().print(txid + "  " + SpendReport.describe(outcome)));
+            outcomes.forEach((txid, outcome) -> context.terminal().print(txid + "  " + SpendReport.describe(outcome)));
             return SpendReport.exitCode(outcomes.values()).number();
         }
     }

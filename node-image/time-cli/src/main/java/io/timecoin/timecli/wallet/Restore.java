@@ -55,8 +55,7 @@ final class Restore extends WalletSubcommand {
     }
 
     /** Returns how many addresses the wallet has used. */
-    private int scan(RpcClient client, Wallet first, int unused)
-            throws NodeException, InterruptedException {
+    private int scan(RpcClient client, Wallet first, int unused) throws NodeException, InterruptedException {
         ProgressReporter progress = new ProgressReporter(context);
 
         RpcWalletNode chain = new RpcWalletNode(client, progress);
@@ -70,9 +69,7 @@ final class Restore extends WalletSubcommand {
         if (typed) {
             context.terminal().printErr("Type or paste the recovery phrase, then an empty line:");
         }
-        return words(
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
-                typed);
+        return words(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), typed);
     }
 
     /**

@@ -14,10 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Adds or removes a watch-only address. */
-@Command(
-        name = "watch",
-        description =
-                "Adds a watch-only address, which balance and history --watched then include.")
+@Command(name = "watch", description = "Adds a watch-only address, which balance and history --watched then include.")
 final class Watch extends WalletSubcommand {
 
     @Parameters(paramLabel = "ADDRESS", description = "The address to watch.")
@@ -35,8 +32,7 @@ final class Watch extends WalletSubcommand {
         Address watched = InputParser.address(address);
         try (WalletFile file = wallet.open(context)) {
             AddressBook book = file.wallet().book();
-            AddressBook changed =
-                    stop ? book.withoutWatched(watched) : withWatched(file.wallet(), watched);
+            AddressBook changed = stop ? book.withoutWatched(watched) : withWatched(file.wallet(), watched);
             beforeSaving();
             file.update(content -> content.withBook(changed));
         }
@@ -45,8 +41,7 @@ final class Watch extends WalletSubcommand {
 
     private static AddressBook withWatched(Wallet content, Address watched) {
         if (watched.network() != content.network()) {
-            throw CommandException.badInput(
-                    watched + " is an address of the " + watched.network().wireName());
+            throw CommandException.badInput(watched + " is an address of the " + watched.network().wireName());
         }
         if (content.keys().containsKey(watched)) {
             throw CommandException.badInput("the wallet has the key of " + watched);

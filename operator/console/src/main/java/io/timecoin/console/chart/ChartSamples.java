@@ -12,9 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Turns scrapes into one sample a minute, and keeps the last 24 hours. A restart of a masternode leaves no mark in them. */
+/**
+ * Turns scrapes into one sample a minute, and keeps the last 24 hours. A restart of a masternode leaves no mark in
+ * them.
+ */
 final class ChartSamples {
-    /** A masternode takes with it what it has counted since the last scrape, and a small rollout restarts all within a minute. */
+    /**
+     * A masternode takes with it what it has counted since the last scrape, and a small rollout restarts all within a
+     * minute.
+     */
     static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(15);
 
     private static final long SCRAPES_PER_SAMPLE = Duration.ofMinutes(1).dividedBy(SCRAPE_INTERVAL);
@@ -24,10 +30,8 @@ final class ChartSamples {
 
     private final NetworkCounter madeFinal =
             new NetworkCounter("time_node_transactions_total{fate=\"finalized\"}", Scope.SHARED);
-    private final NetworkCounter sent =
-            new NetworkCounter("time_node_finality_seconds_count", Scope.OWN);
-    private final NetworkCounter waitedSeconds =
-            new NetworkCounter("time_node_finality_seconds_sum", Scope.OWN);
+    private final NetworkCounter sent = new NetworkCounter("time_node_finality_seconds_count", Scope.OWN);
+    private final NetworkCounter waitedSeconds = new NetworkCounter("time_node_finality_seconds_sum", Scope.OWN);
 
     /** The last known size of each masternode's data, which a silent one still has. */
     private final Map<String, Long> diskBytes = new HashMap<>();
@@ -43,8 +47,7 @@ final class ChartSamples {
                     new Series("missedSlots", _ -> missedSlots),
                     new Series("madeFinal", _ -> Math.round(madeFinal.total())),
                     new Series("pending", scrape -> scrape.max("time_node_transactions_pending")),
-                    new Series(
-                            "memoryBytes", scrape -> scrape.max("time_node_resident_memory_bytes")),
+                    new Series("memoryBytes", scrape -> scrape.max("time_node_resident_memory_bytes")),
                     new Series("diskBytes", _ -> diskBytes.values().stream().reduce(0L, Long::sum)),
                     new Series("sent", _ -> Math.round(sent.total())),
                     new Series("waitedSeconds", _ -> waitedSeconds.total()));
@@ -58,8 +61,7 @@ final class ChartSamples {
         diskBytes.keySet().retainAll(scrape.masternodes());
         scrape.answers()
                 .forEach((name, answer) ->
-                        diskBytes.put(
-                                name, Math.round(answer.metrics().value("time_node_data_bytes"))));
+                        diskBytes.put(name, Math.round(answer.metrics().value("time_node_data_bytes"))));
 
         if (scrapes % SCRAPES_PER_SAMPLE == 0) {
             samples.addLast(series.stream().map(one -> one.value().apply(scrape)).toList());

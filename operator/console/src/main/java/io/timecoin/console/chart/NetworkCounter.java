@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Adds up the increases of a counter that each masternode resets when it restarts. The total never falls. Not thread-safe. */
+/**
+ * Adds up the increases of a counter that each masternode resets when it restarts. The total never falls. Not
+ * thread-safe.
+ */
 final class NetworkCounter {
     /** What the masternodes count. */
     enum Scope {
@@ -37,8 +40,7 @@ final class NetworkCounter {
         double ofNetwork = 0;
         for (Map.Entry<String, Scrape.Answer> node : scrape.answers().entrySet()) {
             Scrape.Answer answer = node.getValue();
-            Reading now =
-                    new Reading(scrape.at(), answer.startedAt(), answer.metrics().value(metric));
+            Reading now = new Reading(scrape.at(), answer.startedAt(), answer.metrics().value(metric));
             Optional<Reading> before = Optional.ofNullable(readings.put(node.getKey(), now));
             double increase = increase(before, now, answer.uptime());
             ofNetwork =
@@ -54,14 +56,12 @@ final class NetworkCounter {
 
     private double increase(Optional<Reading> before, Reading now, Duration uptime) {
         Optional<Reading> ofProcess =
-                before.filter(last ->
-                        last.startedAt().equals(now.startedAt()) && last.value() <= now.value());
+                before.filter(last -> last.startedAt().equals(now.startedAt()) && last.value() <= now.value());
         Instant since = ofProcess.map(Reading::at).orElse(now.at().minus(uptime));
         // While a masternode was silent, the others have reported the shared events. One that was
         // never read may have counted for days.
         boolean isTooOld =
-                previousScrape.filter(since::isBefore).isPresent()
-                        && (scope == Scope.SHARED || before.isEmpty());
+                previousScrape.filter(since::isBefore).isPresent() && (scope == Scope.SHARED || before.isEmpty());
         return isTooOld ? 0 : now.value() - ofProcess.map(Reading::value).orElse(0.0);
     }
 }

@@ -27,8 +27,7 @@ public final class SampleHistory implements AutoCloseable {
     private final NodeClient client;
     private final ChartSamples samples = new ChartSamples();
     private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("console-history").factory());
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("console-history").factory());
 
     public SampleHistory(SnapshotCache snapshots, Clock clock) {
         this.snapshots = snapshots;
@@ -37,12 +36,7 @@ public final class SampleHistory implements AutoCloseable {
 
     /** Starts sampling in the background. */
     public void start() {
-        var _ =
-                timer.scheduleAtFixedRate(
-                        this::sample,
-                        0,
-                        ChartSamples.SCRAPE_INTERVAL.toSeconds(),
-                        TimeUnit.SECONDS);
+        var _ = timer.scheduleAtFixedRate(this::sample, 0, ChartSamples.SCRAPE_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** A failed sample leaves a gap in the charts. */
@@ -67,9 +61,7 @@ public final class SampleHistory implements AutoCloseable {
             samples.add(
                     new Scrape(
                             snapshot.at(),
-                            snapshot.nodes().stream()
-                                    .map(NetworkSnapshot.Node::name)
-                                    .collect(Collectors.toSet()),
+                            snapshot.nodes().stream().map(NetworkSnapshot.Node::name).collect(Collectors.toSet()),
                             answers,
                             snapshot.health().chain().map(ChainStatus::missedSlots)));
         }

@@ -14,11 +14,7 @@ import java.util.Set;
  * @param answers those that responded, by name
  * @param missedSlots the chain's count; empty if the status has none
  */
-record Scrape(
-        Instant at,
-        Set<String> masternodes,
-        Map<String, Answer> answers,
-        Optional<Long> missedSlots) {
+record Scrape(Instant at, Set<String> masternodes, Map<String, Answer> answers, Optional<Long> missedSlots) {
     Scrape {
         masternodes = Set.copyOf(masternodes);
         answers = Map.copyOf(answers);

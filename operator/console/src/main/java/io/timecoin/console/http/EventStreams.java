@@ -30,8 +30,7 @@ final class EventStreams {
         this.handler = handler;
     }
 
-    void stream(HttpExchange exchange, PageRequest request)
-            throws IOException, InterruptedException {
+    void stream(HttpExchange exchange, PageRequest request) throws IOException, InterruptedException {
         if (!room.tryAcquire()) {
             exchange.getResponseHeaders().set("Retry-After", "10");
             exchange.sendResponseHeaders(503, -1);
@@ -49,8 +48,7 @@ final class EventStreams {
         }
     }
 
-    private void send(OutputStream out, PageRequest request)
-            throws IOException, InterruptedException {
+    private void send(OutputStream out, PageRequest request) throws IOException, InterruptedException {
         Sent sent = new Sent(Optional.empty(), 0);
         while (!Thread.currentThread().isInterrupted()) {
             sent = sendIfChanged(out, request, sent);
@@ -69,8 +67,7 @@ final class EventStreams {
     private Sent sendIfChanged(OutputStream out, PageRequest request, Sent before)
             throws IOException, InterruptedException {
         String content =
-                limiter.runUntimed(() -> handler.get(request))
-                                instanceof HttpReply.Json(_, var body)
+                limiter.runUntimed(() -> handler.get(request)) instanceof HttpReply.Json(_, var body)
                         ? body.toString()
                         : "{}";
         Optional<Hash> hash = Optional.of(Sha256.hash(Bytes.utf8(content)));

@@ -37,8 +37,7 @@ public final class Exchanges {
     /** Compares a request header with a secret, in constant time. */
     static boolean hasSecret(HttpExchange exchange, String name, String secret) {
         String given = header(exchange, name);
-        return !given.isEmpty()
-                && MessageDigest.isEqual(given.getBytes(UTF_8), secret.getBytes(UTF_8));
+        return !given.isEmpty() && MessageDigest.isEqual(given.getBytes(UTF_8), secret.getBytes(UTF_8));
     }
 
     /** Reads the request body; empty if it exceeds the limit. */
@@ -48,18 +47,11 @@ public final class Exchanges {
     }
 
     /** Sends a reply, compressed if the client accepts that. */
-    public static void send(HttpExchange exchange, HttpReply reply, BodyWriter writer)
-            throws IOException {
+    public static void send(HttpExchange exchange, HttpReply reply, BodyWriter writer) throws IOException {
         switch (reply) {
             case HttpReply.Json(int status, JsonNode body) ->
-                    send(
-                            exchange,
-                            status,
-                            "application/json",
-                            body.toPrettyString() + "\n",
-                            writer);
-            case HttpReply.Text(String type, String body) ->
-                    send(exchange, 200, type, body, writer);
+                    send(exchange, status, "application/json", body.toPrettyString() + "\n", writer);
+            case HttpReply.Text(String type, String body) -> send(exchange, 200, type, body, writer);
             case HttpReply.Redirect(String location) -> {
                 exchange.getResponseHeaders().set("Location", location);
                 exchange.sendResponseHeaders(303, -1);
@@ -67,8 +59,7 @@ public final class Exchanges {
         }
     }
 
-    private static void send(
-            HttpExchange exchange, int status, String type, String content, BodyWriter writer)
+    private static void send(HttpExchange exchange, int status, String type, String content, BodyWriter writer)
             throws IOException {
         exchange.getResponseHeaders().set("Content-Type", type);
         byte[] body = content.getBytes(UTF_8);

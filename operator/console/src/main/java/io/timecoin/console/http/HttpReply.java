@@ -20,8 +20,6 @@ public sealed interface HttpReply {
 
     /** Returns an error response, whose message says what is wrong and what to do. */
     static HttpReply error(int status, @Nullable String message) {
-        return new Json(
-                status,
-                JsonNodeFactory.instance.objectNode().put("error", String.valueOf(message)));
+        return new Json(status, JsonNodeFactory.instance.objectNode().put("error", String.valueOf(message)));
     }
 }

@@ -34,9 +34,7 @@ public record PageRequest(List<String> path, Map<String, String> query) {
                         .filter(pair -> pair.length == 2)
                         .collect(
                                 Collectors.toMap(
-                                        pair -> decoded(pair[0]),
-                                        pair -> decoded(pair[1]),
-                                        (first, _) -> first));
+                                        pair -> decoded(pair[0]), pair -> decoded(pair[1]), (first, _) -> first));
         return new PageRequest(path, query);
     }
 

@@ -45,15 +45,11 @@ record RequestAuthorizer(String key, Set<String> hosts) {
             return Optional.empty();
         }
         if (!method.equals("POST")) {
-            return refused(
-                    405, method + " is not allowed: use GET to read or POST to make a change");
+            return refused(405, method + " is not allowed: use GET to read or POST to make a change");
         }
-        return Exchanges.hasSecret(exchange, KEY_HEADER, key)
-                        || Exchanges.hasBearerToken(exchange, key)
+        return Exchanges.hasSecret(exchange, KEY_HEADER, key) || Exchanges.hasBearerToken(exchange, key)
                 ? Optional.empty()
-                : refused(
-                        401,
-                        "changes need the console key: open the URL that timenet console prints");
+                : refused(401, "changes need the console key: open the URL that timenet console prints");
     }
 
     private static Optional<HttpReply> refused(int status, String message) {

@@ -31,8 +31,7 @@ final class StaticFiles {
         try (InputStream in = StaticFiles.class.getResourceAsStream(FOLDER + name)) {
             return in == null
                     ? missing
-                    : new HttpReply.Text(
-                            type, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                    : new HttpReply.Text(type, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -53,13 +53,11 @@ public final class WebServer implements AutoCloseable {
      * @param key the key that authorizes changes
      * @throws IOException if the port cannot be bound
      */
-    public static WebServer start(
-            InetSocketAddress address, Set<String> hosts, ConsoleHandler handler, String key)
+    public static WebServer start(InetSocketAddress address, Set<String> hosts, ConsoleHandler handler, String key)
             throws IOException {
         RequestAuthorizer authorizer = new RequestAuthorizer(key, Set.copyOf(hosts));
         WebServer web = new WebServer(HttpServer.create(address, 0), handler, authorizer);
-        web.server.setExecutor(
-                exchange -> web.workers.execute(() -> web.limiter.runWithPermit(exchange)));
+        web.server.setExecutor(exchange -> web.workers.execute(() -> web.limiter.runWithPermit(exchange)));
         web.server.createContext("/", web::serve);
         web.server.start();
         return web;
@@ -84,8 +82,7 @@ public final class WebServer implements AutoCloseable {
     }
 
     private void dispatch(HttpExchange exchange) throws IOException, InterruptedException {
-        Optional<HttpReply> refusal =
-                checkHeaderSize(exchange).or(() -> authorizer.refusal(exchange));
+        Optional<HttpReply> refusal = checkHeaderSize(exchange).or(() -> authorizer.refusal(exchange));
         if (refusal.isPresent()) {
             send(exchange, refusal.get());
             return;
@@ -107,23 +104,16 @@ public final class WebServer implements AutoCloseable {
     }
 
     private static Optional<HttpReply> checkHeaderSize(HttpExchange exchange) {
-        int size =
-                exchange.getRequestHeaders().values().stream()
-                        .flatMap(List::stream)
-                        .mapToInt(String::length)
-                        .sum();
+        int size = exchange.getRequestHeaders().values().stream().flatMap(List::stream).mapToInt(String::length).sum();
         return size > MAX_HEADERS
-                ? Optional.of(
-                        HttpReply.error(
-                                431, "the headers are longer than " + MAX_HEADERS + " bytes"))
+                ? Optional.of(HttpReply.error(431, "the headers are longer than " + MAX_HEADERS + " bytes"))
                 : Optional.empty();
     }
 
     /** Returns the HTML shell, which fetches its own content. Only a search is resolved here, to redirect. */
     private HttpReply page(PageRequest request) throws IOException, InterruptedException {
         if (request.part(0).equals("search")
-                && limiter.runUntimed(() -> handler.get(request))
-                        instanceof HttpReply.Redirect redirect) {
+                && limiter.runUntimed(() -> handler.get(request)) instanceof HttpReply.Redirect redirect) {
             return redirect;
         }
         return StaticFiles.reply(StaticFiles.SHELL);

@@ -40,8 +40,7 @@ public record NetworkSnapshot(
      * @param status its response to {@code GET /status}; empty if the poll failed
      * @param silence why the poll failed; an empty string if it succeeded
      */
-    public record Node(
-            String name, NodeAccess access, Optional<NodeStatus> status, String silence) {
+    public record Node(String name, NodeAccess access, Optional<NodeStatus> status, String silence) {
         public boolean answers() {
             return status.isPresent();
         }
@@ -57,8 +56,7 @@ public record NetworkSnapshot(
 
     public HealthSummary health() {
         return new HealthSummary(
-                Objects.requireNonNullElseGet(
-                        network.getStatus(), () -> TimeNetworkStatus.builder().build()));
+                Objects.requireNonNullElseGet(network.getStatus(), () -> TimeNetworkStatus.builder().build()));
     }
 
     /** Returns "stopped" or "hibernated" for a masternode that is silent because a user asked for that. */
@@ -69,9 +67,7 @@ public record NetworkSnapshot(
         if (stopped.contains(node.name())) {
             return Optional.of("stopped");
         }
-        boolean isHibernated =
-                network.getSpec().hibernated()
-                        || health().status().hibernated().contains(node.name());
+        boolean isHibernated = network.getSpec().hibernated() || health().status().hibernated().contains(node.name());
         return isHibernated ? Optional.of("hibernated") : Optional.empty();
     }
 

@@ -60,8 +60,7 @@ public final class SnapshotCache implements AutoCloseable {
         List<NetworkSnapshot.Node> nodes = answers.stream().map(CompletableFuture::join).toList();
         TimeNetwork resource = network.resource();
         Comparator<NetworkSnapshot.Node> order =
-                Comparator.comparing(
-                        NetworkSnapshot.Node::name, MasternodeOrder.of(resource.getSpec()));
+                Comparator.comparing(NetworkSnapshot.Node::name, MasternodeOrder.of(resource.getSpec()));
         return new NetworkSnapshot(
                 clock.instant(),
                 resource,
@@ -75,16 +74,12 @@ public final class SnapshotCache implements AutoCloseable {
         String name = node.getKey();
         NodeAccess access = node.getValue();
         return switch (client.health(access.uri(), name)) {
-            case Health.Answered answered ->
-                    new NetworkSnapshot.Node(name, access, Optional.of(answered.status()), "");
-            case Health.Unreachable(String cause, _) ->
-                    new NetworkSnapshot.Node(name, access, Optional.empty(), cause);
+            case Health.Answered answered -> new NetworkSnapshot.Node(name, access, Optional.of(answered.status()), "");
+            case Health.Unreachable(String cause, _) -> new NetworkSnapshot.Node(name, access, Optional.empty(), cause);
             case Health.Starting(String progress) ->
-                    new NetworkSnapshot.Node(
-                            name, access, Optional.empty(), "starting: " + progress);
+                    new NetworkSnapshot.Node(name, access, Optional.empty(), "starting: " + progress);
             case Health.NotAMasternode _, Health.NotRunning _ ->
-                    new NetworkSnapshot.Node(
-                            name, access, Optional.empty(), "the endpoint is not a masternode");
+                    new NetworkSnapshot.Node(name, access, Optional.empty(), "the endpoint is not a masternode");
         };
     }
 

@@ -69,8 +69,7 @@ final class ChainSources {
                 .toList();
     }
 
-    private long ask(NetworkSnapshot.Node node, Instant now)
-            throws RpcException, InterruptedException {
+    private long ask(NetworkSnapshot.Node node, Instant now) throws RpcException, InterruptedException {
         try (RpcClient client = new RpcClient(node.access())) {
             long from = client.call(Calls.historyFrom());
             if (from > 0) {

@@ -24,9 +24,7 @@ final class ConnectionsPage {
         this.snapshot = snapshot;
         this.restarting = snapshot.health().restarting();
         snapshot.names().forEach((id, name) -> ids.put(name, id));
-        snapshot.nodes()
-                .forEach(node ->
-                        node.status().ifPresent(status -> ids.put(node.name(), status.nodeId())));
+        snapshot.nodes().forEach(node -> node.status().ifPresent(status -> ids.put(node.name(), status.nodeId())));
     }
 
     static ObjectNode of(NetworkSnapshot snapshot) {
@@ -52,14 +50,11 @@ final class ConnectionsPage {
         json.put("one", one.name()).put("other", other.name());
         Optional<NodeStatus.Peer> there = peer(one, other);
         Optional<NodeStatus.Peer> back = peer(other, one);
-        boolean agreed =
-                (there.isPresent() || !one.answers()) && (back.isPresent() || !other.answers());
+        boolean agreed = (there.isPresent() || !one.answers()) && (back.isPresent() || !other.answers());
         Optional<NodeStatus.Peer> reported = there.or(() -> back);
         if (reported.isEmpty() || !agreed) {
             return json.put("connected", false)
-                    .put(
-                            "restarting",
-                            restarting.contains(one.name()) || restarting.contains(other.name()))
+                    .put("restarting", restarting.contains(one.name()) || restarting.contains(other.name()))
                     .put("why", explainMissing(one, other, there.isPresent()));
         }
         NodeStatus.Peer link = reported.get();
@@ -72,8 +67,7 @@ final class ConnectionsPage {
         return json;
     }
 
-    private Optional<NodeStatus.Peer> peer(
-            NetworkSnapshot.Node asked, NetworkSnapshot.Node wanted) {
+    private Optional<NodeStatus.Peer> peer(NetworkSnapshot.Node asked, NetworkSnapshot.Node wanted) {
         String id = ids.getOrDefault(wanted.name(), "unknown");
         return asked.status().stream()
                 .flatMap(status -> status.peers().stream())
@@ -86,8 +80,7 @@ final class ConnectionsPage {
         return Instant.ofEpochSecond(exact.getEpochSecond() / PRECISION * PRECISION).toString();
     }
 
-    private String explainMissing(
-            NetworkSnapshot.Node one, NetworkSnapshot.Node other, boolean oneReports) {
+    private String explainMissing(NetworkSnapshot.Node one, NetworkSnapshot.Node other, boolean oneReports) {
         if (!one.answers() || !other.answers()) {
             NetworkSnapshot.Node silent = one.answers() ? other : one;
             return snapshot.switchedOff(silent)
@@ -96,15 +89,12 @@ final class ConnectionsPage {
         }
         if (oneReports || peer(other, one).isPresent()) {
             return "%s reports a connection but %s does not: it is being established or has just closed"
-                    .formatted(
-                            oneReports ? one.name() : other.name(),
-                            oneReports ? other.name() : one.name());
+                    .formatted(oneReports ? one.name() : other.name(), oneReports ? other.name() : one.name());
         }
         String dialer =
                 ids.getOrDefault(one.name(), "").compareTo(ids.getOrDefault(other.name(), "")) < 0
                         ? one.name()
                         : other.name();
-        return "both are running; %s dials, so check its log for the connection error"
-                .formatted(dialer);
+        return "both are running; %s dials, so check its log for the connection error".formatted(dialer);
     }
 }

@@ -24,8 +24,7 @@ record Diagnosis(String sentence, String advice) {
                     "Too few masternodes approve payments. Fix the reason that each of them gives below.");
     private static final Diagnosis NOT_READY =
             new Diagnosis(
-                    "The network is not ready.",
-                    "Fix the cause below. The operator then continues automatically.");
+                    "The network is not ready.", "Fix the cause below. The operator then continues automatically.");
     private static final Diagnosis NOT_OBSERVED =
             new Diagnosis("The current state of the network is unknown.", "Fix the cause below.");
     private static final Diagnosis NO_FAULT_TOLERANCE =
@@ -36,9 +35,7 @@ record Diagnosis(String sentence, String advice) {
             new Diagnosis("Blocks and payments continue, but the network needs attention.", "");
 
     private static final Diagnosis NOT_SCALED =
-            new Diagnosis(
-                    "Blocks and payments continue, but the masternodes do not match the spec yet.",
-                    "");
+            new Diagnosis("Blocks and payments continue, but the masternodes do not match the spec yet.", "");
 
     /** Diagnoses a network in which a user has stopped these masternodes. */
     static Diagnosis of(String network, HealthSummary health, List<String> stopped) {
@@ -54,16 +51,13 @@ record Diagnosis(String sentence, String advice) {
                 health.warnings().stream().anyMatch(ConditionReason.CATCHING_UP::matches)
                         ? "is catching up: it decides overdue blocks"
                         : "is healthy: it produces blocks";
-        return new Diagnosis(
-                "%s %s and finalizes payments. %s".formatted(network, state, tolerance(health)),
-                "");
+        return new Diagnosis("%s %s and finalizes payments. %s".formatted(network, state, tolerance(health)), "");
     }
 
     private static Diagnosis changing(String network, HealthSummary health) {
         Diagnosis byPhase = new Diagnosis(network + change(health.phase()), "");
         return health.rolloutProgress()
-                .filter(_ ->
-                        health.phase() == Phase.ROLLING_OUT || health.phase() == Phase.ROLLING_BACK)
+                .filter(_ -> health.phase() == Phase.ROLLING_OUT || health.phase() == Phase.ROLLING_BACK)
                 .map(progress ->
                         switch (progress.stage()) {
                             case PREFLIGHT ->
@@ -114,8 +108,7 @@ record Diagnosis(String sentence, String advice) {
                 .or(() -> failedRollout(health))
                 .or(() -> masternodesDown(health, stopped))
                 .or(() -> ManualPause.of(health).map(ManualPause::diagnosis))
-                .or(() ->
-                        health.unhealthy(ConditionType.FAULT_TOLERANT).map(_ -> NO_FAULT_TOLERANCE))
+                .or(() -> health.unhealthy(ConditionType.FAULT_TOLERANT).map(_ -> NO_FAULT_TOLERANCE))
                 .or(() -> health.unhealthy(ConditionType.SEATED).map(Diagnosis::unseated))
                 .or(() -> health.unhealthy(ConditionType.SCALED).map(_ -> NOT_SCALED))
                 .orElse(OTHER);
@@ -154,19 +147,14 @@ record Diagnosis(String sentence, String advice) {
     }
 
     private static String subject(List<String> stopped) {
-        return stopped.size() == 1
-                ? stopped.getFirst() + " is"
-                : masternodes(stopped.size()) + " are";
+        return stopped.size() == 1 ? stopped.getFirst() + " is" : masternodes(stopped.size()) + " are";
     }
 
     private static Optional<Diagnosis> failedRollout(HealthSummary health) {
         Optional<Condition> incomplete = health.unhealthy(ConditionType.ROLLOUT_COMPLETE);
         String image = health.rollout().map(RolloutStatus::image).orElse("the new image");
         if (incomplete.filter(ConditionReason.ROLLED_BACK::matches).isPresent()) {
-            String outcome =
-                    health.rollout()
-                            .flatMap(Diagnosis::earlyEnd)
-                            .orElse("failed and was rolled back");
+            String outcome = health.rollout().flatMap(Diagnosis::earlyEnd).orElse("failed and was rolled back");
             return Optional.of(
                     new Diagnosis(
                             "The rollout of %s %s.".formatted(image, outcome),
@@ -198,8 +186,7 @@ record Diagnosis(String sentence, String advice) {
                 .map(_ ->
                         areAllStopped
                                 ? new Diagnosis(
-                                        "Blocks and payments continue, but %s stopped."
-                                                .formatted(subject(stopped)),
+                                        "Blocks and payments continue, but %s stopped.".formatted(subject(stopped)),
                                         tolerance(health))
                                 : new Diagnosis(
                                         "Blocks and payments continue, but masternodes are down.",

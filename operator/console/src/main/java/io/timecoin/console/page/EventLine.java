@@ -13,15 +13,11 @@ record EventLine(String reason, String message) {
     private static final Pattern LINE = Pattern.compile("(?s)^\\S+ (\\w+): (.*)");
 
     /** Beside the events of rollouts, an operator records only these without the type Warning. */
-    private static final Set<String> NORMAL =
-            Set.of("ConsoleRequest", ConditionReason.VOLUMES_GROWING.text());
+    private static final Set<String> NORMAL = Set.of("ConsoleRequest", ConditionReason.VOLUMES_GROWING.text());
 
     /** Returns empty for a line of another form. */
     static Optional<EventLine> parse(String line) {
-        return LINE.matcher(line)
-                .results()
-                .findFirst()
-                .map(found -> new EventLine(found.group(1), found.group(2)));
+        return LINE.matcher(line).results().findFirst().map(found -> new EventLine(found.group(1), found.group(2)));
     }
 
     Optional<RolloutEvent> ofRollout() {
@@ -32,8 +28,6 @@ record EventLine(String reason, String message) {
     }
 
     boolean isWarning() {
-        return ofRollout()
-                .map(event -> event.reason().isWarning())
-                .orElse(!NORMAL.contains(reason));
+        return ofRollout().map(event -> event.reason().isWarning()).orElse(!NORMAL.contains(reason));
     }
 }

@@ -59,8 +59,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
     /** Lists blocks in descending order, from the head or from below the height {@code below}. */
     HttpReply blocks(PageRequest request) throws RpcException, InterruptedException {
         long head = node.call(Calls.blockCount());
-        long below =
-                Math.min(request.value("below").map(Explorer::number).orElse(head + 1), head + 1);
+        long below = Math.min(request.value("below").map(Explorer::number).orElse(head + 1), head + 1);
         ObjectNode json = JSON.objectNode().put("head", head);
         ArrayNode list = json.putArray("blocks");
         for (long height = below - 1; height >= historyFrom && list.size() < BLOCKS; height--) {
@@ -76,9 +75,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
             json.put("older", "/blocks?below=" + oldest);
         }
         if (below <= head) {
-            json.put(
-                    "newer",
-                    "/blocks?below=" + Math.min(Math.max(below, historyFrom) + BLOCKS, head + 1));
+            json.put("newer", "/blocks?below=" + Math.min(Math.max(below, historyFrom) + BLOCKS, head + 1));
         }
         return HttpReply.of(json);
     }
@@ -124,8 +121,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
     HttpReply transaction(String id) throws RpcException, InterruptedException {
         Hash txid = hash(id);
         ObjectNode transaction = (ObjectNode) node.call(Calls.transaction(txid).asJson());
-        Transaction decoded =
-                Bincode.decodeTransaction(Bytes.fromHex(transaction.remove("hex").asText()));
+        Transaction decoded = Bincode.decodeTransaction(Bytes.fromHex(transaction.remove("hex").asText()));
         fees.of(decoded, node).ifPresent(units -> transaction.put("fee", Amounts.text(units)));
         senders(decoded).forEach(transaction.putArray("senders")::add);
         for (JsonNode output : transaction.path("vout")) {
@@ -133,8 +129,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         }
         ObjectNode json = JSON.objectNode();
         json.set("transaction", transaction);
-        node.find(Calls.finalityProof(txid))
-                .ifPresent(proof -> json.set("certificate", signers(proof.voters())));
+        node.find(Calls.finalityProof(txid)).ifPresent(proof -> json.set("certificate", signers(proof.voters())));
         return HttpReply.of(json);
     }
 
@@ -143,8 +138,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         return Arrays.stream(NetworkType.values())
                 .filter(network ->
                         transaction.outputs().stream()
-                                .allMatch(output ->
-                                        OutputOwner.of(output.scriptPubkey(), network).isPresent()))
+                                .allMatch(output -> OutputOwner.of(output.scriptPubkey(), network).isPresent()))
                 .limit(1)
                 .flatMap(network ->
                         transaction.inputs().stream()
@@ -157,16 +151,12 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
     /** Shows an address's balance and a page of its history. */
     HttpReply address(PageRequest request) throws RpcException, InterruptedException {
         Address address = parse(request.part(1), Address::parse, "an address");
-        List<HistoryEntry> history =
-                node.call(history(address, request.value("before").orElse("")));
+        List<HistoryEntry> history = node.call(history(address, request.value("before").orElse("")));
         ObjectNode json = JSON.objectNode().put("address", address.toString());
         addBalance(json, address);
         ArrayNode entries = json.putArray("history");
         for (HistoryEntry entry : history) {
-            ObjectNode row =
-                    entries.addObject()
-                            .put("txid", entry.txid().toHex())
-                            .put("height", entry.height());
+            ObjectNode row = entries.addObject().put("txid", entry.txid().toHex()).put("height", entry.height());
             entry.received().ifPresent(units -> row.put("received", Amounts.text(units)));
             entry.spent().ifPresent(units -> row.put("spent", Amounts.text(units)));
         }
@@ -177,9 +167,10 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         return HttpReply.of(json);
     }
 
-    /** A node counts the coins of a large address in steps. An older one gives up, and would start again if asked again. */
-    private void addBalance(ObjectNode json, Address address)
-            throws RpcException, InterruptedException {
+    /**
+     * A node counts the coins of a large address in steps. An older one gives up, and would start again if asked again.
+     */
+    private void addBalance(ObjectNode json, Address address) throws RpcException, InterruptedException {
         try {
             json.put("balance", Amounts.text(node.call(Calls.balance(address))));
         } catch (RpcException e) {
@@ -191,15 +182,11 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         }
     }
 
-    private static Call<List<HistoryEntry>> history(Address address, String before)
-            throws RpcException {
+    private static Call<List<HistoryEntry>> history(Address address, String before) throws RpcException {
         if (isHeight(before)) {
             return Calls.historyBelow(address, TRANSACTIONS, number(before));
         }
-        return Calls.history(
-                address,
-                TRANSACTIONS,
-                before.isEmpty() ? Optional.empty() : Optional.of(hash(before)));
+        return Calls.history(address, TRANSACTIONS, before.isEmpty() ? Optional.empty() : Optional.of(hash(before)));
     }
 
     /** Shows a masternode's registration and its own status. */
@@ -259,8 +246,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         return parse(text.toLowerCase(Locale.ROOT), Hash::fromHex, "a hash");
     }
 
-    private static <T> T parse(String text, Function<String, T> parser, String what)
-            throws RpcException {
+    private static <T> T parse(String text, Function<String, T> parser, String what) throws RpcException {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException e) {

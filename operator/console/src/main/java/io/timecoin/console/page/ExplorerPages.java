@@ -24,8 +24,7 @@ final class ExplorerPages {
         return reply;
     }
 
-    private HttpReply fromBestNode(PageRequest request, NetworkSnapshot snapshot)
-            throws InterruptedException {
+    private HttpReply fromBestNode(PageRequest request, NetworkSnapshot snapshot) throws InterruptedException {
         Optional<ChainSources.Source> source;
         try {
             source = sources.choose(snapshot);
@@ -33,8 +32,7 @@ final class ExplorerPages {
             return HttpReply.error(BAD_GATEWAY, e.getMessage());
         }
         if (source.isEmpty()) {
-            return HttpReply.error(
-                    BAD_GATEWAY, "no masternode answers, so chain data is unavailable");
+            return HttpReply.error(BAD_GATEWAY, "no masternode answers, so chain data is unavailable");
         }
         HttpReply reply = route(request, snapshot, source.get());
         long from = source.get().historyFrom();
@@ -50,15 +48,13 @@ final class ExplorerPages {
         return reply;
     }
 
-    private HttpReply route(
-            PageRequest request, NetworkSnapshot snapshot, ChainSources.Source source)
+    private HttpReply route(PageRequest request, NetworkSnapshot snapshot, ChainSources.Source source)
             throws InterruptedException {
         try (RpcClient client = new RpcClient(source.node().access())) {
             Explorer explorer = new Explorer(snapshot, client, source.historyFrom(), fees);
             String what = request.part(1);
             return switch (request.part(0)) {
-                case "blocks" ->
-                        what.isEmpty() ? explorer.blocks(request) : explorer.block(request);
+                case "blocks" -> what.isEmpty() ? explorer.blocks(request) : explorer.block(request);
                 case "transactions" -> explorer.transaction(what);
                 case "addresses" -> explorer.address(request);
                 case "masternodes" -> explorer.masternode(what);

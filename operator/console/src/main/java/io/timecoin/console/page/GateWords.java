@@ -12,15 +12,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says in words what a rollout waits for. The conditions name the gate and its measurement, for operators and scripts. */
+/**
+ * Says in words what a rollout waits for. The conditions name the gate and its measurement, for operators and scripts.
+ */
 final class GateWords {
     private GateWords() {}
 
     /** Names the gate or block that the rollout waits for. Any other wait keeps the message of its condition. */
     static Optional<String> of(RolloutProgress progress) {
         return progress.message()
-                .map(message ->
-                        atGate(progress).or(() -> atBlock(progress.rollout())).orElse(message));
+                .map(message -> atGate(progress).or(() -> atBlock(progress.rollout())).orElse(message));
     }
 
     /** Returns the gate whose result the rollout waits for. The results stay in the status during any other wait. */
@@ -50,9 +51,7 @@ final class GateWords {
         return rollout.upgrading().stream()
                 .filter(name -> RolloutText.nextBlock(name).equals(rollout.waitingFor()))
                 .findFirst()
-                .map(name ->
-                        "%s waits for the next block before it restarts %s"
-                                .formatted(step(rollout), name));
+                .map(name -> "%s waits for the next block before it restarts %s".formatted(step(rollout), name));
     }
 
     private static Optional<String> atGate(RolloutProgress progress) {
@@ -62,10 +61,7 @@ final class GateWords {
                         Stream.of(GateName.values())
                                 .filter(name -> name.text().equals(gate.name()))
                                 .map(name ->
-                                        step(rollout)
-                                                + " waits for "
-                                                + awaited(name)
-                                                + detail(progress, name, gate)))
+                                        step(rollout) + " waits for " + awaited(name) + detail(progress, name, gate)))
                 .findFirst();
     }
 

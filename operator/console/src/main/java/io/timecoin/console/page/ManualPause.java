@@ -49,7 +49,6 @@ record ManualPause(Optional<RolloutProgress> progress) {
     }
 
     private boolean isRollback() {
-        return progress.filter(now -> now.stage() == RolloutProgress.Stage.ROLLING_BACK)
-                .isPresent();
+        return progress.filter(now -> now.stage() == RolloutProgress.Stage.ROLLING_BACK).isPresent();
     }
 }

@@ -69,9 +69,7 @@ final class OverviewPage {
                     .put("version", status.map(NodeStatus::version).orElse(""))
                     .put("commit", status.map(NodeStatus::commit).orElse(""))
                     .put("ready", status.filter(one -> one.readiness().ready()).isPresent())
-                    .put(
-                            "reason",
-                            status.map(one -> one.readiness().reason()).orElse(node.silence()))
+                    .put("reason", status.map(one -> one.readiness().reason()).orElse(node.silence()))
                     .put("height", node.height())
                     .put("headHash", status.map(one -> one.chain().headHash()).orElse(""))
                     .put("peers", status.map(one -> one.peers().size()).orElse(0));

@@ -60,9 +60,7 @@ final class PageHeader {
     /** Returns the command that ends what a user has asked for, or an empty string. */
     private static String command(NetworkSnapshot snapshot, Diagnosis diagnosis) {
         if (!snapshot.stopped().isEmpty()) {
-            return "timenet start "
-                    + String.join(" ", snapshot.stopped())
-                    + snapshot.commandOptions();
+            return "timenet start " + String.join(" ", snapshot.stopped()) + snapshot.commandOptions();
         }
         return ManualPause.of(snapshot.health())
                 .filter(pause -> pause.diagnosis().equals(diagnosis))

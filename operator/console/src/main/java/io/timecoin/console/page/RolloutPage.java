@@ -48,10 +48,7 @@ final class RolloutPage {
                             .forEach(node ->
                                     masternodes.add(
                                             masternode(node, health, rollout)
-                                                    .put(
-                                                            "off",
-                                                            snapshot.switchedOff(node)
-                                                                    .orElse(""))));
+                                                    .put("off", snapshot.switchedOff(node).orElse(""))));
                     addGates(gates, rollout, health.restarting());
                 });
         addWaves(json, snapshot);
@@ -66,8 +63,7 @@ final class RolloutPage {
     private static void addWaves(ObjectNode json, NetworkSnapshot snapshot) {
         List<RolloutEvent> events =
                 snapshot.events().stream()
-                        .flatMap(line ->
-                                EventLine.parse(line).flatMap(EventLine::ofRollout).stream())
+                        .flatMap(line -> EventLine.parse(line).flatMap(EventLine::ofRollout).stream())
                         .toList();
         WaveList list = WaveList.of(snapshot.network(), events, snapshot.at());
         json.put("wavesArePending", list.isPending());
@@ -93,18 +89,14 @@ final class RolloutPage {
     /** Adds what the Roll back button would do, or why it is disabled. */
     private static void addRollback(ObjectNode json, TimeNetwork network) {
         TimeNetworkStatus status =
-                Optional.ofNullable(network.getStatus())
-                        .orElseGet(() -> TimeNetworkStatus.builder().build());
+                Optional.ofNullable(network.getStatus()).orElseGet(() -> TimeNetworkStatus.builder().build());
         switch (RollbackDecision.of(network.getSpec(), status)) {
-            case RollbackDecision.Accepted accepted ->
-                    json.put("possible", true).put("text", accepted.describe());
-            case RollbackDecision.Refused refused ->
-                    json.put("possible", false).put("text", refused.reason());
+            case RollbackDecision.Accepted accepted -> json.put("possible", true).put("text", accepted.describe());
+            case RollbackDecision.Refused refused -> json.put("possible", false).put("text", refused.reason());
         }
     }
 
-    private static ObjectNode masternode(
-            NetworkSnapshot.Node node, HealthSummary health, RolloutStatus rollout) {
+    private static ObjectNode masternode(NetworkSnapshot.Node node, HealthSummary health, RolloutStatus rollout) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("name", node.name())
                 .put("version", node.status().map(NodeStatus::version).orElse(""))
@@ -118,10 +110,7 @@ final class RolloutPage {
             json.put(
                     "waitingFor",
                     GateWords.awaitedGate(rollout)
-                            .map(gate ->
-                                    gate.name()
-                                            + ": "
-                                            + GateWords.message(gate, health.restarting()))
+                            .map(gate -> gate.name() + ": " + GateWords.message(gate, health.restarting()))
                             .orElse(Objects.requireNonNullElse(rollout.waitingFor(), "")));
         }
         return json;
@@ -150,16 +139,11 @@ final class RolloutPage {
     private static void addGates(ArrayNode list, RolloutStatus rollout, List<String> restarting) {
         for (GateName gate : GateName.values()) {
             Optional<GateStatus> result =
-                    rollout.gates().stream()
-                            .filter(one -> one.name().equals(gate.text()))
-                            .findFirst();
+                    rollout.gates().stream().filter(one -> one.name().equals(gate.text())).findFirst();
             String waitsFor = result.map(one -> GateWords.message(one, restarting)).orElse("");
             list.addObject()
                     .put("name", gate.text())
-                    .put(
-                            "holds",
-                            result.map(GateStatus::passed)
-                                    .orElse(rollout.step() == RolloutStep.COMPLETE))
+                    .put("holds", result.map(GateStatus::passed).orElse(rollout.step() == RolloutStep.COMPLETE))
                     .put("waitsFor", waitsFor);
         }
     }

@@ -24,9 +24,10 @@ final class TransactionFees {
 
     private final SequencedMap<Hash, Long> known = new LinkedHashMap<>();
 
-    /** Returns the fee in units; empty for a coinbase, and if the parent transactions are pruned or too many to fetch. */
-    Optional<Long> of(Transaction transaction, RpcClient node)
-            throws RpcException, InterruptedException {
+    /**
+     * Returns the fee in units; empty for a coinbase, and if the parent transactions are pruned or too many to fetch.
+     */
+    Optional<Long> of(Transaction transaction, RpcClient node) throws RpcException, InterruptedException {
         Hash txid = transaction.txid();
         Optional<Long> fee = recall(txid);
         if (fee.isEmpty()) {
@@ -67,7 +68,6 @@ final class TransactionFees {
                 inputs += outputs.get(input.vout()).value();
             }
         }
-        return Optional.of(
-                inputs - transaction.outputs().stream().mapToLong(TxOutput::value).sum());
+        return Optional.of(inputs - transaction.outputs().stream().mapToLong(TxOutput::value).sum());
     }
 }

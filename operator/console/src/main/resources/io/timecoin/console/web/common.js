@@ -58,7 +58,10 @@ const distinct = troubles => troubles.filter((one, index) => troubles.findIndex(
 const conditions = (list, kind) => list.length === 0 ? "" : html`<ul class=${kind}>${distinct(list).map(one => html`
   <li><b>${one.title}</b>${one.since ? html` <span class="quiet amount">(for ${since(one.since)})</span>` : ""}: ${one.message}</li>`)}</ul>`;
 
-/** Renders the health summary above every live page, with a rollout's progress, the unhealthy conditions and the warnings. */
+/**
+ * Renders the health summary above every live page, with a rollout's progress, the unhealthy conditions and the
+ * warnings.
+ */
 export const verdict = ({level, sentence, advice, command, progress, troubles, warnings}) => html`
   <section class="verdict ${level} ${troubles.length === 0 ? "" : "troubled"}" aria-live="polite">
     <h1>${sentence}</h1>

@@ -33,8 +33,7 @@ class ChartSamplesTest {
                     time_node_data_bytes 1000
                     """
                             .formatted(madeFinal, sent, sent * 0.5);
-            return new Scrape.Answer(
-                    startedAt, Duration.between(startedAt, time), new MetricsText(text));
+            return new Scrape.Answer(startedAt, Duration.between(startedAt, time), new MetricsText(text));
         }
     }
 

@@ -26,22 +26,19 @@ class ExchangesTest {
         "Bearer secrets, 1234,  401, no token",
         "secret,         1234,  401, no token"
     })
-    void aRequestNeedsTheTokenAndABodyWithinTheLimit(
-            String authorization, String body, int status, String reply) throws Exception {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    void aRequestNeedsTheTokenAndABodyWithinTheLimit(String authorization, String body, int status, String reply)
+            throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", ExchangesTest::echo);
         server.start();
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request =
-                    HttpRequest.newBuilder(
-                                    URI.create("http://127.0.0.1:" + server.getAddress().getPort()))
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.getAddress().getPort()))
                             .header("Authorization", authorization)
                             .POST(HttpRequest.BodyPublishers.ofString(body))
                             .build();
 
-            HttpResponse<String> response =
-                    client.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
 
             assertThat(response.statusCode()).isEqualTo(status);
             assertThat(response.body()).contains(reply);

@@ -32,10 +32,7 @@ class WebServerTest {
     WebServerTest() throws IOException {
         server =
                 WebServer.start(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        Set.of(),
-                        new OnePage(),
-                        "a key");
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Set.of(), new OnePage(), "a key");
     }
 
     @AfterEach
@@ -51,29 +48,21 @@ class WebServerTest {
         for (int turn = 0; turn < RequestLimiter.MAX_CONCURRENT; turn++) {
             send(HEAD + "Content-Length: 9\r\n\r\n");
         }
-        assertThat(
-                        pagesBuilt.tryAcquire(
-                                RequestLimiter.MAX_CONCURRENT,
-                                GIVE_UP_MILLIS,
-                                TimeUnit.MILLISECONDS))
+        assertThat(pagesBuilt.tryAcquire(RequestLimiter.MAX_CONCURRENT, GIVE_UP_MILLIS, TimeUnit.MILLISECONDS))
                 .isTrue();
         for (int turn = 0; turn < 2 * RequestLimiter.MAX_CONCURRENT; turn++) {
             send(HEAD + "X-Unfinished: ");
         }
 
         assertThat(answer(send(HEAD + "\r\n"))).startsWith("HTTP/1.1 200");
-        assertThat(answer(clients.getFirst()))
-                .as("it ends without its body")
-                .startsWith("HTTP/1.1 200");
+        assertThat(answer(clients.getFirst())).as("it ends without its body").startsWith("HTTP/1.1 200");
     }
 
     @Test
     void eventStreamsHoldNoTurnBetweenTheirEvents() throws Exception {
         for (int stream = 0; stream <= RequestLimiter.MAX_CONCURRENT; stream++) {
             Socket client = send(HEAD + "Accept: text/event-stream\r\n\r\n");
-            assertThat(client.getInputStream().readNBytes(12))
-                    .asString(UTF_8)
-                    .isEqualTo("HTTP/1.1 200");
+            assertThat(client.getInputStream().readNBytes(12)).asString(UTF_8).isEqualTo("HTTP/1.1 200");
         }
 
         assertThat(answer(send(HEAD + "\r\n"))).startsWith("HTTP/1.1 200");
@@ -82,8 +71,7 @@ class WebServerTest {
     @Test
     void eventStreamsAskProxiesNotToBuffer() throws Exception {
         Socket client = send(HEAD + "Accept: text/event-stream\r\n\r\n");
-        BufferedReader answer =
-                new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+        BufferedReader answer = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
 
         assertThat(answer.lines().takeWhile(line -> !line.isEmpty()))
                 .anyMatch("X-Accel-Buffering: no"::equalsIgnoreCase);
@@ -91,8 +79,7 @@ class WebServerTest {
 
     @Test
     void longHeadersAreRefused() throws Exception {
-        assertThat(answer(send(HEAD + "Cookie: " + "x".repeat(40_000) + "\r\n\r\n")))
-                .startsWith("HTTP/1.1 431");
+        assertThat(answer(send(HEAD + "Cookie: " + "x".repeat(40_000) + "\r\n\r\n"))).startsWith("HTTP/1.1 431");
     }
 
     @Test

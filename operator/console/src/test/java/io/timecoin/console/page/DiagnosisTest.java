@@ -40,11 +40,9 @@ class DiagnosisTest {
             })
     void aTroubleIsNamedWithWhatToDo(
             int live, String type, String holds, String reason, String sentence, String advice) {
-        Condition trouble =
-                new ConditionBuilder().withType(type).withStatus(holds).withReason(reason).build();
+        Condition trouble = new ConditionBuilder().withType(type).withStatus(holds).withReason(reason).build();
 
-        Diagnosis diagnosis =
-                diagnosis(status(live, live, 4, 3).conditions(List.of(trouble)).build());
+        Diagnosis diagnosis = diagnosis(status(live, live, 4, 3).conditions(List.of(trouble)).build());
 
         assertThat(diagnosis.sentence()).contains(sentence);
         assertThat(diagnosis.advice()).contains(advice);
@@ -62,8 +60,7 @@ class DiagnosisTest {
                     """)
     void stoppedMasternodesAreTheCauseIfStartingThemIsTheCure(
             int live, String type, String holds, String reason, String stopped, String sentence) {
-        Condition trouble =
-                new ConditionBuilder().withType(type).withStatus(holds).withReason(reason).build();
+        Condition trouble = new ConditionBuilder().withType(type).withStatus(holds).withReason(reason).build();
         TimeNetworkStatus status = status(live, live, 4, 3).conditions(List.of(trouble)).build();
 
         assertThat(diagnosis(status, stopped.split(" ", -1)).sentence()).isEqualTo(sentence);
@@ -71,40 +68,31 @@ class DiagnosisTest {
 
     @Test
     void onASharedChainTheMasternodesOfAllOwnersCount() {
-        assertThat(diagnosis(status(2, 7, 7, 5).build()).sentence())
-                .endsWith("can tolerate losing 2 masternodes.");
+        assertThat(diagnosis(status(2, 7, 7, 5).build()).sentence()).endsWith("can tolerate losing 2 masternodes.");
     }
 
     @Test
     void aPreflightAHoldAndAnAbortAreNamed() {
         PreflightStatus running =
-                new PreflightStatus(
-                        PreflightStep.RUNNING, List.of("gold"), Instant.EPOCH, null, null);
+                new PreflightStatus(PreflightStep.RUNNING, List.of("gold"), Instant.EPOCH, null, null);
         HoldStatus hold = new HoldStatus(Instant.EPOCH, Instant.EPOCH, null);
 
         assertThat(sentence(Phase.ROLLING_OUT, rollout(RolloutStep.UPGRADING).preflight(running)))
                 .startsWith("The preflight is checking");
         assertThat(sentence(Phase.ROLLING_OUT, rollout(RolloutStep.UPGRADING).hold(hold)))
                 .isEqualTo("The rollout of node:2 is held at its canaries.");
-        assertThat(
-                        sentence(
-                                Phase.ROLLING_BACK,
-                                rollout(RolloutStep.ROLLING_BACK).abortedAt(Instant.EPOCH)))
+        assertThat(sentence(Phase.ROLLING_BACK, rollout(RolloutStep.ROLLING_BACK).abortedAt(Instant.EPOCH)))
                 .startsWith("The rollout was aborted");
     }
 
     @Test
     void aRolloutThatNoGateFailedSaysHowItEnded() {
         PreflightStatus failed =
-                new PreflightStatus(
-                        PreflightStep.FAILED, List.of("gold"), Instant.EPOCH, "typo", null);
+                new PreflightStatus(PreflightStep.FAILED, List.of("gold"), Instant.EPOCH, "typo", null);
 
         assertThat(sentence(Phase.RUNNING, rollout(RolloutStep.ROLLED_BACK).preflight(failed)))
                 .contains("failed its preflight");
-        assertThat(
-                        sentence(
-                                Phase.RUNNING,
-                                rollout(RolloutStep.ROLLED_BACK).abortedAt(Instant.EPOCH)))
+        assertThat(sentence(Phase.RUNNING, rollout(RolloutStep.ROLLED_BACK).abortedAt(Instant.EPOCH)))
                 .isEqualTo("The rollout of node:2 was aborted.");
     }
 
@@ -128,8 +116,7 @@ class DiagnosisTest {
                 .sentence();
     }
 
-    private static TimeNetworkStatus.Builder status(
-            int ownLive, int live, int members, int quorum) {
+    private static TimeNetworkStatus.Builder status(int ownLive, int live, int members, int quorum) {
         return TimeNetworkStatus.builder()
                 .phase(Phase.RUNNING)
                 .masternodes(new MasternodeCounts(4, ownLive, ownLive, live, 4, ""))

@@ -35,8 +35,7 @@ class GateWordsTest {
                     UPGRADING  | wave 1/4   | 10  | next block: then free-0                          | wave 1 of 4 waits for the next block before it restarts free-0
                     UPGRADING  | wave 1/4   | 10  | quorum: 3 of 4 masternodes live                  | wave 1/4: quorum: 3 of 4 masternodes live
                     """)
-    void aGateIsNamedByWhatItWaitsFor(
-            RolloutStep step, String summary, int seconds, String waitingFor, String words) {
+    void aGateIsNamedByWhatItWaitsFor(RolloutStep step, String summary, int seconds, String waitingFor, String words) {
         RolloutStatus rollout =
                 RolloutStatus.builder("new", "time-node:2", step, Instant.EPOCH)
                         .strategy(RolloutStrategy.PARALLEL)
@@ -49,26 +48,14 @@ class GateWordsTest {
                         .build();
         ConditionResult inProgress =
                 ConditionResult.no(
-                        ConditionType.ROLLOUT_COMPLETE,
-                        ConditionReason.IN_PROGRESS,
-                        summary + ": " + waitingFor);
+                        ConditionType.ROLLOUT_COMPLETE, ConditionReason.IN_PROGRESS, summary + ": " + waitingFor);
 
         TimeNetworkStatus.Builder status =
                 TimeNetworkStatus.builder()
                         .rollout(rollout)
-                        .chain(
-                                ChainStatus.ofHead(
-                                        7,
-                                        null,
-                                        null,
-                                        Instant.EPOCH.plusSeconds(seconds),
-                                        4,
-                                        3,
-                                        null,
-                                        0));
+                        .chain(ChainStatus.ofHead(7, null, null, Instant.EPOCH.plusSeconds(seconds), 4, 3, null, 0));
         status.conditions(List.of(inProgress.condition(status.build(), 1L, Instant.EPOCH)));
 
-        assertThat(new HealthSummary(status.build()).rolloutProgress().flatMap(GateWords::of))
-                .contains(words);
+        assertThat(new HealthSummary(status.build()).rolloutProgress().flatMap(GateWords::of)).contains(words);
     }
 }

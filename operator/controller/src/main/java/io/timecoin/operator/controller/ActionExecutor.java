@@ -23,12 +23,13 @@ record ActionExecutor(
         EventRecorder events,
         OperatorContext operator) {
 
-    /** @param decided the stored status of the action's decision */
+    /**
+     * @param decided the stored status of the action's decision
+     */
     void act(Action action, TimeNetworkStatus decided) throws IncidentException {
         switch (action) {
             case Action.Assign assign -> sets.assign(assign, operator.clock().instant());
-            case Action.Recreate(String masternode, String revision) ->
-                    recreate(masternode, revision, decided);
+            case Action.Recreate(String masternode, String revision) -> recreate(masternode, revision, decided);
             case Action.DeleteStuck(String masternode, String instance) ->
                     applier.podDeletion().delete(cluster.names().pod(masternode), instance);
             case Action.Terminate(String masternode) -> sets.terminate(masternode);
@@ -45,23 +46,16 @@ record ActionExecutor(
     static boolean changesWorkloads(Action action) {
         return switch (action) {
             case Action.Assign _, Action.Recreate _, Action.DeleteStuck _, Action.Remove _ -> true;
-            case Action.Terminate _,
-                    Action.FinalizeUpgrade _,
-                    Action.Register _,
-                    Action.Deregister _ ->
-                    false;
+            case Action.Terminate _, Action.FinalizeUpgrade _, Action.Register _, Action.Deregister _ -> false;
         };
     }
 
-    private void recreate(String masternode, String revision, TimeNetworkStatus decided)
-            throws IncidentException {
+    private void recreate(String masternode, String revision, TimeNetworkStatus decided) throws IncidentException {
         if (sets.recreate(masternode, revision, decided)) {
             String message =
                     "StatefulSet %s was deleted, and is created again on revision %s"
                             .formatted(cluster.names().statefulSet(masternode), revision);
-            events.emit(
-                    new RolloutEvent(EventReason.MASTERNODE_RECREATED, message),
-                    operator.clock().instant());
+            events.emit(new RolloutEvent(EventReason.MASTERNODE_RECREATED, message), operator.clock().instant());
         }
     }
 

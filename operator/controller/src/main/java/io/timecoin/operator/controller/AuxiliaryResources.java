@@ -69,9 +69,7 @@ record AuxiliaryResources(
         NodeEnvironment.ignored(network).ifPresent(results::add);
         PlaceholderAddress.warning(network.getSpec()).ifPresent(results::add);
         Optional<RevisionContent> stable =
-                Optional.ofNullable(stored.stable())
-                        .map(StableRevision::revision)
-                        .flatMap(revisions::find);
+                Optional.ofNullable(stored.stable()).map(StableRevision::revision).flatMap(revisions::find);
         report(backups().reconcile(stable)).ifPresent(results::add);
         new ManagedConsole(network, cluster, applier, operator.ownImage())
                 .reconcile(members.masternodes())
@@ -98,13 +96,11 @@ record AuxiliaryResources(
     }
 
     private Optional<ConditionResult> unboundClaims() {
-        return UnboundClaims.condition(
-                cluster.all(PersistentVolumeClaim.class), operator.clock().instant());
+        return UnboundClaims.condition(cluster.all(PersistentVolumeClaim.class), operator.clock().instant());
     }
 
     private ScheduledBackups backups() {
-        return new ScheduledBackups(
-                network, applier, stored, operator.ownImage(), operator.clock().instant());
+        return new ScheduledBackups(network, applier, stored, operator.ownImage(), operator.clock().instant());
     }
 
     private Optional<ConditionResult> report(Optional<BackupHealth> backups) {

@@ -25,9 +25,7 @@ record DeletionChecks(TimeNetwork network, ClusterView cluster, Applier applier)
      */
     private void handleNamespaceDeletion() throws IncidentException {
         List<Pod> pods = cluster.all(Pod.class);
-        if (!pods.isEmpty()
-                && pods.stream().allMatch(Pod::isMarkedForDeletion)
-                && applier.isNamespaceTerminating()) {
+        if (!pods.isEmpty() && pods.stream().allMatch(Pod::isMarkedForDeletion) && applier.isNamespaceTerminating()) {
             deletePeerService();
             throw new IncidentException(
                     ConditionReason.NAMESPACE_GOING,
@@ -42,8 +40,7 @@ record DeletionChecks(TimeNetwork network, ClusterView cluster, Applier applier)
      */
     private void awaitPredecessor() throws IncidentException {
         Optional<HasMetadata> left =
-                new Predecessor(network, cluster.all(StatefulSet.class), cluster.all(Pod.class))
-                        .remainder();
+                new Predecessor(network, cluster.all(StatefulSet.class), cluster.all(Pod.class)).remainder();
         if (left.isPresent()) {
             deletePeerService();
             throw new IncidentException(

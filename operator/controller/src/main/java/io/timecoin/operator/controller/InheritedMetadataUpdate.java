@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Brings {@code spec.inheritedMetadata} to the live objects that are never applied again: Pods, claims, keys, the genesis,
- * settings, revisions and the funding Lease. A refusal is reported as an event and retried, and blocks nothing.
+ * Brings {@code spec.inheritedMetadata} to the live objects that are never applied again: Pods, claims, keys, the
+ * genesis, settings, revisions and the funding Lease. A refusal is reported as an event and retried, and blocks
+ * nothing.
  */
 record InheritedMetadataUpdate(TimeNetwork network, Applier applier, EventRecorder events) {
     /** Pause before a refused patch is sent again. Each refusal is an event, and a network has hundreds of objects. */
@@ -83,8 +84,7 @@ record InheritedMetadataUpdate(TimeNetwork network, Applier applier, EventRecord
             if (Applier.isRejection(e)) {
                 String message =
                         "%s %s did not get spec.inheritedMetadata: %s"
-                                .formatted(
-                                        live.getKind(), metadata.getName(), Applier.messageOf(e));
+                                .formatted(live.getKind(), metadata.getName(), Applier.messageOf(e));
                 events.emit(ConditionReason.OBJECT_REFUSED.text(), message, true, now);
                 retryAt = now.plus(RETRY_AFTER);
             } else if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
@@ -109,8 +109,7 @@ record InheritedMetadataUpdate(TimeNetwork network, Applier applier, EventRecord
     }
 
     private Optional<ObjectNode> patchFor(HasMetadata live) {
-        Optional<String> poolOfPod =
-                Labels.find(live, Labels.POOL).filter(_ -> live instanceof Pod);
+        Optional<String> poolOfPod = Labels.find(live, Labels.POOL).filter(_ -> live instanceof Pod);
         Optional<MasternodePool> pool =
                 network.getSpec().masternodes().stream()
                         .filter(known -> poolOfPod.equals(Optional.of(known.name())))

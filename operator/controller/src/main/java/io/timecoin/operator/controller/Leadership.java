@@ -55,7 +55,9 @@ final class Leadership {
     private final Consumer<String> exit;
     private volatile boolean isShuttingDown;
 
-    /** @param exit ends the process for the given reason */
+    /**
+     * @param exit ends the process for the given reason
+     */
     Leadership(Clock clock, Timer timer, Consumer<String> exit) {
         this.clock = clock;
         this.timer = timer;
@@ -75,7 +77,9 @@ final class Leadership {
                 Leadership::halt);
     }
 
-    /** An orderly exit would deadlock: it stops the elector, whose lock is held by this thread or by a stuck request. */
+    /**
+     * An orderly exit would deadlock: it stops the elector, whose lock is held by this thread or by a stuck request.
+     */
     private static void halt(String reason) {
         LOG.error("{}, so the operator exits", reason);
         Runtime.getRuntime().halt(1);

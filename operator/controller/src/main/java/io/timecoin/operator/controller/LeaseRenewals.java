@@ -23,10 +23,7 @@ record LeaseRenewals(String holder, Consumer<Instant> confirmed) implements Inte
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
     @Override
-    public void after(
-            HttpRequest request,
-            HttpResponse<?> response,
-            AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+    public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         if (response.isSuccessful() && request.uri().getPath().contains("/coordination.k8s.io/")) {
             Optional.ofNullable(request.bodyString())
                     .filter(body -> body.contains(holder))

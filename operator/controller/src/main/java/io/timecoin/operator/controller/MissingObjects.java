@@ -42,18 +42,14 @@ record MissingObjects(ClusterView cluster, Applier applier, Revisions revisions)
     private static Optional<String> target(TimeNetworkStatus stored, RolloutStatus rollout) {
         return switch (RolloutPhase.of(rollout)) {
             case RolloutPhase.Wave _, RolloutPhase.Hold _ -> Optional.of(rollout.revision());
-            case RolloutPhase.RollingBack _ ->
-                    Optional.ofNullable(stored.stable()).map(StableRevision::revision);
-            case RolloutPhase.BeforeWaves _, RolloutPhase.FinalGate _, RolloutPhase.Ended _ ->
-                    Optional.empty();
+            case RolloutPhase.RollingBack _ -> Optional.ofNullable(stored.stable()).map(StableRevision::revision);
+            case RolloutPhase.BeforeWaves _, RolloutPhase.FinalGate _, RolloutPhase.Ended _ -> Optional.empty();
         };
     }
 
     /** The informers have only the operator's own objects. */
     private boolean exists(PodReference needed) {
         return cluster.find(needed.kind(), needed.name()).filter(needed::isSatisfiedBy).isPresent()
-                || applier.read(needed.kind(), needed.name())
-                        .filter(needed::isSatisfiedBy)
-                        .isPresent();
+                || applier.read(needed.kind(), needed.name()).filter(needed::isSatisfiedBy).isPresent();
     }
 }

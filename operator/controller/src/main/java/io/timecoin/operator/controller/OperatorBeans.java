@@ -35,8 +35,7 @@ import org.eclipse.microprofile.health.Readiness;
 @Dependent
 final class OperatorBeans {
     /** The setting by which the chart and {@code manifests/operator-one-namespace} limit the operator to namespaces. */
-    private static final String NAMESPACES =
-            "quarkus.operator-sdk.controllers.timenetwork.namespaces";
+    private static final String NAMESPACES = "quarkus.operator-sdk.controllers.timenetwork.namespaces";
 
     @Produces
     @Singleton
@@ -45,8 +44,8 @@ final class OperatorBeans {
     }
 
     /**
-     * Replaces the extension's client, in order to count API requests and see renewals of the Lease. TLS uses a native provider, because each watch
-     * has a connection and the JDK's cryptography is slow until it is JIT-compiled.
+     * Replaces the extension's client, in order to count API requests and see renewals of the Lease. TLS uses a native
+     * provider, because each watch has a connection and the JDK's cryptography is slow until it is JIT-compiled.
      */
     @Produces
     @Singleton
@@ -56,8 +55,7 @@ final class OperatorBeans {
                 .withKubernetesSerialization(TolerantJson.serialization())
                 .withConfig(config)
                 .withHttpClientBuilderConsumer(http ->
-                        http.addOrReplaceInterceptor(
-                                        ApiRequestMetrics.REQUESTS, new ApiRequestMetrics(registry))
+                        http.addOrReplaceInterceptor(ApiRequestMetrics.REQUESTS, new ApiRequestMetrics(registry))
                                 .addOrReplaceInterceptor("lease", leadership.interceptor()))
                 .build();
     }
@@ -118,11 +116,9 @@ final class OperatorBeans {
                         settings.withKubernetesClient(client)
                                 .withCloseClientOnStop(false)
                                 .withMetrics(new ReconcileMetrics(registry, context.metrics()))
-                                .withLeaderElectionConfiguration(
-                                        leadership.election(client.getNamespace())));
+                                .withLeaderElectionConfiguration(leadership.election(client.getNamespace())));
         operator.register(
-                new TimeNetworkReconciler(context),
-                controller -> controller.settingNamespaces(namespaces.watched()));
+                new TimeNetworkReconciler(context), controller -> controller.settingNamespaces(namespaces.watched()));
         return operator;
     }
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the workloads of a deleted network of the same name. After {@code kubectl replace --force}, the operator may see the
- * new network at any stage of the old one's garbage collection.
+ * Finds the workloads of a deleted network of the same name. After {@code kubectl replace --force}, the operator may
+ * see the new network at any stage of the old one's garbage collection.
  *
  * @param sets the StatefulSets with the network's name as their label
  * @param pods the Pods with that label
@@ -26,8 +26,7 @@ record Predecessor(TimeNetwork network, List<StatefulSet> sets, List<Pod> pods) 
         if (!sets.stream().allMatch(this::isOfEarlierNetwork)) {
             return Optional.empty();
         }
-        return Stream.<HasMetadata>concat(pods.stream().filter(this::isGoing), sets.stream())
-                .findFirst();
+        return Stream.<HasMetadata>concat(pods.stream().filter(this::isGoing), sets.stream()).findFirst();
     }
 
     private boolean isOfEarlierNetwork(StatefulSet set) {

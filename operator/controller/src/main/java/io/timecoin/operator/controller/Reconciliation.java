@@ -143,16 +143,14 @@ final class Reconciliation {
         Instant now = operator.clock().instant();
         Decision decided = Rollout.decide(resolved(members), observed, status.stored(), now);
         TimeNetworkStatus maintained = maintain(decided.status(), members);
-        Decision decision =
-                decided.withStatus(publisher.withConditions(maintained, auxiliary, now));
+        Decision decision = decided.withStatus(publisher.withConditions(maintained, auxiliary, now));
         hasObserved = true;
         if (!store(decision, auxiliary)) {
             return RequeueDelays.IMMEDIATE;
         }
         act(decision, members);
         return publisher.clearIncident(decision.status())
-                ? RequeueDelays.after(
-                        decision, resolved(members).getSpec().chain().blockInterval().duration())
+                ? RequeueDelays.after(decision, resolved(members).getSpec().chain().blockInterval().duration())
                 : RequeueDelays.IMMEDIATE;
     }
 
@@ -183,9 +181,10 @@ final class Reconciliation {
                 .processPending(requests, operator.clock().instant());
     }
 
-    /** Creates or verifies what masternodes need to start: keys, genesis, supporting objects and the desired revision. */
-    private NetworkMembers prepareMasternodes(Optional<BackupRestore> restore)
-            throws IncidentException {
+    /**
+     * Creates or verifies what masternodes need to start: keys, genesis, supporting objects and the desired revision.
+     */
+    private NetworkMembers prepareMasternodes(Optional<BackupRestore> restore) throws IncidentException {
         if (restore.isPresent()) {
             restore.get().requireGenesis();
         }
@@ -197,17 +196,14 @@ final class Reconciliation {
     }
 
     /** Advances the restore and publishes its progress. Returns whether the masternodes must still wait for it. */
-    private boolean advanceRestore(BackupRestore restore, NetworkMembers members)
-            throws IncidentException {
+    private boolean advanceRestore(BackupRestore restore, NetworkMembers members) throws IncidentException {
         // The backup may not fit, and a larger storage.size is then the way out.
         ConditionResult volumes =
-                new VolumeExpansion(network, cluster, applier, classes)
-                        .expand(List.of(), operator.clock().instant());
+                new VolumeExpansion(network, cluster, applier, classes).expand(List.of(), operator.clock().instant());
         String note = volumes.status() == ConditionStatus.TRUE ? "" : "; " + volumes.message();
         Optional<String> progress;
         try {
-            progress =
-                    restore.reconcile(statefulSets(members).planned(), operator.ownImage().get());
+            progress = restore.reconcile(statefulSets(members).planned(), operator.ownImage().get());
         } catch (IncidentException e) {
             throw new IncidentException(e.incident().reason(), e.incident().message() + note);
         }
@@ -215,11 +211,12 @@ final class Reconciliation {
         return progress.isPresent();
     }
 
-    /** Reconciles the backups, the console and the monitor, and fetches a joined chain's genesis. Returns their conditions. */
-    private List<ConditionResult> prepareOtherObjects(NetworkMembers members)
-            throws IncidentException {
-        List<ConditionResult> conditions =
-                new ArrayList<>(auxiliary().reconcile(members, revisions));
+    /**
+     * Reconciles the backups, the console and the monitor, and fetches a joined chain's genesis. Returns their
+     * conditions.
+     */
+    private List<ConditionResult> prepareOtherObjects(NetworkMembers members) throws IncidentException {
+        List<ConditionResult> conditions = new ArrayList<>(auxiliary().reconcile(members, revisions));
         supporting().applyMonitor(client).ifPresent(conditions::add);
         if (network.getSpec().chain().join() != null && members.genesis().isEmpty()) {
             new JoinedGenesisFetcher(network, applier)
@@ -232,8 +229,7 @@ final class Reconciliation {
         Workloads workloads =
                 new Workloads(
                         Optional.of(RestartRequest.fingerprint(cluster.all(StatefulSet.class))),
-                        new MissingObjects(cluster, applier, revisions)
-                                .ofWave(status.stored(), members.masternodes()),
+                        new MissingObjects(cluster, applier, revisions).ofWave(status.stored(), members.masternodes()),
                         new VolumeLoss(network, cluster, applier).lastCopies());
         return poll(members).withWorkloads(workloads);
     }
@@ -248,11 +244,12 @@ final class Reconciliation {
                         cluster);
     }
 
-    /** Returns the decided status with the repair Job and the collateral. The Job waits until that status shows its masternode as hibernated. */
-    private TimeNetworkStatus maintain(TimeNetworkStatus decided, NetworkMembers members)
-            throws IncidentException {
-        Optional<RepairStatus> repair =
-                new Repair(network, cluster, applier).reconcile(status.stored(), decided);
+    /**
+     * Returns the decided status with the repair Job and the collateral. The Job waits until that status shows its
+     * masternode as hibernated.
+     */
+    private TimeNetworkStatus maintain(TimeNetworkStatus decided, NetworkMembers members) throws IncidentException {
+        Optional<RepairStatus> repair = new Repair(network, cluster, applier).reconcile(status.stored(), decided);
         return registrations(members)
                 .collateral(() -> operator.observer().firstReady(network, cluster))
                 .addTo(decided.toBuilder().repair(repair.orElse(null)).build(), status.stored());
@@ -262,8 +259,7 @@ final class Reconciliation {
      * Stores the status of the decision. Returns false if the TimeNetwork has changed meanwhile; the actions must then
      * not be performed.
      */
-    private boolean store(Decision decision, List<ConditionResult> auxiliary)
-            throws IncidentException {
+    private boolean store(Decision decision, List<ConditionResult> auxiliary) throws IncidentException {
         TimeNetworkStatus previous = status.stored();
         if (!publisher.store(decision, auxiliary)) {
             return false;
@@ -281,13 +277,7 @@ final class Reconciliation {
         StatefulSetManager sets = statefulSets(members);
         ActionExecutor executor =
                 new ActionExecutor(
-                        network,
-                        cluster,
-                        applier,
-                        sets,
-                        registrations(members),
-                        publisher.events(),
-                        operator);
+                        network, cluster, applier, sets, registrations(members), publisher.events(), operator);
         for (Action action : decision.actions()) {
             executor.act(action, decision.status());
         }
@@ -303,12 +293,7 @@ final class Reconciliation {
 
     private StatefulSetManager statefulSets(NetworkMembers members) {
         return new StatefulSetManager(
-                network,
-                members,
-                cluster,
-                applier,
-                revisions,
-                new VolumeClaims(network, cluster, classes));
+                network, members, cluster, applier, revisions, new VolumeClaims(network, cluster, classes));
     }
 
     private SupportingObjects supporting() {
@@ -316,19 +301,12 @@ final class Reconciliation {
     }
 
     private AuxiliaryResources auxiliary() {
-        return new AuxiliaryResources(
-                network, cluster, applier, operator, status.stored(), retention.refusal());
+        return new AuxiliaryResources(network, cluster, applier, operator, status.stored(), retention.refusal());
     }
 
     private Registrations registrations(NetworkMembers members) {
         return new Registrations(
-                network,
-                members,
-                cluster,
-                client,
-                applier,
-                operator.caches().attempts(),
-                operator.caches().leases());
+                network, members, cluster, client, applier, operator.caches().attempts(), operator.caches().leases());
     }
 
     /** Publishes fresh observations after a retryable error. */
@@ -352,7 +330,6 @@ final class Reconciliation {
         Observation observed = poll(members).withPreflight(Map.of());
         Instant now = operator.clock().instant();
         TimeNetworkStatus fresh = Rollout.decide(resolved(members), observed, stored, now).status();
-        return ObservedStatus.of(
-                stored, publisher.withConditions(fresh, auxiliary().observe(members), now));
+        return ObservedStatus.of(stored, publisher.withConditions(fresh, auxiliary().observe(members), now));
     }
 }

@@ -34,9 +34,7 @@ final class RequeueDelays {
         boolean isIdle = decision.isQuiet() && StatusWriter.isSteady(decision.status());
         Duration least = isIdle ? idle(blockInterval) : IMMEDIATE;
         Duration delay = Collections.max(List.of(least, decision.recheckAfter()));
-        return Preflight.running(decision.status()).isPresent()
-                ? Collections.min(List.of(delay, PREFLIGHT))
-                : delay;
+        return Preflight.running(decision.status()).isPresent() ? Collections.min(List.of(delay, PREFLIGHT)) : delay;
     }
 
     /** Returns the delay of an idle, healthy network. */

@@ -65,18 +65,14 @@ final class Revisions {
         if (cluster.find(ControllerRevision.class, names.revision(desired)).isPresent()) {
             return find(desired)
                     .flatMap(stored ->
-                            Optional.of(withDroppedPools(stored, masternodes))
-                                    .filter(whole -> !whole.equals(stored)));
+                            Optional.of(withDroppedPools(stored, masternodes)).filter(whole -> !whole.equals(stored)));
         }
         RevisionContent content = RevisionContent.of(network);
         return Optional.of(
-                withDroppedPools(
-                        applier.isOpenShift() ? content.withPlatformAssignedUsers() : content,
-                        masternodes));
+                withDroppedPools(applier.isOpenShift() ? content.withPlatformAssignedUsers() : content, masternodes));
     }
 
-    private RevisionContent withDroppedPools(
-            RevisionContent revision, List<MasternodeIdentity> masternodes) {
+    private RevisionContent withDroppedPools(RevisionContent revision, List<MasternodeIdentity> masternodes) {
         RevisionContent content = revision;
         for (MasternodeIdentity masternode : masternodes) {
             if (!content.hasPool(masternode.pool())) {
@@ -89,11 +85,13 @@ final class Revisions {
         return content;
     }
 
-    /** Stores a revision and the settings ConfigMaps that its Pods mount. One that gains a pool is replaced, since it is immutable. */
+    /**
+     * Stores a revision and the settings ConfigMaps that its Pods mount. One that gains a pool is replaced, since it is
+     * immutable.
+     */
     void store(RevisionContent revision) throws IncidentException {
         settings.ensure(revision.configMaps());
-        cluster.find(ControllerRevision.class, names.revision(revision.id()))
-                .ifPresent(applier::delete);
+        cluster.find(ControllerRevision.class, names.revision(revision.id())).ifPresent(applier::delete);
         found.put(revision.id(), content(applier.createOnce(revision.resource(network))));
     }
 
@@ -110,8 +108,7 @@ final class Revisions {
                 ObjectMeta wanted = RevisionContent.metadata(network, id);
                 applier.adopt(stored.get(), wanted.getLabels(), wanted.getOwnerReferences());
             }
-            Optional<RevisionContent> content =
-                    stored.flatMap(this::content).or(() -> lastSeen.find(key, id));
+            Optional<RevisionContent> content = stored.flatMap(this::content).or(() -> lastSeen.find(key, id));
             if (content.isPresent()) {
                 lastSeen.put(key, id, content.get());
                 mounted.addAll(content.get().configMaps());
@@ -138,8 +135,7 @@ final class Revisions {
         if (content.isEmpty()) {
             return Set.of();
         }
-        Predicate<RevisionContent> isEquivalent =
-                other -> content.get().isEquivalent(other, pool, network);
+        Predicate<RevisionContent> isEquivalent = other -> content.get().isEquivalent(other, pool, network);
         return storedIds()
                 .filter(other -> find(other).filter(isEquivalent).isPresent())
                 .collect(Collectors.toUnmodifiableSet());
@@ -161,8 +157,7 @@ final class Revisions {
 
     private Optional<ControllerRevision> stored(String id) {
         String name = names.revision(id);
-        return cluster.find(ControllerRevision.class, name)
-                .or(() -> applier.read(ControllerRevision.class, name));
+        return cluster.find(ControllerRevision.class, name).or(() -> applier.read(ControllerRevision.class, name));
     }
 
     private Optional<RevisionContent> content(ControllerRevision stored) {

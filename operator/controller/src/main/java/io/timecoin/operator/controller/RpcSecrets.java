@@ -26,13 +26,11 @@ record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
     /** Creates the Secret of client tokens if it is missing. Its entries then belong to the user, who rotates them. */
     void ensureClientTokens() throws IncidentException {
         Names names = cluster.names();
-        ObjectMeta metadata =
-                Metadata.owned(network, names.rpcClientSecret(), Labels.ofNetwork(names.network()));
+        ObjectMeta metadata = Metadata.owned(network, names.rpcClientSecret(), Labels.ofNetwork(names.network()));
         // Saved and restored with the keys, so it must outlive the network whenever they do.
         metadata.setOwnerReferences(Ownership.ofIdentity(network));
         Optional<Secret> known =
-                cluster.find(Secret.class, metadata.getName())
-                        .or(() -> applier.read(Secret.class, metadata.getName()));
+                cluster.find(Secret.class, metadata.getName()).or(() -> applier.read(Secret.class, metadata.getName()));
         Secret live = known.isPresent() ? known.get() : applier.createOnce(withNewToken(metadata));
         applier.adoptReplaced(live, metadata.getLabels(), metadata.getOwnerReferences());
     }
@@ -53,15 +51,11 @@ record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
         }
         Optional<Secret> secret = applier.read(Secret.class, tls.secretName());
         for (String entry : TLS_ENTRIES) {
-            if (secret.flatMap(found -> SecretEntries.find(found, entry))
-                    .filter(text -> !text.isBlank())
-                    .isEmpty()) {
+            if (secret.flatMap(found -> SecretEntries.find(found, entry)).filter(text -> !text.isBlank()).isEmpty()) {
                 throw new IncidentException(
                         ConditionReason.TLS_SECRET_MISSING,
                         "Secret %s %s: create it with kubectl create secret tls, wait for its issuer, or remove spec.rpc.tls"
-                                .formatted(
-                                        tls.secretName(),
-                                        secret.isEmpty() ? "does not exist" : "has no " + entry));
+                                .formatted(tls.secretName(), secret.isEmpty() ? "does not exist" : "has no " + entry));
             }
         }
     }

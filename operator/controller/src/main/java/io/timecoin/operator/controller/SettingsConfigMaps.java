@@ -25,10 +25,7 @@ final class SettingsConfigMaps {
     private final NodeConfigFile current;
 
     SettingsConfigMaps(
-            TimeNetwork network,
-            ClusterView cluster,
-            Applier applier,
-            VersionCache<NodeConfigFile> lastSeen) {
+            TimeNetwork network, ClusterView cluster, Applier applier, VersionCache<NodeConfigFile> lastSeen) {
         this.network = network;
         this.cluster = cluster;
         this.applier = applier;
@@ -47,8 +44,7 @@ final class SettingsConfigMaps {
             Optional<NodeConfigFile> text =
                     Stream.of(
                                     Optional.of(current),
-                                    cluster.find(ConfigMap.class, name)
-                                            .map(SettingsConfigMaps::textOf),
+                                    cluster.find(ConfigMap.class, name).map(SettingsConfigMaps::textOf),
                                     lastSeen.find(key, name))
                             .flatMap(Optional::stream)
                             .filter(candidate -> names.settings(candidate.hash()).equals(name))

@@ -52,14 +52,7 @@ record StatefulSetManager(
             boolean isHibernated,
             Optional<String> volumeMark) {
         Inputs withRetainedClaim() {
-            return new Inputs(
-                    network,
-                    masternode,
-                    revision,
-                    claim.retained(),
-                    genesis,
-                    isHibernated,
-                    volumeMark);
+            return new Inputs(network, masternode, revision, claim.retained(), genesis, isHibernated, volumeMark);
         }
 
         Inputs withVolumeMark(Optional<String> mark) {
@@ -118,18 +111,17 @@ record StatefulSetManager(
     }
 
     /**
-     * Creates a deleted StatefulSet again. One that has only lost its labels, or is not cached yet, is repaired instead.
+     * Creates a deleted StatefulSet again. One that has only lost its labels, or is not cached yet, is repaired
+     * instead.
      *
      * @param decided the status that says which masternodes are hibernated
      * @return whether it was missing
      */
-    boolean recreate(String name, String revision, TimeNetworkStatus decided)
-            throws IncidentException {
+    boolean recreate(String name, String revision, TimeNetworkStatus decided) throws IncidentException {
         MasternodeIdentity masternode = identity(name);
         Optional<StatefulSet> live = read(name);
         RevisionContent content =
-                revisions.require(
-                        live.flatMap(set -> Labels.find(set, Labels.REVISION)).orElse(revision));
+                revisions.require(live.flatMap(set -> Labels.find(set, Labels.REVISION)).orElse(revision));
         requirePool(content, masternode);
         applyToDeleted(masternode, live, content, isScaledDown(decided, name));
         return live.isEmpty();
@@ -137,17 +129,11 @@ record StatefulSetManager(
 
     /** The StatefulSet is created with the mark of its volume, so that no crash can leave it without. */
     private void applyToDeleted(
-            MasternodeIdentity masternode,
-            Optional<StatefulSet> live,
-            RevisionContent revision,
-            boolean isHibernated)
+            MasternodeIdentity masternode, Optional<StatefulSet> live, RevisionContent revision, boolean isHibernated)
             throws IncidentException {
         Inputs kept = inputs(masternode, live, revision, isHibernated);
         VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
-        Inputs inputs =
-                live.isPresent()
-                        ? kept
-                        : kept.withVolumeMark(volumes.markOfRecreated(masternode.name()));
+        Inputs inputs = live.isPresent() ? kept : kept.withVolumeMark(volumes.markOfRecreated(masternode.name()));
         applier.apply(inputs, () -> statefulSet(inputs), live);
     }
 
@@ -155,8 +141,7 @@ record StatefulSetManager(
         return applier.read(StatefulSet.class, cluster.names().statefulSet(masternode));
     }
 
-    private static void requirePool(RevisionContent revision, MasternodeIdentity masternode)
-            throws IncidentException {
+    private static void requirePool(RevisionContent revision, MasternodeIdentity masternode) throws IncidentException {
         if (!revision.hasPool(masternode.pool())) {
             throw new IncidentException(
                     ConditionReason.REVISION_MISSING,
@@ -174,8 +159,8 @@ record StatefulSetManager(
     }
 
     /**
-     * Deletes a masternode's StatefulSet, and its volume unless that is retained. Its key is kept. The claim goes first,
-     * because nothing calls this again once the StatefulSet is gone; it lasts until the Pod has stopped.
+     * Deletes a masternode's StatefulSet, and its volume unless that is retained. Its key is kept. The claim goes
+     * first, because nothing calls this again once the StatefulSet is gone; it lasts until the Pod has stopped.
      */
     void remove(String masternode) throws IncidentException {
         Optional<PersistentVolumeClaim> claim = claims.toDelete(identity(masternode));
@@ -186,10 +171,7 @@ record StatefulSetManager(
     }
 
     private MasternodeIdentity identity(String masternode) {
-        return members.all().stream()
-                .filter(known -> known.name().equals(masternode))
-                .findFirst()
-                .orElseThrow();
+        return members.all().stream().filter(known -> known.name().equals(masternode)).findFirst().orElseThrow();
     }
 
     /**
@@ -242,8 +224,7 @@ record StatefulSetManager(
     }
 
     private boolean needsRestart(MasternodeIdentity masternode, Pod pod, Instant now) {
-        return RestartRequest.isPending(
-                pod, live(masternode), cluster.claim(masternode.name()), now);
+        return RestartRequest.isPending(pod, live(masternode), cluster.claim(masternode.name()), now);
     }
 
     /** Reads from the API server, because the Pod may be newer than the cached StatefulSet. */
@@ -263,8 +244,7 @@ record StatefulSetManager(
 
     private void terminate(Pod pod) {
         if (pod.getMetadata().getDeletionTimestamp() == null) {
-            applier.podDeletion()
-                    .deleteWithShortGrace(pod.getMetadata().getName(), pod.getMetadata().getUid());
+            applier.podDeletion().deleteWithShortGrace(pod.getMetadata().getName(), pod.getMetadata().getUid());
         }
     }
 
@@ -272,12 +252,10 @@ record StatefulSetManager(
         return cluster.statefulSet(masternode.name());
     }
 
-    private void apply(
-            MasternodeIdentity masternode, RevisionContent revision, boolean isHibernated)
+    private void apply(MasternodeIdentity masternode, RevisionContent revision, boolean isHibernated)
             throws IncidentException {
         Inputs planned = inputs(masternode, live(masternode), revision, isHibernated);
-        boolean needsOwnedClaim =
-                live(masternode).isEmpty() && planned.claim().reclaim() == ReclaimPolicy.DELETE;
+        boolean needsOwnedClaim = live(masternode).isEmpty() && planned.claim().reclaim() == ReclaimPolicy.DELETE;
         Inputs inputs =
                 needsOwnedClaim && claims.createOwned(statefulSet(planned), applier)
                         ? planned.withRetainedClaim()
@@ -286,10 +264,7 @@ record StatefulSetManager(
     }
 
     private Inputs inputs(
-            MasternodeIdentity masternode,
-            Optional<StatefulSet> live,
-            RevisionContent revision,
-            boolean isHibernated)
+            MasternodeIdentity masternode, Optional<StatefulSet> live, RevisionContent revision, boolean isHibernated)
             throws IncidentException {
         return new Inputs(
                 network.getMetadata().getUid(),
@@ -311,8 +286,7 @@ record StatefulSetManager(
                         inputs.claim(),
                         inputs.genesis(),
                         inputs.isHibernated());
-        inputs.volumeMark()
-                .ifPresent(mark -> set.getMetadata().getAnnotations().put(Labels.VOLUME, mark));
+        inputs.volumeMark().ifPresent(mark -> set.getMetadata().getAnnotations().put(Labels.VOLUME, mark));
         return set;
     }
 }

@@ -22,22 +22,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Publishes the outcome of a reconcile: the status, and its events and metrics. */
-record StatusPublisher(
-        TimeNetwork network, StatusWriter status, EventRecorder events, OperatorContext operator) {
+record StatusPublisher(TimeNetwork network, StatusWriter status, EventRecorder events, OperatorContext operator) {
     /** An error may quote a whole object, and has to fit into a condition and an event. In characters. */
     private static final int MAX_ERROR = 600;
 
-    static StatusPublisher of(
-            TimeNetwork network, Context<StoredNetwork> context, OperatorContext operator) {
+    static StatusPublisher of(TimeNetwork network, Context<StoredNetwork> context, OperatorContext operator) {
         return new StatusPublisher(
-                network,
-                new StatusWriter(network, context),
-                new EventRecorder(context.getClient(), network),
-                operator);
+                network, new StatusWriter(network, context), new EventRecorder(context.getClient(), network), operator);
     }
 
     /**
-     * Stores a decision, and then emits its events. An earlier incident stays in the status until {@link #clearIncident}.
+     * Stores a decision, and then emits its events. An earlier incident stays in the status until {@link
+     * #clearIncident}.
      *
      * @param auxiliary the controller's own conditions, which the decision's status includes
      * @return false on a conflict, which voids the decision
@@ -90,14 +86,16 @@ record StatusPublisher(
         TimeNetworkStatus previous = status.stored();
         Instant now = operator.clock().instant();
         TimeNetworkStatus next =
-                IncidentStatus.of(
-                        previous, measured, incident, network.getMetadata().getGeneration(), now);
+                IncidentStatus.of(previous, measured, incident, network.getMetadata().getGeneration(), now);
         if (publish(next) && !IncidentStatus.reports(previous, incident)) {
             events.emit(incident.reason().text(), incident.message(), true, now);
         }
     }
 
-    /** Adds an error to the stored status, and emits an event for the first of a series. A conflict only means that a cache was behind. */
+    /**
+     * Adds an error to the stored status, and emits an event for the first of a series. A conflict only means that a
+     * cache was behind.
+     */
     void reportFailure(RuntimeException error) {
         if (error instanceof KubernetesClientException refusal
                 && refusal.getCode() == HttpURLConnection.HTTP_CONFLICT) {
@@ -108,16 +106,12 @@ record StatusPublisher(
                 new Incident(
                         ConditionReason.RECONCILE_FAILED,
                         "the reconcile failed, and is retried: %s; if this lasts, see the operator's log"
-                                .formatted(
-                                        cause.substring(0, Math.min(cause.length(), MAX_ERROR))));
+                                .formatted(cause.substring(0, Math.min(cause.length(), MAX_ERROR))));
         TimeNetworkStatus previous = status.stored();
         Instant now = operator.clock().instant();
         boolean isNew = failure.toCondition(ConditionType.DEGRADED).isNewIn(previous);
         try {
-            isNew &=
-                    publish(
-                            IncidentStatus.ofFailure(
-                                    previous, failure, network.getMetadata().getGeneration(), now));
+            isNew &= publish(IncidentStatus.ofFailure(previous, failure, network.getMetadata().getGeneration(), now));
         } finally {
             // The error may be that the status cannot be written.
             if (isNew) {
@@ -130,17 +124,14 @@ record StatusPublisher(
     boolean publish(TimeNetworkStatus edited) {
         TimeNetworkStatus next = withKstatus(edited);
         operator.metrics().export(network, next);
-        return StatusWriter.needsUpdate(status.stored(), next, operator.clock().instant())
-                && status.store(next);
+        return StatusWriter.needsUpdate(status.stored(), next, operator.clock().instant()) && status.store(next);
     }
 
     /** Adds the controller's own conditions to the status of the rollout core. */
-    TimeNetworkStatus withConditions(
-            TimeNetworkStatus decided, List<ConditionResult> auxiliary, Instant now) {
+    TimeNetworkStatus withConditions(TimeNetworkStatus decided, List<ConditionResult> auxiliary, Instant now) {
         List<Condition> conditions = new ArrayList<>(decided.conditions());
         Long generation = network.getMetadata().getGeneration();
-        auxiliary.forEach(
-                result -> conditions.add(result.condition(status.stored(), generation, now)));
+        auxiliary.forEach(result -> conditions.add(result.condition(status.stored(), generation, now)));
         return withKstatus(decided.toBuilder().conditions(conditions).build());
     }
 

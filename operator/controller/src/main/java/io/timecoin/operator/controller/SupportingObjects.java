@@ -67,14 +67,8 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
         List<Service> external = Services.externalPeers(network, members.masternodes());
         desired.addAll(external);
         boolean mayEvict = new VolumeLoss(network, cluster, applier).lastCopies().isEmpty();
-        Stream.concat(
-                        Stream.of(DisruptionBudget.of(network, minAvailable(members))),
-                        rpcBudget(members).stream())
-                .map(budget ->
-                        mayEvict
-                                ? budget
-                                : DisruptionBudget.allowingNone(
-                                        budget, members.masternodes().size()))
+        Stream.concat(Stream.of(DisruptionBudget.of(network, minAvailable(members))), rpcBudget(members).stream())
+                .map(budget -> mayEvict ? budget : DisruptionBudget.allowingNone(budget, members.masternodes().size()))
                 .forEach(desired::add);
         NetworkPolicies.of(network).ifPresent(desired::add);
         for (HasMetadata object : desired) {
@@ -96,9 +90,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                                 network.getSpec().acceptedRecoveries(),
                                 masternodes,
                                 advertised),
-                        () ->
-                                ConfigMaps.withAdvertised(
-                                        ConfigMaps.peers(network, masternodes), advertised),
+                        () -> ConfigMaps.withAdvertised(ConfigMaps.peers(network, masternodes), advertised),
                         before);
         if (isWritten && before.isPresent()) {
             List<String> consents = ConfigMaps.consents(ConfigMaps.peers(network, masternodes));
@@ -159,11 +151,8 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             return 0;
         }
         int voters =
-                chain == null
-                        ? members.genesis().map(genesis -> genesis.members().size()).orElse(1)
-                        : chain.members();
-        long identities =
-                members.masternodes().stream().filter(one -> one.tier() != Tier.NONE).count();
+                chain == null ? members.genesis().map(genesis -> genesis.members().size()).orElse(1) : chain.members();
+        long identities = members.masternodes().stream().filter(one -> one.tier() != Tier.NONE).count();
         long sets = cluster.all(StatefulSet.class).stream().filter(set -> !isRpcNode(set)).count();
         return new Quorum(voters).minAvailable((int) Math.max(Math.min(voters, identities), sets));
     }
@@ -176,28 +165,23 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                         .filter(one -> one.tier() == Tier.NONE)
                         .filter(one -> !spec.hibernated() && !spec.hibernate().contains(one.name()))
                         .count();
-        return awake > 0
-                        || cluster.find(PodDisruptionBudget.class, cluster.names().rpcOnlyService())
-                                .isPresent()
+        return awake > 0 || cluster.find(PodDisruptionBudget.class, cluster.names().rpcOnlyService()).isPresent()
                 ? Optional.of(DisruptionBudget.ofRpcNodes(network, (int) awake))
                 : Optional.empty();
     }
 
     private static boolean isRpcNode(StatefulSet set) {
-        return Labels.text(Tier.NONE)
-                .equals(set.getSpec().getTemplate().getMetadata().getLabels().get(Labels.TIER));
+        return Labels.text(Tier.NONE).equals(set.getSpec().getTemplate().getMetadata().getLabels().get(Labels.TIER));
     }
 
     private void removeUnwanted(List<Service> external) {
-        List<String> wanted =
-                external.stream().map(service -> service.getMetadata().getName()).toList();
+        List<String> wanted = external.stream().map(service -> service.getMetadata().getName()).toList();
         cluster.all(Service.class).stream()
                 .filter(live -> Services.isForExternalPeers(live, cluster.names()))
                 .filter(live -> !wanted.contains(live.getMetadata().getName()))
                 .forEach(applier::delete);
         if (Services.rpcOnly(network).isEmpty()) {
-            cluster.find(Service.class, cluster.names().rpcOnlyService())
-                    .ifPresent(applier::delete);
+            cluster.find(Service.class, cluster.names().rpcOnlyService()).ifPresent(applier::delete);
         }
         if (NetworkPolicies.of(network).isEmpty()) {
             cluster.find(NetworkPolicy.class, cluster.names().network()).ifPresent(applier::delete);

@@ -40,11 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>No finalizer is needed: owner references delete everything that must go with a network.
  */
 @ControllerConfiguration(name = "timenetwork", fieldManager = Applier.FIELD_MANAGER)
-@GradualRetry(
-        maxAttempts = Integer.MAX_VALUE,
-        initialInterval = 500,
-        intervalMultiplier = 2,
-        maxInterval = 30_000)
+@GradualRetry(maxAttempts = Integer.MAX_VALUE, initialInterval = 500, intervalMultiplier = 2, maxInterval = 30_000)
 public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
     private static final Logger LOG = LoggerFactory.getLogger(TimeNetworkReconciler.class);
 
@@ -55,8 +51,7 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
     }
 
     @Override
-    public UpdateControl<StoredNetwork> reconcile(
-            StoredNetwork stored, Context<StoredNetwork> context) {
+    public UpdateControl<StoredNetwork> reconcile(StoredNetwork stored, Context<StoredNetwork> context) {
         NetworkReading reading = stored.read();
         StatusPublisher publisher = StatusPublisher.of(reading.network(), context, operator);
         try {
@@ -73,8 +68,7 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
                         network.getNamespace(),
                         network.getName(),
                         e.toString());
-                return UpdateControl.<StoredNetwork>noUpdate()
-                        .rescheduleAfter(RequeueDelays.INCIDENT);
+                return UpdateControl.<StoredNetwork>noUpdate().rescheduleAfter(RequeueDelays.INCIDENT);
             }
             try {
                 publisher.reportFailure(e);
@@ -88,8 +82,8 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
     }
 
     /**
-     * The SDK reports a deletion without waiting for a running reconcile, which then exports the series again. It updates its
-     * cache first, so either that report or this check comes after the last export.
+     * The SDK reports a deletion without waiting for a running reconcile, which then exports the series again. It
+     * updates its cache first, so either that report or this check comes after the last export.
      */
     private void removeMetricsIfGone(StoredNetwork stored, Context<StoredNetwork> context) {
         ObjectMeta network = stored.getMetadata();
@@ -108,15 +102,13 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
      * measurements.
      */
     private static Duration reportWithoutSpec(NetworkReading reading, StatusPublisher publisher) {
-        Incident incident =
-                new Incident(ConditionReason.SPEC_UNREADABLE, reading.problem().orElseThrow());
+        Incident incident = new Incident(ConditionReason.SPEC_UNREADABLE, reading.problem().orElseThrow());
         publisher.report(incident, publisher.status().stored());
         return RequeueDelays.INCIDENT;
     }
 
     @Override
-    public List<EventSource<?, StoredNetwork>> prepareEventSources(
-            EventSourceContext<StoredNetwork> context) {
+    public List<EventSource<?, StoredNetwork>> prepareEventSources(EventSourceContext<StoredNetwork> context) {
         List<EventSource<?, StoredNetwork>> sources = new ArrayList<>();
         for (Class<? extends HasMetadata> kind : ClusterView.KINDS) {
             sources.add(new InformerEventSource<>(watching(kind), context));
@@ -124,8 +116,7 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
         return sources;
     }
 
-    private static <T extends HasMetadata> InformerEventSourceConfiguration<T> watching(
-            Class<T> kind) {
+    private static <T extends HasMetadata> InformerEventSourceConfiguration<T> watching(Class<T> kind) {
         return InformerEventSourceConfiguration.from(kind, StoredNetwork.class)
                 .withLabelSelector(Labels.MANAGED)
                 .withNamespacesInheritedFromController()

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks which of the configured namespaces the operator may watch. A deleted namespace takes its RoleBinding with it, and one informer that
- * is refused would stop the operator for all the others.
+ * Tracks which of the configured namespaces the operator may watch. A deleted namespace takes its RoleBinding with it,
+ * and one informer that is refused would stop the operator for all the others.
  */
 final class WatchedNamespaces implements AutoCloseable {
     /** Shorter than the readiness probe's patience with an unhealthy informer. */
@@ -36,11 +36,13 @@ final class WatchedNamespaces implements AutoCloseable {
     private final Set<String> configured;
     private final OperatorMetrics metrics;
     private final ScheduledExecutorService checks =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofVirtual().name("namespaces").factory());
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("namespaces").factory());
     private volatile Set<String> watched;
 
-    /** Checks the permissions. If no namespace is accessible, it keeps them all, so that the start fails with the API server's error. */
+    /**
+     * Checks the permissions. If no namespace is accessible, it keeps them all, so that the start fails with the API
+     * server's error.
+     */
     WatchedNamespaces(KubernetesClient client, Set<String> configured, OperatorMetrics metrics) {
         this.client = client;
         this.configured = configured;
@@ -57,10 +59,7 @@ final class WatchedNamespaces implements AutoCloseable {
 
     /** Returns the configured namespaces that are not watched, sorted. */
     List<String> missing() {
-        return configured.stream()
-                .filter(namespace -> !watched.contains(namespace))
-                .sorted()
-                .toList();
+        return configured.stream().filter(namespace -> !watched.contains(namespace)).sorted().toList();
     }
 
     /** From now on, makes a started operator drop the namespaces that go, and watch those that return. */
@@ -79,10 +78,7 @@ final class WatchedNamespaces implements AutoCloseable {
     private void check(Operator operator) {
         Set<String> next = new TreeSet<>();
         try {
-            next.addAll(
-                    operator.getRuntimeInfo().allEventSourcesAreHealthy()
-                            ? watched
-                            : accessible(watched));
+            next.addAll(operator.getRuntimeInfo().allEventSourcesAreHealthy() ? watched : accessible(watched));
             next.addAll(accessible(missing()));
         } catch (KubernetesClientException e) {
             LOG.warn("the watched namespaces cannot be checked: {}", e.getMessage());
@@ -90,8 +86,7 @@ final class WatchedNamespaces implements AutoCloseable {
         }
         if (update(next)) {
             try {
-                operator.getRegisteredControllers()
-                        .forEach(controller -> controller.changeNamespaces(watched));
+                operator.getRegisteredControllers().forEach(controller -> controller.changeNamespaces(watched));
                 missing().forEach(metrics::removeNamespace);
             } catch (RuntimeException e) {
                 // The SDK stops reconciling for the change, and does not resume if it fails.
@@ -124,9 +119,7 @@ final class WatchedNamespaces implements AutoCloseable {
                 .filter(namespace ->
                         OptionalReads.unlessForbidden(() ->
                                         Optional.of(
-                                                client.resources(StoredNetwork.class)
-                                                        .inNamespace(namespace)
-                                                        .list(one)))
+                                                client.resources(StoredNetwork.class).inNamespace(namespace).list(one)))
                                 .isPresent())
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -33,14 +33,8 @@ class InheritedMetadataUpdateTest {
         Applier applier = api.applier("inheritedMetadata: {labels: {team: pay}}");
         update =
                 new InheritedMetadataUpdate(
-                        applier.network(),
-                        applier,
-                        new EventRecorder(applier.client(), applier.network()));
-        watched =
-                List.of(
-                        api.add(
-                                Secret.class,
-                                "metadata: {name: key, uid: s, resourceVersion: '1'}"));
+                        applier.network(), applier, new EventRecorder(applier.client(), applier.network()));
+        watched = List.of(api.add(Secret.class, "metadata: {name: key, uid: s, resourceVersion: '1'}"));
         api.add(
                 Lease.class,
                 "metadata: {name: testnet-funding, uid: l, resourceVersion: '1', ownerReferences: [{uid: 1f1e2d3c}]}");
@@ -79,8 +73,7 @@ class InheritedMetadataUpdateTest {
     @ValueSource(strings = {"PATCH secrets", "PATCH leases"})
     void aPatchThatFailedIsRetriedByTheNextReconcile(String patch) {
         api.refuse(patch + ".*", 503);
-        assertThatThrownBy(() -> update.run(watched, NOW))
-                .isInstanceOf(KubernetesClientException.class);
+        assertThatThrownBy(() -> update.run(watched, NOW)).isInstanceOf(KubernetesClientException.class);
 
         api.refuseNothing();
         update.run(watched, NOW);

@@ -32,15 +32,11 @@ class InstallTest {
                                         rule("timenetworks/status", "patch"),
                                         rule("timenetworks/finalizers", "update"),
                                         rule("statefulsets", "get list watch create patch delete"),
-                                        rule(
-                                                "controllerrevisions",
-                                                "get list watch create patch delete"),
+                                        rule("controllerrevisions", "get list watch create patch delete"),
                                         rule("services", "get list watch create patch delete"),
                                         rule("configmaps", "get list watch create patch delete"),
                                         rule("secrets", "get list watch create patch"),
-                                        rule(
-                                                "persistentvolumeclaims",
-                                                "get list watch create patch delete"),
+                                        rule("persistentvolumeclaims", "get list watch create patch delete"),
                                         rule("pods", "get list watch patch delete"),
                                         rule("jobs", "get create delete"),
                                         rule("cronjobs", "get create patch delete"),
@@ -51,9 +47,7 @@ class InstallTest {
                                         rule("leases", "get create patch"),
                                         rule("events", "list create"),
                                         rule("poddisruptionbudgets", "get list watch create patch"),
-                                        rule(
-                                                "networkpolicies",
-                                                "get list watch create patch delete"),
+                                        rule("networkpolicies", "get list watch create patch delete"),
                                         rule("servicemonitors", "get create patch delete"))));
     }
 
@@ -70,12 +64,7 @@ class InstallTest {
 
     @Test
     void ownNamespaceRoleGrantsTheLeaseAndReadingItsPod() throws IOException {
-        Role role =
-                documents()
-                        .filter(Role.class::isInstance)
-                        .map(Role.class::cast)
-                        .findFirst()
-                        .orElseThrow();
+        Role role = documents().filter(Role.class::isInstance).map(Role.class::cast).findFirst().orElseThrow();
 
         assertThat(verbs(role.getRules()))
                 .containsExactly(rule("leases", "get create update patch"), rule("pods", "get"));
@@ -85,18 +74,14 @@ class InstallTest {
     void aggregatedRolesGiveNamespaceUsersAccessToNetworks() throws IOException {
         assertThat(clusterRole("timenetworks-view"))
                 .satisfies(role -> {
-                    assertThat(verbs(role.getRules()))
-                            .containsExactly(rule("timenetworks", "get list watch"));
+                    assertThat(verbs(role.getRules())).containsExactly(rule("timenetworks", "get list watch"));
                     assertThat(role.getMetadata().getLabels())
                             .containsOnlyKeys("rbac.authorization.k8s.io/aggregate-to-view");
                 });
         assertThat(clusterRole("timenetworks-edit"))
                 .satisfies(role -> {
                     assertThat(verbs(role.getRules()))
-                            .containsExactly(
-                                    rule(
-                                            "timenetworks",
-                                            "get list watch create update patch delete"));
+                            .containsExactly(rule("timenetworks", "get list watch create update patch delete"));
                     assertThat(role.getMetadata().getLabels())
                             .containsOnlyKeys(
                                     "rbac.authorization.k8s.io/aggregate-to-edit",
@@ -120,14 +105,12 @@ class InstallTest {
     private static SortedMap<String, String> verbs(List<PolicyRule> rules) {
         SortedMap<String, String> verbs = new TreeMap<>();
         for (PolicyRule rule : rules) {
-            rule.getResources()
-                    .forEach(resource -> verbs.put(resource, String.join(" ", rule.getVerbs())));
+            rule.getResources().forEach(resource -> verbs.put(resource, String.join(" ", rule.getVerbs())));
         }
         return verbs;
     }
 
     private static Stream<Object> documents() throws IOException {
-        return Stream.of(Files.readString(RBAC).split("(?m)^---$"))
-                .map(document -> KUBERNETES.unmarshal(document));
+        return Stream.of(Files.readString(RBAC).split("(?m)^---$")).map(document -> KUBERNETES.unmarshal(document));
     }
 }

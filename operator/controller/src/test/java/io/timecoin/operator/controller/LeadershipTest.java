@@ -41,9 +41,7 @@ class LeadershipTest {
     private final List<String> exits = new CopyOnWriteArrayList<>();
     private final Leadership leadership =
             new Leadership(
-                    clock,
-                    (delay, task) -> timers.add(new Scheduled(clock.instant().plus(delay), task)),
-                    exits::add);
+                    clock, (delay, task) -> timers.add(new Scheduled(clock.instant().plus(delay), task)), exits::add);
     private final LeaderElectionConfiguration election = leadership.election("team");
     private final HttpServer server;
     private final KubernetesClient client;
@@ -138,8 +136,7 @@ class LeadershipTest {
         Lease funding = parse(stored);
         funding.getMetadata().setName("testnet-funding");
         funding.getSpec().setHolderIdentity("another");
-        CompletableFuture<Lease> created =
-                CompletableFuture.supplyAsync(client.resource(funding)::create);
+        CompletableFuture<Lease> created = CompletableFuture.supplyAsync(client.resource(funding)::create);
         acceptWrite();
         created.join();
 

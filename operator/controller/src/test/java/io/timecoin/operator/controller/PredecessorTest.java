@@ -59,9 +59,7 @@ class PredecessorTest {
     }
 
     private static StatefulSet setOf(String network) {
-        return new StatefulSetBuilder()
-                .withMetadata(ownedBy("TimeNetwork", network).build())
-                .build();
+        return new StatefulSetBuilder().withMetadata(ownedBy("TimeNetwork", network).build()).build();
     }
 
     private static Pod pod(String created) {
@@ -75,10 +73,6 @@ class PredecessorTest {
     }
 
     private static ObjectMetaBuilder ownedBy(String kind, String uid) {
-        return new ObjectMetaBuilder()
-                .addNewOwnerReference()
-                .withKind(kind)
-                .withUid(uid)
-                .endOwnerReference();
+        return new ObjectMetaBuilder().addNewOwnerReference().withKind(kind).withUid(uid).endOwnerReference();
     }
 }

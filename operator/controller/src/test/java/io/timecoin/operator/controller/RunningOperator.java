@@ -33,13 +33,7 @@ public final class RunningOperator implements AutoCloseable {
             Optional<LeaderElectionConfiguration> election) {
         Clock clock = Clock.systemUTC();
         nodes = new NodeClient(clock);
-        observer =
-                new Observer(
-                        nodes,
-                        addresses,
-                        new Hosts(client, clock),
-                        new PodCreationFailures(client),
-                        clock);
+        observer = new Observer(nodes, addresses, new Hosts(client, clock), new PodCreationFailures(client), clock);
         OperatorMetrics metrics = new OperatorMetrics(registry);
         operator =
                 new Operator(settings -> {
@@ -69,15 +63,12 @@ public final class RunningOperator implements AutoCloseable {
 
     /** The number of reconciles that have ended. */
     public static long reconciles(MeterRegistry registry) {
-        return registry.find(ReconcileMetrics.TIMER).timers().stream()
-                .mapToLong(Timer::count)
-                .sum();
+        return registry.find(ReconcileMetrics.TIMER).timers().stream().mapToLong(Timer::count).sum();
     }
 
     /** Does what a stop does first, and leaves the reconciles running. */
     public void stopInformers() {
-        ClusterView.KINDS.forEach(
-                kind -> controller().getEventSourceManager().getEventSourceFor(kind).stop());
+        ClusterView.KINDS.forEach(kind -> controller().getEventSourceManager().getEventSourceFor(kind).stop());
     }
 
     /** Watches this namespace instead. */

@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Stands in for the API server where a test needs refusals. It serves the objects that it was given, and records writes as
- * "METHOD plural/name body". Only a server-side apply changes an object, and lists ignore selectors.
+ * Stands in for the API server where a test needs refusals. It serves the objects that it was given, and records writes
+ * as "METHOD plural/name body". Only a server-side apply changes an object, and lists ignore selectors.
  */
 public final class StubApi implements AutoCloseable {
     /** The explanation of every refusal. */
@@ -75,9 +75,7 @@ public final class StubApi implements AutoCloseable {
     /** Serves an object that is given in YAML, and returns it. */
     public <T extends HasMetadata> T add(Class<T> kind, String yaml) {
         T object = KUBERNETES.unmarshal(yaml, kind);
-        objects.put(
-                object.getPlural() + "/" + object.getMetadata().getName(),
-                KUBERNETES.asJson(object));
+        objects.put(object.getPlural() + "/" + object.getMetadata().getName(), KUBERNETES.asJson(object));
         return object;
     }
 
@@ -104,8 +102,7 @@ public final class StubApi implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             String method = exchange.getRequestMethod();
-            String key =
-                    exchange.getRequestURI().getPath().replaceFirst(".*/namespaces/chain/", "");
+            String key = exchange.getRequestURI().getPath().replaceFirst(".*/namespaces/chain/", "");
             if (method.equals("GET")) {
                 read(exchange, key);
                 return;
@@ -144,16 +141,7 @@ public final class StubApi implements AutoCloseable {
         answer(
                 exchange,
                 code,
-                KUBERNETES.asJson(
-                        Map.of(
-                                "apiVersion",
-                                "v1",
-                                "kind",
-                                "Status",
-                                "code",
-                                code,
-                                "message",
-                                message)));
+                KUBERNETES.asJson(Map.of("apiVersion", "v1", "kind", "Status", "code", code, "message", message)));
     }
 
     private static void answer(HttpExchange exchange, int code, String json) throws IOException {

@@ -32,9 +32,7 @@ record Collateral(Member member, Coin coin, Address payer) {
     }
 
     private static Address payer(Transaction transaction, NetworkType network) {
-        return Address.of(
-                SpendProof.parse(transaction.inputs().getFirst().scriptSig()).orElseThrow().key(),
-                network);
+        return Address.of(SpendProof.parse(transaction.inputs().getFirst().scriptSig()).orElseThrow().key(), network);
     }
 
     /** Whether a collateral address owns it instead of the funding key. */

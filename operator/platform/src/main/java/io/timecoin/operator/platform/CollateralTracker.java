@@ -46,9 +46,7 @@ public final class CollateralTracker {
      * @param sent supplies {@link RegistrationStore#all}
      */
     public CollateralTracker(
-            TimeNetworkSpec spec,
-            Supplier<Map<String, Transaction>> sent,
-            Supplier<Optional<NodeAccess>> syncedNode) {
+            TimeNetworkSpec spec, Supplier<Map<String, Transaction>> sent, Supplier<Optional<NodeAccess>> syncedNode) {
         this.spec = spec;
         this.network = GenesisFile.networkType(spec.chain().network());
         this.sent = sent;
@@ -60,13 +58,11 @@ public final class CollateralTracker {
         boolean isUsed =
                 decided.scaling() != null
                         || !previous.collateral().isEmpty()
-                        || spec.masternodes().stream()
-                                .anyMatch(pool -> pool.collateralAddress() != null);
+                        || spec.masternodes().stream().anyMatch(pool -> pool.collateralAddress() != null);
         List<CollateralStatus> entries =
                 isUsed && isDue(decided, previous)
                         ? refresh(
-                                Optional.ofNullable(decided.scaling())
-                                        .map(ScalingStatus::masternode),
+                                Optional.ofNullable(decided.scaling()).map(ScalingStatus::masternode),
                                 previous.collateral())
                         : previous.collateral();
         return decided.toBuilder().collateral(entries).build();
@@ -99,10 +95,8 @@ public final class CollateralTracker {
                 .forEach(entry -> byTxid.putIfAbsent(entry.txid(), entry));
         List<CollateralStatus> candidates = List.copyOf(byTxid.values());
         // The next action may replace the registration of the masternode that is being scaled.
-        Predicate<CollateralStatus> isScaled =
-                entry -> scaled.filter(entry.masternode()::equals).isPresent();
-        List<CollateralStatus> unchecked =
-                candidates.stream().filter(isScaled.or(known::contains)).toList();
+        Predicate<CollateralStatus> isScaled = entry -> scaled.filter(entry.masternode()::equals).isPresent();
+        List<CollateralStatus> unchecked = candidates.stream().filter(isScaled.or(known::contains)).toList();
         List<CollateralStatus> entries;
         try {
             entries = check(candidates, stored).orElse(unchecked);
@@ -118,8 +112,8 @@ public final class CollateralTracker {
     }
 
     /** Returns the unspent candidates in their present state; empty if no node is synced. */
-    private Optional<List<CollateralStatus>> check(
-            List<CollateralStatus> candidates, Map<String, Collateral> stored) throws RpcException {
+    private Optional<List<CollateralStatus>> check(List<CollateralStatus> candidates, Map<String, Collateral> stored)
+            throws RpcException {
         Optional<NodeAccess> access = candidates.isEmpty() ? Optional.empty() : syncedNode.get();
         if (access.isEmpty()) {
             return Optional.empty();
@@ -130,14 +124,9 @@ public final class CollateralTracker {
                 if (isUnspent(node, entry)) {
                     boolean isLocked =
                             isLatest(entry, stored)
-                                    && node.find(
-                                                    WalletCalls.masternode(
-                                                            PublicKey.fromHex(entry.publicKey())))
+                                    && node.find(WalletCalls.masternode(PublicKey.fromHex(entry.publicKey())))
                                             .isPresent();
-                    unspent.add(
-                            withState(
-                                    entry,
-                                    isLocked ? CollateralState.LOCKED : CollateralState.RELEASED));
+                    unspent.add(withState(entry, isLocked ? CollateralState.LOCKED : CollateralState.RELEASED));
                 }
             }
             return Optional.of(unspent);
@@ -147,8 +136,7 @@ public final class CollateralTracker {
         }
     }
 
-    private static boolean isUnspent(RpcClient node, CollateralStatus entry)
-            throws RpcException, InterruptedException {
+    private static boolean isUnspent(RpcClient node, CollateralStatus entry) throws RpcException, InterruptedException {
         return node.find(Calls.outputState(Collateral.outpoint(Hash.fromHex(entry.txid()))))
                 .filter(state -> state.finalSpender().isEmpty())
                 .isPresent();
@@ -187,19 +175,11 @@ public final class CollateralTracker {
         return with(
                 entry,
                 entry.state(),
-                "this state may be outdated, and is checked again at the next block: "
-                        + cause.getMessage());
+                "this state may be outdated, and is checked again at the next block: " + cause.getMessage());
     }
 
-    private static CollateralStatus with(
-            CollateralStatus entry, CollateralState state, @Nullable String message) {
+    private static CollateralStatus with(CollateralStatus entry, CollateralState state, @Nullable String message) {
         return new CollateralStatus(
-                entry.masternode(),
-                entry.publicKey(),
-                entry.address(),
-                entry.amount(),
-                entry.txid(),
-                state,
-                message);
+                entry.masternode(), entry.publicKey(), entry.address(), entry.amount(), entry.txid(), state, message);
     }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * The preflight's command, {@code time-node config check}, and the meaning of its outcome.
  *
- * <p>Every release validates all settings first, and then opens the genesis and the key. The check names a missing
- * file for both, so it reads no key, data or other file, and an error about that file proves the settings valid.
+ * <p>Every release validates all settings first, and then opens the genesis and the key. The check names a missing file
+ * for both, so it reads no key, data or other file, and an error about that file proves the settings valid.
  */
 public final class ConfigCheck {
     /** No file can have this path. It shows in the check's log, so it says what its error means. */
@@ -47,8 +47,6 @@ public final class ConfigCheck {
         }
         return new PreflightResult.Skipped(
                 "the image did not check its settings: it ended with exit code %d%s"
-                        .formatted(
-                                exitCode,
-                                NodeError.lastIn(output).map(last -> ": " + last).orElse("")));
+                        .formatted(exitCode, NodeError.lastIn(output).map(last -> ": " + last).orElse("")));
     }
 }

@@ -22,10 +22,10 @@ public final class GenesisFile {
      * Renders the genesis as JSON.
      *
      * @param created the network's creation time; its slots begin at the next full interval
-     * @throws IllegalArgumentException if the spec has an address, amount or interval that the chain rejects, or a {@link PlaceholderAddress}
+     * @throws IllegalArgumentException if the spec has an address, amount or interval that the chain rejects, or a
+     *     {@link PlaceholderAddress}
      */
-    public static String render(
-            TimeNetwork network, List<KeyedMasternode> masternodes, Instant created) {
+    public static String render(TimeNetwork network, List<KeyedMasternode> masternodes, Instant created) {
         return render(network, masternodes, created, List.of());
     }
 
@@ -34,13 +34,11 @@ public final class GenesisFile {
      *
      * @param created the network's creation time; its slots begin at the next full interval
      * @param funding the platform's allocations, in addition to those of the spec
-     * @throws IllegalArgumentException if the spec has an address, amount or interval that the chain rejects, or a {@link PlaceholderAddress}
+     * @throws IllegalArgumentException if the spec has an address, amount or interval that the chain rejects, or a
+     *     {@link PlaceholderAddress}
      */
     public static String render(
-            TimeNetwork network,
-            List<KeyedMasternode> masternodes,
-            Instant created,
-            List<Genesis.Allocation> funding) {
+            TimeNetwork network, List<KeyedMasternode> masternodes, Instant created, List<Genesis.Allocation> funding) {
         PlaceholderAddress.requireAbsent(network.getSpec());
         ChainSpec chain = network.getSpec().chain();
         NetworkType type = networkType(chain.network());
@@ -71,8 +69,7 @@ public final class GenesisFile {
         return chain.allocations().stream()
                 .map(allocation ->
                         new Genesis.Allocation(
-                                allocation.address(),
-                                Amounts.units(new BigDecimal(allocation.amount()))));
+                                allocation.address(), Amounts.units(new BigDecimal(allocation.amount()))));
     }
 
     private static AdmissionRule admission(ChainSpec chain) {

@@ -24,9 +24,7 @@ public record KeyedMasternode(Masternodes.Desired desired, PublicKey key) {
 
     private MasternodeTier tier() {
         return switch (desired.pool().tier()) {
-            case NONE ->
-                    throw new IllegalStateException(
-                            name() + " has tier None, so it cannot be registered");
+            case NONE -> throw new IllegalStateException(name() + " has tier None, so it cannot be registered");
             case FREE -> MasternodeTier.FREE;
             case BRONZE -> MasternodeTier.BRONZE;
             case SILVER -> MasternodeTier.SILVER;

@@ -29,8 +29,7 @@ public record MasternodeKey(String pem, PublicKey publicKey) {
     }
 
     private static MasternodeKey of(Bytes seed) {
-        return new MasternodeKey(
-                PrivateKeyText.format(seed), new Ed25519().signer(seed).publicKey());
+        return new MasternodeKey(PrivateKeyText.format(seed), new Ed25519().signer(seed).publicKey());
     }
 
     /** Returns the secret 32-byte seed of the key pair. */

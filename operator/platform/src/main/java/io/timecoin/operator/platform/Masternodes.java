@@ -23,8 +23,7 @@ public final class Masternodes {
     /** Returns the masternodes in pool order, then by ordinal. */
     public static List<Desired> of(TimeNetworkSpec spec) {
         return spec.masternodes().stream()
-                .flatMap(
-                        pool -> spec.ordinals(pool).mapToObj(ordinal -> new Desired(pool, ordinal)))
+                .flatMap(pool -> spec.ordinals(pool).mapToObj(ordinal -> new Desired(pool, ordinal)))
                 .toList();
     }
 

@@ -31,10 +31,7 @@ public final class NodeClient implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(TIMEOUT)
-                    .build();
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
     private final Clock clock;
 
     public NodeClient(Clock clock) {
@@ -57,16 +54,12 @@ public final class NodeClient implements AutoCloseable {
      * @param timeout a node that shares its cores with many others may need longer than {@link #TIMEOUT}
      */
     public Health healthForGates(URI rpc, String instance, Duration timeout) {
-        return health(
-                request(rpc, "/status").header("Prefer", StatusCodec.PREFER_MINIMAL),
-                instance,
-                timeout);
+        return health(request(rpc, "/status").header("Prefer", StatusCodec.PREFER_MINIMAL), instance, timeout);
     }
 
     private Health health(HttpRequest.Builder request, String instance, Duration timeout) {
         try {
-            return health(
-                    http.send(request.timeout(timeout).build(), BodyHandlers.ofString()), instance);
+            return health(http.send(request.timeout(timeout).build(), BodyHandlers.ofString()), instance);
         } catch (ProtocolException e) {
             return new Health.NotAMasternode("no HTTP: " + e.getMessage());
         } catch (HttpConnectTimeoutException e) {
@@ -120,11 +113,8 @@ public final class NodeClient implements AutoCloseable {
      * @param token the bearer token that the node requires of remote clients; empty on loopback
      */
     public void finalizeUpgrade(URI rpc, Optional<String> token) {
-        HttpRequest.Builder request =
-                request(rpc, "/finalize").POST(HttpRequest.BodyPublishers.noBody());
-        new NodeAccess(rpc, token)
-                .authorization()
-                .ifPresent(value -> request.header("Authorization", value));
+        HttpRequest.Builder request = request(rpc, "/finalize").POST(HttpRequest.BodyPublishers.noBody());
+        new NodeAccess(rpc, token).authorization().ifPresent(value -> request.header("Authorization", value));
         try {
             http.send(request.build(), BodyHandlers.discarding());
         } catch (IOException away) {
@@ -136,8 +126,7 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private static HttpRequest.Builder request(URI rpc, String path) {
-        return HttpRequest.newBuilder(new NodeAccess(rpc, Optional.empty()).resolve(path))
-                .timeout(TIMEOUT);
+        return HttpRequest.newBuilder(new NodeAccess(rpc, Optional.empty()).resolve(path)).timeout(TIMEOUT);
     }
 
     private static String noAnswer(Duration timeout) {

@@ -23,19 +23,16 @@ public record NodeCoins(RpcClient node) {
      *
      * @param minConfirmations 0 includes the outputs of final transactions that are in no block yet
      */
-    public List<Coin> of(Address owner, int minConfirmations)
-            throws RpcException, InterruptedException {
+    public List<Coin> of(Address owner, int minConfirmations) throws RpcException, InterruptedException {
         List<Unspent> all = new ArrayList<>();
         WalletQueries.readPages(
-                Calls.UNSPENT_PAGE,
-                (Optional<Unspent> last) -> page(owner, minConfirmations, last),
-                all::add);
+                Calls.UNSPENT_PAGE, (Optional<Unspent> last) -> page(owner, minConfirmations, last), all::add);
         return spendable(all, Set.of());
     }
 
     /**
-     * Returns spendable coins, largest first, and stops reading once they can pay an amount with its fee. If they cannot, they are
-     * the largest of all.
+     * Returns spendable coins, largest first, and stops reading once they can pay an amount with its fee. If they
+     * cannot, they are the largest of all.
      *
      * @param amount units of 10^-8 TIME
      * @param skip the coins that must not be spent
@@ -61,15 +58,9 @@ public record NodeCoins(RpcClient node) {
                 .toList();
     }
 
-    private List<Unspent> firstPage(Address owner, int confirmations)
-            throws RpcException, InterruptedException {
+    private List<Unspent> firstPage(Address owner, int confirmations) throws RpcException, InterruptedException {
         try {
-            return node.call(
-                    Calls.unspent(
-                            List.of(owner),
-                            confirmations,
-                            Optional.empty(),
-                            LargestCoins.FIRST_PAGE));
+            return node.call(Calls.unspent(List.of(owner), confirmations, Optional.empty(), LargestCoins.FIRST_PAGE));
         } catch (RpcException e) {
             if (e.code() == INVALID_PARAMETER) {
                 // A node of version 1.0 takes no page size.
@@ -82,8 +73,7 @@ public record NodeCoins(RpcClient node) {
     private List<Unspent> page(Address owner, int confirmations, Optional<Unspent> last)
             throws RpcException, InterruptedException {
         try {
-            return node.call(
-                    Calls.unspent(List.of(owner), confirmations, last.map(Unspent::outpoint)));
+            return node.call(Calls.unspent(List.of(owner), confirmations, last.map(Unspent::outpoint)));
         } catch (RpcException e) {
             if (last.isPresent() && e.code() == INVALID_PARAMETER) {
                 // A node of version 1.0 shows one page only.

@@ -38,9 +38,7 @@ public final class NodeError {
     }
 
     private static List<String> lines(String output) {
-        return output.lines()
-                .filter(line -> !line.isBlank() && !CRASH.matcher(line).matches())
-                .toList();
+        return output.lines().filter(line -> !line.isBlank() && !CRASH.matcher(line).matches()).toList();
     }
 
     /** Skips stack trace lines, which are indented. A JSON log that simply stops counts only with its errors. */

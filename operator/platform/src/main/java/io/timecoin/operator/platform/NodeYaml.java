@@ -41,9 +41,7 @@ public final class NodeYaml {
             throw new IllegalArgumentException(" holds no settings; correct or remove it");
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
-                    ", line %d, is not YAML; correct or remove the file"
-                            .formatted(e.getLocation().getLineNr()),
-                    e);
+                    ", line %d, is not YAML; correct or remove the file".formatted(e.getLocation().getLineNr()), e);
         }
     }
 
@@ -54,8 +52,7 @@ public final class NodeYaml {
 
     /** Makes the node fetch the genesis from its peers and verify the trusted block. */
     NodeYaml join(JoinSpec join) {
-        Setting.putJoinInto(
-                settings, join.genesisHash(), join.trusted().height(), join.trusted().hash());
+        Setting.putJoinInto(settings, join.genesisHash(), join.trusted().height(), join.trusted().hash());
         return this;
     }
 

@@ -26,8 +26,7 @@ public final class PlaceholderAddress {
     static void requireAbsent(TimeNetworkSpec spec) {
         List<String> pools = rewardedPools(spec);
         if (!pools.isEmpty()) {
-            throw new IllegalArgumentException(
-                    describe(pools) + ": set it to an address of your own wallet");
+            throw new IllegalArgumentException(describe(pools) + ": set it to an address of your own wallet");
         }
         if (spec.chain().allocations().stream().anyMatch(one -> matches(one.address()))) {
             throw new IllegalArgumentException(

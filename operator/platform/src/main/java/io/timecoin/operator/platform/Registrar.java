@@ -43,15 +43,15 @@ import java.util.stream.Stream;
  * Registers and deregisters masternodes, paying with the network's funding key. The platform repeats each call until
  * the change takes effect on the chain.
  *
- * <p>A double spend may freeze the coin (finality.md). So a transaction is persisted before it is sent and
- * resent if it was lost, and nothing else is signed for its masternode until it is in a block or another transaction
- * has spent its input. For the same reason the caller must keep faucets and load generators off the funding key
- * meanwhile. A node's refusal never ends this, because another node may have accepted the transaction. Only one whose
- * own bytes are invalid under every rule set is ignored: no masternode can have locked its input.
+ * <p>A double spend may freeze the coin (finality.md). So a transaction is persisted before it is sent and resent if it
+ * was lost, and nothing else is signed for its masternode until it is in a block or another transaction has spent its
+ * input. For the same reason the caller must keep faucets and load generators off the funding key meanwhile. A node's
+ * refusal never ends this, because another node may have accepted the transaction. Only one whose own bytes are invalid
+ * under every rule set is ignored: no masternode can have locked its input.
  *
- * <p>A deregistration returns the collateral, by spending the output that locks it. Collateral that a pool's
- * {@code collateralAddress} owns never returns, so it is paid once for each time that the spec adds the masternode.
- * Otherwise whoever can deregister the masternode could drain the funding key.
+ * <p>A deregistration returns the collateral, by spending the output that locks it. Collateral that a pool's {@code
+ * collateralAddress} owns never returns, so it is paid once for each time that the spec adds the masternode. Otherwise
+ * whoever can deregister the masternode could drain the funding key.
  */
 public final class Registrar {
     /** The TimeNetwork annotation that lists the registration transactions whose collateral may be paid again. */
@@ -79,16 +79,9 @@ public final class Registrar {
      *
      * @param node a synced node, preferably the one that faucets and load generators query for coins
      */
-    public Registrar(
-            Genesis genesis,
-            RpcClient node,
-            OwnedKey funding,
-            RegistrationStore sent,
-            InstantSource clock) {
+    public Registrar(Genesis genesis, RpcClient node, OwnedKey funding, RegistrationStore sent, InstantSource clock) {
         this.genesis = genesis;
-        this.rules =
-                new TransactionRules(
-                        genesis.type(), genesis.hash(), genesis.admission(), new Ed25519());
+        this.rules = new TransactionRules(genesis.type(), genesis.hash(), genesis.admission(), new Ed25519());
         this.node = node;
         this.funding = funding;
         this.owner = funding.address(genesis.type());
@@ -156,23 +149,26 @@ public final class Registrar {
         });
     }
 
-    /** Returns what the funding key can spend, in units; empty if the node is too old to tell without listing the coins. */
+    /**
+     * Returns what the funding key can spend, in units; empty if the node is too old to tell without listing the coins.
+     */
     private Optional<Long> balance() throws RpcException, InterruptedException {
         return node.callIfSupported(WalletCalls.summary(List.of(owner)))
                 .map(summary -> summary.addresses().getFirst().spendable().units());
     }
 
-    /** Also names the amount for the rest of the pool, whose masternodes register in order, so that one payment suffices. */
-    private void requireCoins(long spendable, long collateral, Masternodes.Desired masternode)
-            throws RefusedException {
+    /**
+     * Also names the amount for the rest of the pool, whose masternodes register in order, so that one payment
+     * suffices.
+     */
+    private void requireCoins(long spendable, long collateral, Masternodes.Desired masternode) throws RefusedException {
         long each = collateral + Fees.least(collateral) + RESERVE;
         if (spendable < each) {
             int left = masternode.pool().replicas() - masternode.ordinal();
             String together =
                     left < 2
                             ? ""
-                            : ", or %s TIME for all %s that are left"
-                                    .formatted(time(left * each - spendable), left);
+                            : ", or %s TIME for all %s that are left".formatted(time(left * each - spendable), left);
             throw new RefusedException(
                     "coins at %s: send %s TIME there for %s%s. The collateral is %s TIME, and the address has %s TIME"
                             .formatted(
@@ -200,8 +196,7 @@ public final class Registrar {
         String problem;
         if (address.network() != genesis.type()) {
             problem = "it belongs to the " + address.network().wireName();
-        } else if (address.equals(owner)
-                || address.equals(Address.of(key.publicKey(), genesis.type()))) {
+        } else if (address.equals(owner) || address.equals(Address.of(key.publicKey(), genesis.type()))) {
             problem = "this network holds its key";
         } else {
             return Optional.of(address);
@@ -230,8 +225,7 @@ public final class Registrar {
      *
      * @return what blocks the deregistration; empty while it is pending
      */
-    public Optional<RegistrationBlocker> deregister(String masternode, MasternodeKey key)
-            throws InterruptedException {
+    public Optional<RegistrationBlocker> deregister(String masternode, MasternodeKey key) throws InterruptedException {
         return attempt(() -> {
             if (!isPending(masternode, false)) {
                 leave(masternode, key);
@@ -246,22 +240,18 @@ public final class Registrar {
         } catch (RefusedException | WalletException e) {
             return Optional.of(new RegistrationBlocker(true, String.valueOf(e.getMessage())));
         } catch (RpcException e) {
-            return Optional.of(
-                    new RegistrationBlocker(
-                            false, "a node to accept the transaction: " + e.getMessage()));
+            return Optional.of(new RegistrationBlocker(false, "a node to accept the transaction: " + e.getMessage()));
         }
     }
 
     /** Whether the last signed transaction has yet to take effect. Resends it if the node does not know it. */
-    private boolean isPending(String masternode, boolean joins)
-            throws RpcException, InterruptedException {
+    private boolean isPending(String masternode, boolean joins) throws RpcException, InterruptedException {
         Optional<Transaction> last = last(masternode);
         if (last.isEmpty()) {
             return false;
         }
         Optional<Long> confirmations =
-                node.find(Calls.transaction(last.get().txid()))
-                        .map(KnownTransaction::confirmations);
+                node.find(Calls.transaction(last.get().txid())).map(KnownTransaction::confirmations);
         if (confirmations.isPresent()) {
             long blocks = confirmations.get();
             return blocks == 0 || (isJoin(last.get()) == joins && blocks < MAX_PENDING_BLOCKS);
@@ -274,8 +264,7 @@ public final class Registrar {
     }
 
     /** Whether a conflicting spend keeps a transaction from ever confirming. Its inputs must have been in blocks. */
-    private boolean isConflicted(Transaction transaction)
-            throws RpcException, InterruptedException {
+    private boolean isConflicted(Transaction transaction) throws RpcException, InterruptedException {
         for (OutPoint input : transaction.spends()) {
             if (node.find(Calls.outputState(input)).isEmpty()) {
                 return true;
@@ -297,8 +286,7 @@ public final class Registrar {
         return false;
     }
 
-    private void join(
-            KeyedMasternode masternode, MasternodeKey key, Address holder, List<Coin> coins)
+    private void join(KeyedMasternode masternode, MasternodeKey key, Address holder, List<Coin> coins)
             throws RefusedException, RpcException, WalletException, InterruptedException {
         Member member = masternode.member(genesis.type());
         signAndSend(
@@ -342,27 +330,13 @@ public final class Registrar {
         node.call(Calls.send(transaction));
     }
 
-    private Transaction sign(
-            List<Coin> coins,
-            long locked,
-            Address holder,
-            Function<OutPoint, MembershipRecord> record)
+    private Transaction sign(List<Coin> coins, long locked, Address holder, Function<OutPoint, MembershipRecord> record)
             throws WalletException, RpcException, InterruptedException {
         try {
             Registration.Funding paid =
-                    Registration.fund(
-                            coins,
-                            Optional.empty(),
-                            locked,
-                            _ -> holder,
-                            WalletQueries.ruleSet(node));
+                    Registration.fund(coins, Optional.empty(), locked, _ -> holder, WalletQueries.ruleSet(node));
             List<TxOutput> outputs = paid.outputs(List.of(record.apply(paid.firstInput())));
-            return Spending.sign(
-                            genesis.hash(),
-                            paid.coins(),
-                            outputs,
-                            _ -> funding.signer(),
-                            clock.instant())
+            return Spending.sign(genesis.hash(), paid.coins(), outputs, _ -> funding.signer(), clock.instant())
                     .transaction();
         } catch (WalletException e) {
             throw new WalletException(e.reason(), "coins at " + owner + ": " + e.getMessage(), e);
@@ -373,8 +347,7 @@ public final class Registrar {
      * Reads coins until they cover an amount and its fee. Uses only coins in blocks: a restarted node may have lost the
      * outputs of unconfirmed final transactions.
      */
-    private List<Coin> coins(String masternode, long amount)
-            throws RpcException, InterruptedException {
+    private List<Coin> coins(String masternode, long amount) throws RpcException, InterruptedException {
         Set<OutPoint> promised =
                 sent.all().entrySet().stream()
                         .filter(other -> !other.getKey().equals(masternode))
@@ -391,9 +364,7 @@ public final class Registrar {
         if (locked.isEmpty()) {
             return locked;
         }
-        return node.find(Calls.outputState(locked.get().outpoint()))
-                .filter(OutputState::unspent)
-                .flatMap(_ -> locked);
+        return node.find(Calls.outputState(locked.get().outpoint())).filter(OutputState::unspent).flatMap(_ -> locked);
     }
 
     private boolean isJoin(Transaction transaction) {
@@ -416,8 +387,7 @@ public final class Registrar {
     /** Returns the rule that a transaction breaks under every rule set, whatever the state of the chain is. */
     private Optional<Invalid> permanentFault(Transaction transaction) {
         boolean isAlwaysInvalid =
-                Stream.of(RuleSet.values())
-                        .allMatch(set -> rules.under(set).faultOfForm(transaction).isPresent());
+                Stream.of(RuleSet.values()).allMatch(set -> rules.under(set).faultOfForm(transaction).isPresent());
         return isAlwaysInvalid ? rules.faultOfForm(transaction) : Optional.empty();
     }
 }

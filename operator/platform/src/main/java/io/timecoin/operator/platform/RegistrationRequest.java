@@ -19,14 +19,11 @@ public sealed interface RegistrationRequest {
      *
      * @param annotations the network's annotations
      */
-    record Register(Masternodes.Desired desired, Map<String, String> annotations)
-            implements RegistrationRequest {
+    record Register(Masternodes.Desired desired, Map<String, String> annotations) implements RegistrationRequest {
         /** Returns the request for this masternode, if the network's spec has it. */
         public static Optional<Register> of(TimeNetwork network, String masternode) {
-            Map<String, String> annotations =
-                    requireNonNullElse(network.getMetadata().getAnnotations(), Map.of());
-            return Masternodes.find(network.getSpec(), masternode)
-                    .map(desired -> new Register(desired, annotations));
+            Map<String, String> annotations = requireNonNullElse(network.getMetadata().getAnnotations(), Map.of());
+            return Masternodes.find(network.getSpec(), masternode).map(desired -> new Register(desired, annotations));
         }
 
         @Override
@@ -55,8 +52,7 @@ public sealed interface RegistrationRequest {
             InstantSource clock)
             throws InterruptedException {
         try (RpcClient rpc = new RpcClient(node)) {
-            Registrar registrar =
-                    new Registrar(genesis, rpc, OwnedKey.of(funding.seed()), sent, clock);
+            Registrar registrar = new Registrar(genesis, rpc, OwnedKey.of(funding.seed()), sent, clock);
             return switch (this) {
                 case Register(Masternodes.Desired desired, Map<String, String> annotations) ->
                         registrar.register(desired, key, annotations);

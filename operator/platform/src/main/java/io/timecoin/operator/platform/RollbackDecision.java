@@ -12,8 +12,8 @@ import io.timecoin.operator.rollout.reconcile.KnownRules;
 import java.util.Optional;
 
 /**
- * What a request to roll back does, from {@code timenet rollback} or the console. While a change is pending, it returns to
- * the stable revision and never further. Otherwise it returns to the previous image.
+ * What a request to roll back does, from {@code timenet rollback} or the console. While a change is pending, it returns
+ * to the stable revision and never further. Otherwise it returns to the previous image.
  */
 public sealed interface RollbackDecision {
     /**
@@ -24,13 +24,13 @@ public sealed interface RollbackDecision {
     record Refused(String reason, boolean hasTarget) implements RollbackDecision {}
 
     /**
-     * The writes that roll back. The annotation must not be written after the image, or the new spec supersedes the rollout.
+     * The writes that roll back. The annotation must not be written after the image, or the new spec supersedes the
+     * rollout.
      *
      * @param image the image that runs afterwards
      * @param abort the value for {@link AbortAnnotation#ANNOTATION}, if a rollout is to be aborted
      */
-    record Accepted(String image, Optional<String> abort, SpecEffect spec)
-            implements RollbackDecision {
+    record Accepted(String image, Optional<String> abort, SpecEffect spec) implements RollbackDecision {
         /** Completes a sentence such as "the console asked to". */
         public String describe() {
             return switch (spec) {
@@ -58,8 +58,7 @@ public sealed interface RollbackDecision {
     static RollbackDecision of(TimeNetworkSpec spec, TimeNetworkStatus status) {
         StableRevision stable = status.stable();
         Optional<RolloutStatus> unresolved = unresolvedRollout(status);
-        if (stable == null
-                || (unresolved.isEmpty() && Revision.of(spec).id().equals(stable.revision()))) {
+        if (stable == null || (unresolved.isEmpty() && Revision.of(spec).id().equals(stable.revision()))) {
             return toPreviousImage(spec, status);
         }
         return toStable(effectOn(spec, stable), stable, unresolved, status);
@@ -70,8 +69,7 @@ public sealed interface RollbackDecision {
         return Optional.ofNullable(status.rollout())
                 .filter(rollout ->
                         switch (rollout.step()) {
-                            case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK ->
-                                    true;
+                            case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK -> true;
                             case PAUSED, FAILED, ROLLED_BACK -> status.failedRevision() != null;
                             case COMPLETE -> false;
                         });
@@ -81,16 +79,11 @@ public sealed interface RollbackDecision {
         if (!Revision.of(spec, stable.image()).id().equals(stable.revision())) {
             return SpecEffect.KEEPS_CHANGE;
         }
-        return spec.image().equals(stable.image())
-                ? SpecEffect.ALREADY_STABLE
-                : SpecEffect.SET_IMAGE;
+        return spec.image().equals(stable.image()) ? SpecEffect.ALREADY_STABLE : SpecEffect.SET_IMAGE;
     }
 
     private static RollbackDecision toStable(
-            SpecEffect effect,
-            StableRevision stable,
-            Optional<RolloutStatus> unresolved,
-            TimeNetworkStatus status) {
+            SpecEffect effect, StableRevision stable, Optional<RolloutStatus> unresolved, TimeNetworkStatus status) {
         Optional<String> abort =
                 unresolved
                         .filter(AbortAnnotation::isAbortable)
@@ -103,14 +96,11 @@ public sealed interface RollbackDecision {
                     true);
         }
         return unlessRefused(
-                abort.isPresent()
-                        ? AbortAnnotation.refusal(status)
-                        : KnownRules.refusal(status, stable.image()),
+                abort.isPresent() ? AbortAnnotation.refusal(status) : KnownRules.refusal(status, stable.image()),
                 new Accepted(stable.image(), abort, effect));
     }
 
-    private static RollbackDecision toPreviousImage(
-            TimeNetworkSpec spec, TimeNetworkStatus status) {
+    private static RollbackDecision toPreviousImage(TimeNetworkSpec spec, TimeNetworkStatus status) {
         return status.history().stream()
                 .filter(past -> past.outcome() == RolloutOutcome.COMPLETE)
                 .map(RolloutRecord::image)
@@ -122,8 +112,7 @@ public sealed interface RollbackDecision {
                                 new Accepted(image, Optional.empty(), SpecEffect.SET_IMAGE)))
                 .orElseGet(() ->
                         new Refused(
-                                "no rollout has completed with another image: there is nothing to go back to",
-                                false));
+                                "no rollout has completed with another image: there is nothing to go back to", false));
     }
 
     private static RollbackDecision unlessRefused(Optional<String> refusal, Accepted accepted) {

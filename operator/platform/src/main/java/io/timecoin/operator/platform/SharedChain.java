@@ -20,22 +20,19 @@ public record SharedChain(TimeNetworkSpec spec, Optional<ChainStatus> chain) {
     /** Uses the resource's own status. */
     public static SharedChain of(TimeNetwork network) {
         return new SharedChain(
-                network.getSpec(),
-                Optional.ofNullable(network.getStatus()).map(TimeNetworkStatus::chain));
+                network.getSpec(), Optional.ofNullable(network.getStatus()).map(TimeNetworkStatus::chain));
     }
 
     /** Whether the network joined the chain, or other owners have voters or running standbys on it. */
     public boolean isShared() {
         return spec.chain().join() != null
-                || chain.filter(known -> hasOtherVoters(known) || hasOtherStandbys(known))
-                        .isPresent();
+                || chain.filter(known -> hasOtherVoters(known) || hasOtherStandbys(known)).isPresent();
     }
 
     /** Whether the chain has a masternode of this network, with or without a seat. */
     public boolean hasRegistered() {
         return chain.filter(known ->
-                        known.registered() > 0
-                                || known.masternodes().stream().anyMatch(ChainMemberStatus::here))
+                        known.registered() > 0 || known.masternodes().stream().anyMatch(ChainMemberStatus::here))
                 .isPresent();
     }
 
@@ -58,7 +55,6 @@ public record SharedChain(TimeNetworkSpec spec, Optional<ChainStatus> chain) {
 
     private static boolean hasOtherStandbys(ChainStatus known) {
         SeatsStatus seats = known.seats();
-        return seats != null
-                && seats.waiting().stream().anyMatch(standby -> standby.live() && !standby.here());
+        return seats != null && seats.waiting().stream().anyMatch(standby -> standby.live() && !standby.here());
     }
 }

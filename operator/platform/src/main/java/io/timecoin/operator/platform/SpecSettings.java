@@ -13,8 +13,8 @@ import java.util.Map;
 /**
  * Derives node settings from a spec, for Kubernetes, local networks and Compose.
  *
- * <p>The file has only what a rollout cannot change: the chain, and the platform's paths and addresses. Everything
- * else is in the environment, which each revision stores, so that a rollback restores it.
+ * <p>The file has only what a rollout cannot change: the chain, and the platform's paths and addresses. Everything else
+ * is in the environment, which each revision stores, so that a rollback restores it.
  */
 public record SpecSettings(TimeNetworkSpec spec) {
     /**

@@ -16,8 +16,7 @@ public final class TestnetFunding {
      * The number of outputs for each amount in TIME. A fee is a share of a transaction's total, change included, so
      * coins of several sizes keep payments cheap; the largest ones cover the collateral of any tier.
      */
-    private static final Map<Long, Integer> COINS =
-            Map.of(250_000L, 4, 25_000L, 12, 2_000L, 40, 200L, 60);
+    private static final Map<Long, Integer> COINS = Map.of(250_000L, 4, 25_000L, 12, 2_000L, 40, 200L, 60);
 
     private TestnetFunding() {}
 
@@ -31,7 +30,6 @@ public final class TestnetFunding {
     }
 
     private static Stream<Genesis.Allocation> coins(String address, long time, int count) {
-        return IntStream.range(0, count)
-                .mapToObj(_ -> new Genesis.Allocation(address, time * TxOutput.UNITS_PER_TIME));
+        return IntStream.range(0, count).mapToObj(_ -> new Genesis.Allocation(address, time * TxOutput.UNITS_PER_TIME));
     }
 }

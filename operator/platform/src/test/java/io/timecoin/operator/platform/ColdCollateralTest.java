@@ -66,10 +66,7 @@ class ColdCollateralTest implements RegistrationStore {
         genesis =
                 Genesis.parse(
                         GenesisFile.render(
-                                network,
-                                first,
-                                NOW,
-                                List.of(new Genesis.Allocation(hot.toString(), 5_000 * TIME))));
+                                network, first, NOW, List.of(new Genesis.Allocation(hot.toString(), 5_000 * TIME))));
         chain = new ScriptedChain(genesis);
         client = new RpcClient(chain.access());
     }
@@ -123,11 +120,7 @@ class ColdCollateralTest implements RegistrationStore {
         Member member = lastCollateral().member();
         MembershipRecord record =
                 MembershipRecord.join(
-                        member,
-                        hot,
-                        genesis.hash(),
-                        fee.outpoint(),
-                        OwnedKey.of(nodeKey.seed()).signer());
+                        member, hot, genesis.hash(), fee.outpoint(), OwnedKey.of(nodeKey.seed()).signer());
         List<TxOutput> outputs = List.of(new TxOutput(collateral.value(), record.toScript()));
 
         assertThatThrownBy(() -> send(List.of(fee, collateral), outputs, funding))
@@ -143,10 +136,7 @@ class ColdCollateralTest implements RegistrationStore {
         RegistrationBlocker blocker = awaitBlocker();
         assertThat(blocker.lacksCoins()).isTrue();
         assertThat(blocker.message())
-                .endsWith(
-                        "time-coin.io/replace-collateral: \""
-                                + first.outpoint().txid().toHex()
-                                + "\"");
+                .endsWith("time-coin.io/replace-collateral: \"" + first.outpoint().txid().toHex() + "\"");
         assertThat(track()).isEmpty();
 
         annotations.put(Registrar.REPLACE_COLLATERAL, first.outpoint().txid().toHex());
@@ -209,9 +199,7 @@ class ColdCollateralTest implements RegistrationStore {
 
         chain.close();
         List<CollateralStatus> unchecked = track();
-        assertThat(unchecked)
-                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("message")
-                .isEqualTo(before);
+        assertThat(unchecked).usingRecursiveFieldByFieldElementComparatorIgnoringFields("message").isEqualTo(before);
         assertThat(unchecked.getFirst().message()).startsWith("this state may be outdated");
     }
 
@@ -234,8 +222,7 @@ class ColdCollateralTest implements RegistrationStore {
         TimeNetworkStatus previous = status.toBuilder().collateral(full).build();
 
         TimeNetworkStatus next =
-                new CollateralTracker(network.getSpec(), this::all, Optional::empty)
-                        .addTo(scaling(), previous);
+                new CollateralTracker(network.getSpec(), this::all, Optional::empty).addTo(scaling(), previous);
 
         assertThat(next.collateral()).hasSize(CollateralTracker.MAX_ENTRIES);
         assertThat(next.collateral().getFirst().masternode()).isEqualTo(JOINER);
@@ -253,8 +240,7 @@ class ColdCollateralTest implements RegistrationStore {
                         "this network holds its key");
         for (Map.Entry<String, String> problem : problems.entrySet()) {
             network = network(problem.getKey());
-            assertThat(register().orElseThrow().message())
-                    .contains(problem.getKey() + ": " + problem.getValue());
+            assertThat(register().orElseThrow().message()).contains(problem.getKey() + ": " + problem.getValue());
         }
         network = network("TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwn");
         assertThat(register().orElseThrow().message())
@@ -292,11 +278,7 @@ class ColdCollateralTest implements RegistrationStore {
     }
 
     private Optional<RegistrationBlocker> register() throws InterruptedException {
-        return registrar()
-                .register(
-                        Masternodes.find(network.getSpec(), JOINER).orElseThrow(),
-                        nodeKey,
-                        annotations);
+        return registrar().register(Masternodes.find(network.getSpec(), JOINER).orElseThrow(), nodeKey, annotations);
     }
 
     /** Creates a new registrar each time, as after a platform restart. */
@@ -311,32 +293,25 @@ class ColdCollateralTest implements RegistrationStore {
     }
 
     /** Pays a coin to the funding key's address, less a fee of 1 TIME. */
-    private void spend(Coin coin, OwnedKey key)
-            throws RpcException, WalletException, InterruptedException {
+    private void spend(Coin coin, OwnedKey key) throws RpcException, WalletException, InterruptedException {
         send(List.of(coin), List.of(Spending.output(coin.value() - TIME, hot)), key);
     }
 
     private void send(List<Coin> coins, List<TxOutput> outputs, OwnedKey key)
             throws RpcException, WalletException, InterruptedException {
-        client.call(
-                Calls.send(
-                        Spending.sign(genesis.hash(), coins, outputs, _ -> key.signer(), NOW)
-                                .transaction()));
+        client.call(Calls.send(Spending.sign(genesis.hash(), coins, outputs, _ -> key.signer(), NOW).transaction()));
         chain.advance();
     }
 
     private List<CollateralStatus> track() {
         status =
-                new CollateralTracker(
-                                network.getSpec(), this::all, () -> Optional.of(chain.access()))
+                new CollateralTracker(network.getSpec(), this::all, () -> Optional.of(chain.access()))
                         .addTo(scaling(), status);
         return status.collateral();
     }
 
     private static TimeNetworkStatus scaling() {
-        return TimeNetworkStatus.builder()
-                .scaling(new ScalingStatus(JOINER, ScalingStep.LEAVING, NOW, null))
-                .build();
+        return TimeNetworkStatus.builder().scaling(new ScalingStatus(JOINER, ScalingStep.LEAVING, NOW, null)).build();
     }
 
     private static TimeNetwork network(String collateralAddress) {

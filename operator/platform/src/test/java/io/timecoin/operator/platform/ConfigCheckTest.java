@@ -45,8 +45,6 @@ class ConfigCheckTest {
             })
     void anythingElseSkipsIt(int exitCode, String output, String end) {
         assertThat(ConfigCheck.resultOf(exitCode, output))
-                .isEqualTo(
-                        new PreflightResult.Skipped(
-                                "the image did not check its settings: it ended with " + end));
+                .isEqualTo(new PreflightResult.Skipped("the image did not check its settings: it ended with " + end));
     }
 }

@@ -54,9 +54,7 @@ class GenesisFileTest {
         assertThat(genesis.members())
                 .allSatisfy(member ->
                         assertThat(member.rewardAddress())
-                                .isEqualTo(
-                                        Address.of(member.publicKey(), NetworkType.TESTNET)
-                                                .toString()));
+                                .isEqualTo(Address.of(member.publicKey(), NetworkType.TESTNET).toString()));
     }
 
     @Test
@@ -71,13 +69,11 @@ class GenesisFileTest {
 
     @Test
     void allocationsAreCountedInTheSmallestUnit() {
-        TimeNetwork network =
-                allocating("TIME0M7p5BBJC9RBCjkZEt3RB5jAkDzuVcLsEq", "1000000.00000001");
+        TimeNetwork network = allocating("TIME0M7p5BBJC9RBCjkZEt3RB5jAkDzuVcLsEq", "1000000.00000001");
         List<KeyedMasternode> prepared = prepare(network);
         String address = Address.of(prepared.getFirst().key(), NetworkType.TESTNET).toString();
 
-        String text =
-                GenesisFile.render(allocating(address, "1000000.00000001"), prepared, CREATED);
+        String text = GenesisFile.render(allocating(address, "1000000.00000001"), prepared, CREATED);
 
         assertThat(Genesis.parse(text).allocations())
                 .containsExactly(new Genesis.Allocation(address, 100_000_000_000_001L));
@@ -97,14 +93,12 @@ class GenesisFileTest {
     void theMainnetExampleIsRefusedUntilItsPlaceholdersAreReplaced() throws IOException {
         String example = Files.readString(Path.of("../../manifests/networks/mainnet.yaml"));
         TimeNetwork unchanged = TimeNetworkCodec.parse(example);
-        String own =
-                Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
+        String own = Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
         TimeNetwork edited = TimeNetworkCodec.parse(example.replaceAll("TIME1ChangeThis\\w+", own));
 
         assertThatThrownBy(() -> GenesisFile.render(unchanged, prepare(unchanged), CREATED))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(
-                        "rewardAddress of gold, silver, bronze is the example's placeholder");
+                .hasMessageContaining("rewardAddress of gold, silver, bronze is the example's placeholder");
         assertThat(PlaceholderAddress.warning(unchanged.getSpec())).isPresent();
         assertThat(Genesis.parse(GenesisFile.render(edited, prepare(edited), CREATED)).members())
                 .extracting(Member::rewardAddress)
@@ -123,10 +117,8 @@ class GenesisFileTest {
     @Test
     void whoMayJoinLaterStandsInTheGenesisAndIsNobodyByDefault() {
         assertThat(admission(YAML)).isEqualTo(AdmissionRule.CLOSED);
-        assertThat(admission(YAML.replace("2s}", "2s, admission: Collateral}")))
-                .isEqualTo(AdmissionRule.COLLATERAL);
-        assertThat(admission(YAML.replace("2s}", "2s, admission: Free}")))
-                .isEqualTo(AdmissionRule.FREE);
+        assertThat(admission(YAML.replace("2s}", "2s, admission: Collateral}"))).isEqualTo(AdmissionRule.COLLATERAL);
+        assertThat(admission(YAML.replace("2s}", "2s, admission: Free}"))).isEqualTo(AdmissionRule.FREE);
     }
 
     private static AdmissionRule admission(String yaml) {
@@ -138,8 +130,7 @@ class GenesisFileTest {
         return TimeNetworkCodec.parse(
                 YAML.replace(
                         "blockInterval: 2s}",
-                        "blockInterval: 2s, allocations: [{address: %s, amount: '%s'}]}"
-                                .formatted(address, amount)));
+                        "blockInterval: 2s, allocations: [{address: %s, amount: '%s'}]}".formatted(address, amount)));
     }
 
     private static List<KeyedMasternode> prepare(TimeNetwork network) {

@@ -15,9 +15,7 @@ class MasternodeKeyTest {
 
     @Test
     void aKeyOfAnotherKindIsRefused() {
-        assertThatThrownBy(() ->
-                        MasternodeKey.parse(
-                                "-----BEGIN PRIVATE KEY-----\nMC4=\n-----END PRIVATE KEY-----"))
+        assertThatThrownBy(() -> MasternodeKey.parse("-----BEGIN PRIVATE KEY-----\nMC4=\n-----END PRIVATE KEY-----"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("not an Ed25519 key");
         assertThatThrownBy(() -> MasternodeKey.parse("secret"))
@@ -27,8 +25,7 @@ class MasternodeKeyTest {
 
     @Test
     void eachKeyIsAnother() {
-        assertThat(MasternodeKey.generate().publicKey())
-                .isNotEqualTo(MasternodeKey.generate().publicKey());
+        assertThat(MasternodeKey.generate().publicKey()).isNotEqualTo(MasternodeKey.generate().publicKey());
     }
 
     @Test

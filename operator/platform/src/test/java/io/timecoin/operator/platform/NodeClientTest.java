@@ -27,13 +27,11 @@ class NodeClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"{\"error\":\"the event loop is busy\"}", "{\"starting\":1}", "<html>"})
     void anyOther503IsASlowNode(String body) throws IOException {
-        assertThat(after503(body))
-                .isEqualTo(new Health.Unreachable("GET /status answers HTTP 503", true));
+        assertThat(after503(body)).isEqualTo(new Health.Unreachable("GET /status answers HTTP 503", true));
     }
 
     private static Health after503(String body) throws IOException {
-        HttpServer node =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         node.createContext(
                 "/status",
                 exchange -> {

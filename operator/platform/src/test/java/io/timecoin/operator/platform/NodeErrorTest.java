@@ -7,8 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeErrorTest {
-    private static final String INFO =
-            "{\"level\":\"INFO\",\"formattedMessage\":\"block committed\"}\n";
+    private static final String INFO = "{\"level\":\"INFO\",\"formattedMessage\":\"block committed\"}\n";
 
     @ParameterizedTest
     @ValueSource(
@@ -28,7 +27,6 @@ class NodeErrorTest {
 
     @Test
     void aLongErrorIsCut() {
-        assertThat(NodeError.lastIn("time-node: " + "x".repeat(2_000)))
-                .contains("x".repeat(400) + "…");
+        assertThat(NodeError.lastIn("time-node: " + "x".repeat(2_000))).contains("x".repeat(400) + "…");
     }
 }

@@ -61,7 +61,6 @@ class NodeYamlTest {
 
         assertThat(file.isChanged()).isFalse();
         assertThat(file.set(Setting.RPC_LISTEN, "b").isChanged()).isTrue();
-        assertThat(file.render())
-                .contains("listen: \"b\"", "callsPerSecond: 5", "dialBackoffMax: \"9s\"");
+        assertThat(file.render()).contains("listen: \"b\"", "callsPerSecond: 5", "dialBackoffMax: \"9s\"");
     }
 }

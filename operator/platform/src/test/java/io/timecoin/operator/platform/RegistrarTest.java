@@ -195,8 +195,7 @@ class RegistrarTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void withoutTheCoinsItSaysWhereTheyAreMissingAndSignsNothing(boolean isNodeOld)
-            throws Exception {
+    void withoutTheCoinsItSaysWhereTheyAreMissingAndSignsNothing(boolean isNodeOld) throws Exception {
         stop();
         start(900, 50);
         if (isNodeOld) {
@@ -248,22 +247,18 @@ class RegistrarTest {
     /** An older operator stored it. It holds the only coin, which the other masternode needs too. */
     @ParameterizedTest
     @ValueSource(strings = {"bronze-3", "free-0"})
-    void aStoredTransactionThatNoRuleSetAcceptsBlocksNeitherItsNameNorItsCoin(String masternode)
-            throws Exception {
+    void aStoredTransactionThatNoRuleSetAcceptsBlocksNeitherItsNameNorItsCoin(String masternode) throws Exception {
         stop();
         start(2_000);
         MasternodeKey key = key("bronze-3");
-        Member member =
-                new KeyedMasternode(rewarding(MISTYPED), key.publicKey())
-                        .member(NetworkType.TESTNET);
+        Member member = new KeyedMasternode(rewarding(MISTYPED), key.publicKey()).member(NetworkType.TESTNET);
         Signer signer = OwnedKey.of(key.seed()).signer();
         PendingSpend invalid =
                 Registration.sign(
                         genesis.hash(),
                         new NodeCoins(client).of(owner, 0),
                         1_000 * TIME,
-                        first ->
-                                MembershipRecord.join(member, owner, genesis.hash(), first, signer),
+                        first -> MembershipRecord.join(member, owner, genesis.hash(), first, signer),
                         owner,
                         _ -> funding.signer(),
                         NOW);
@@ -294,8 +289,7 @@ class RegistrarTest {
     private static Masternodes.Desired rewarding(String address) {
         JsonNode tree = TimeNetworkCodec.toTree(NETWORK);
         tree.withObject("/spec/masternodes/0").put("rewardAddress", address);
-        return Masternodes.find(TimeNetworkCodec.fromTree(tree).getSpec(), "bronze-3")
-                .orElseThrow();
+        return Masternodes.find(TimeNetworkCodec.fromTree(tree).getSpec(), "bronze-3").orElseThrow();
     }
 
     private void spendEverything() throws Exception {
@@ -323,8 +317,7 @@ class RegistrarTest {
         chain.advance();
     }
 
-    private Optional<RegistrationBlocker> register(Masternodes.Desired masternode)
-            throws Exception {
+    private Optional<RegistrationBlocker> register(Masternodes.Desired masternode) throws Exception {
         return registrar().register(masternode, key(masternode.name()), annotations);
     }
 
@@ -372,9 +365,7 @@ class RegistrarTest {
                         .map(one -> new KeyedMasternode(one, key(one.name()).publicKey()))
                         .toList();
         List<Genesis.Allocation> allocations =
-                Arrays.stream(coins)
-                        .mapToObj(coin -> new Genesis.Allocation(owner.toString(), coin * TIME))
-                        .toList();
+                Arrays.stream(coins).mapToObj(coin -> new Genesis.Allocation(owner.toString(), coin * TIME)).toList();
         genesis = Genesis.parse(GenesisFile.render(NETWORK, first, NOW, allocations));
         chain = new ScriptedChain(genesis);
         client = new RpcClient(chain.access());

@@ -39,10 +39,8 @@ class RollbackDecisionTest {
                 .isEqualTo(aborts(OTHER_IMAGE, SpecEffect.SET_IMAGE));
         assertThat(RollbackDecision.of(OTHER_SETTING, status(OTHER_SETTING, step)))
                 .isEqualTo(aborts(OTHER_SETTING, SpecEffect.KEEPS_CHANGE));
-        assertThat(RollbackDecision.of(BOTH, status(BOTH, step)))
-                .isEqualTo(aborts(BOTH, SpecEffect.KEEPS_CHANGE));
-        assertThat(RollbackDecision.of(STABLE, status(BOTH, step)))
-                .isEqualTo(aborts(BOTH, SpecEffect.ALREADY_STABLE));
+        assertThat(RollbackDecision.of(BOTH, status(BOTH, step))).isEqualTo(aborts(BOTH, SpecEffect.KEEPS_CHANGE));
+        assertThat(RollbackDecision.of(STABLE, status(BOTH, step))).isEqualTo(aborts(BOTH, SpecEffect.ALREADY_STABLE));
     }
 
     @ParameterizedTest
@@ -59,8 +57,7 @@ class RollbackDecisionTest {
                 .isEqualTo(new Accepted("node:2", Optional.empty(), SpecEffect.SET_IMAGE));
         assertThat(RollbackDecision.of(OTHER_SETTING, status(OTHER_SETTING, step)))
                 .isInstanceOfSatisfying(
-                        Refused.class,
-                        refused -> assertThat(refused.reason()).contains("the spec still holds"));
+                        Refused.class, refused -> assertThat(refused.reason()).contains("the spec still holds"));
     }
 
     @ParameterizedTest
@@ -75,14 +72,10 @@ class RollbackDecisionTest {
     @Test
     void aFirstStartHasNothingToReturnTo() {
         TimeNetworkStatus first =
-                status(STABLE, RolloutStep.UPGRADING).toBuilder()
-                        .stable(null)
-                        .history(List.of())
-                        .build();
+                status(STABLE, RolloutStep.UPGRADING).toBuilder().stable(null).history(List.of()).build();
 
         assertThat(RollbackDecision.of(STABLE, first))
-                .isInstanceOfSatisfying(
-                        Refused.class, refused -> assertThat(refused.hasTarget()).isFalse());
+                .isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.hasTarget()).isFalse());
     }
 
     @ParameterizedTest
@@ -95,8 +88,7 @@ class RollbackDecisionTest {
 
         assertThat(RollbackDecision.of(OTHER_IMAGE, status))
                 .isInstanceOfSatisfying(
-                        Refused.class,
-                        refused -> assertThat(refused.reason()).contains("rule sets up to 2"));
+                        Refused.class, refused -> assertThat(refused.reason()).contains("rule sets up to 2"));
     }
 
     private static Accepted aborts(TimeNetworkSpec rolledOut, SpecEffect effect) {
@@ -105,14 +97,10 @@ class RollbackDecisionTest {
 
     private static TimeNetworkStatus status(TimeNetworkSpec rolledOut, RolloutStep step) {
         String revision = Revision.of(rolledOut).id();
-        boolean hasFailed =
-                List.of(RolloutStep.PAUSED, RolloutStep.FAILED, RolloutStep.ROLLED_BACK)
-                        .contains(step);
+        boolean hasFailed = List.of(RolloutStep.PAUSED, RolloutStep.FAILED, RolloutStep.ROLLED_BACK).contains(step);
         return TimeNetworkStatus.builder()
                 .stable(new StableRevision(Revision.of(STABLE).id(), STABLE.image(), Map.of()))
-                .rollout(
-                        RolloutStatus.builder(revision, rolledOut.image(), step, Instant.EPOCH)
-                                .build())
+                .rollout(RolloutStatus.builder(revision, rolledOut.image(), step, Instant.EPOCH).build())
                 .failedRevision(hasFailed ? revision : null)
                 .history(
                         List.of(

@@ -82,10 +82,7 @@ public final class ScriptedChain implements AutoCloseable {
 
     /** An owner's spendable balance, in units of 10^-8 TIME. */
     synchronized long balance(String address) {
-        return unspent.values().stream()
-                .filter(utxo -> utxo.address().equals(address))
-                .mapToLong(Utxo::value)
-                .sum();
+        return unspent.values().stream().filter(utxo -> utxo.address().equals(address)).mapToLong(Utxo::value).sum();
     }
 
     /** Commits a block with all pending transactions. */
@@ -105,8 +102,7 @@ public final class ScriptedChain implements AutoCloseable {
             Utxo.createdBy(transaction).forEach(this::add);
         });
         pending.clear();
-        Block block =
-                new Block(new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0), all, List.of());
+        Block block = new Block(new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0), all, List.of());
         membership = membership.after(block, genesis.type(), genesis.admission());
     }
 
@@ -138,8 +134,7 @@ public final class ScriptedChain implements AutoCloseable {
 
     /** Gives an address coins of one value in units, as rewards would. */
     synchronized void reward(String address, int coins, long value) {
-        List<TxOutput> outputs =
-                Collections.nCopies(coins, new TxOutput(value, Bytes.utf8(address)));
+        List<TxOutput> outputs = Collections.nCopies(coins, new TxOutput(value, Bytes.utf8(address)));
         Utxo.createdBy(new Transaction(1, List.of(), outputs, 0, height)).forEach(this::add);
     }
 
@@ -157,11 +152,9 @@ public final class ScriptedChain implements AutoCloseable {
         JsonRpcStub.serve(exchange, this::call);
     }
 
-    private synchronized JsonNode call(String method, JsonNode parameters)
-            throws Refusal, IOException {
+    private synchronized JsonNode call(String method, JsonNode parameters) throws Refusal, IOException {
         return switch (method) {
-            case "getgenesis" ->
-                    JSON.createObjectNode().set("settings", JSON.readTree(genesis.toJson()));
+            case "getgenesis" -> JSON.createObjectNode().set("settings", JSON.readTree(genesis.toJson()));
             case "getrules" -> JSON.createObjectNode().put("inForce", RuleSet.SECOND.number());
             case "listunspent" ->
                     unspent(
@@ -173,10 +166,7 @@ public final class ScriptedChain implements AutoCloseable {
             case "sendrawtransaction" -> send(parameters.path(0).asText());
             case "gettransaction" -> transaction(Hash.fromHex(parameters.path(0).asText()));
             case "getutxostate" ->
-                    state(
-                            new OutPoint(
-                                    Hash.fromHex(parameters.path(0).asText()),
-                                    parameters.path(1).asInt()));
+                    state(new OutPoint(Hash.fromHex(parameters.path(0).asText()), parameters.path(1).asInt()));
             default -> throw new AssertionError("the test knows no method " + method);
         };
     }
@@ -198,8 +188,7 @@ public final class ScriptedChain implements AutoCloseable {
     }
 
     private Stream<Utxo> spendable(String address) {
-        return unspent.values().stream()
-                .filter(utxo -> utxo.address().equals(address) && !isPromised(utxo.outpoint()));
+        return unspent.values().stream().filter(utxo -> utxo.address().equals(address) && !isPromised(utxo.outpoint()));
     }
 
     private JsonNode unspent(String address, int limit, String after) {
@@ -254,11 +243,7 @@ public final class ScriptedChain implements AutoCloseable {
         if (!pending.containsKey(txid)) {
             TransactionVerdict verdict =
                     new TransactionRules(
-                                    genesis.type(),
-                                    genesis.hash(),
-                                    genesis.admission(),
-                                    new Ed25519(),
-                                    RuleSet.SECOND)
+                                    genesis.type(), genesis.hash(), genesis.admission(), new Ed25519(), RuleSet.SECOND)
                             .check(transaction, input -> Optional.ofNullable(unspent.get(input)));
             if (verdict instanceof TransactionVerdict.Invalid invalid) {
                 throw Refusal.of("INVALID", invalid.sentence());
@@ -280,14 +265,12 @@ public final class ScriptedChain implements AutoCloseable {
     }
 
     private JsonNode transaction(Hash txid) throws Refusal {
-        ObjectNode json =
-                JSON.createObjectNode().put("txid", txid.toHex()).put("hex", encoded.get(txid));
+        ObjectNode json = JSON.createObjectNode().put("txid", txid.toHex()).put("hex", encoded.get(txid));
         if (pending.containsKey(txid)) {
             return json.put("state", "pending").put("confirmations", 0);
         }
         if (heights.containsKey(txid)) {
-            return json.put("state", "confirmed")
-                    .put("confirmations", height - heights.getOrDefault(txid, 0L) + 1);
+            return json.put("state", "confirmed").put("confirmations", height - heights.getOrDefault(txid, 0L) + 1);
         }
         throw Refusal.of("NOT_FOUND", "No information available about transaction");
     }

@@ -35,8 +35,6 @@ class SharedChainTest {
                 """
                         .formatted(chain);
 
-        assertThat(SharedChain.of(TimeNetworkCodec.parse(network)).isShared())
-                .as(what)
-                .isEqualTo(isShared);
+        assertThat(SharedChain.of(TimeNetworkCodec.parse(network)).isShared()).as(what).isEqualTo(isShared);
     }
 }

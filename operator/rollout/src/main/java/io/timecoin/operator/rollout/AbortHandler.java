@@ -17,7 +17,9 @@ final class AbortHandler {
 
     private AbortHandler() {}
 
-    /** Turns the rollout into a rollback, or emits the refusal. The status then holds the result, not the annotation. */
+    /**
+     * Turns the rollout into a rollback, or emits the refusal. The status then holds the result, not the annotation.
+     */
     static PartialDecision handle(ReconcileContext context) {
         if (context.rollout().isEmpty()) {
             return PartialDecision.of(context);
@@ -32,9 +34,7 @@ final class AbortHandler {
                 Promotions.names(last, value)
                         ? AbortAnnotation.refusal(context.input().previous())
                         : Optional.of("the revision of the last rollout is " + last.revision());
-        return refusal.map(reason ->
-                        "%s: %s is ignored: %s"
-                                .formatted(AbortAnnotation.ANNOTATION, value, reason))
+        return refusal.map(reason -> "%s: %s is ignored: %s".formatted(AbortAnnotation.ANNOTATION, value, reason))
                 .map(message -> noted.emit(EventReason.ABORT_REFUSED, message))
                 .orElseGet(() -> noted.then(next -> abort(next, last)));
     }
@@ -48,8 +48,7 @@ final class AbortHandler {
                                 EventReason.ROLLOUT_ABORTED,
                                 "%s is aborted; the masternodes return to the stable revision of %s"
                                         .formatted(
-                                                RolloutText.change(rollout),
-                                                context.stable().orElseThrow().image()));
+                                                RolloutText.change(rollout), context.stable().orElseThrow().image()));
         return context.isRollback() ? aborted : aborted.then(RolloutFailureHandler::beginRollback);
     }
 }

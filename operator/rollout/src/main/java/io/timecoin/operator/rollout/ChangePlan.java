@@ -78,18 +78,12 @@ public record ChangePlan(
 
     /** Whether the scaling steps come before the waves, as they do when a masternode is dropped. */
     public boolean scalesFirst() {
-        return steps.stream()
-                .anyMatch(one ->
-                        one.step() == ScalingStep.LEAVING && removed.contains(one.masternode()));
+        return steps.stream().anyMatch(one -> one.step() == ScalingStep.LEAVING && removed.contains(one.masternode()));
     }
 
     /** Whether any change is pending, including a blocked one. */
     public boolean hasChanges() {
-        return !(waves.isEmpty()
-                && steps.isEmpty()
-                && started.isEmpty()
-                && stopped.isEmpty()
-                && held.isEmpty());
+        return !(waves.isEmpty() && steps.isEmpty() && started.isEmpty() && stopped.isEmpty() && held.isEmpty());
     }
 
     /** Converts the plan to {@code status.pending} of a paused network. */

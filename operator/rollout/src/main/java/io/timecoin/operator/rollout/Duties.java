@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The duties that hold in every phase, so that no phase can forget one. An instance holds the results of {@link #after}.
+ * The duties that hold in every phase, so that no phase can forget one. An instance holds the results of {@link
+ * #after}.
  *
  * @param scaling the masternode that is joining or leaving
  */
@@ -43,18 +44,14 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
                         .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))
                         .followedBy(
-                                PartialDecision.of(context, RolloutState::recordKnownRules)
-                                        .then(Timekeeping::record));
+                                PartialDecision.of(context, RolloutState::recordKnownRules).then(Timekeeping::record));
         return new Duties(scaling.status(), hibernated, step);
     }
 
     /** A wave that assigns a deleted masternode a revision creates it anyway. */
     private static List<Action.Recreate> recreations(PartialDecision rollout) {
         List<String> assigned =
-                rollout.actions().stream()
-                        .filter(Action.Assign.class::isInstance)
-                        .map(Action::masternode)
-                        .toList();
+                rollout.actions().stream().filter(Action.Assign.class::isInstance).map(Action::masternode).toList();
         return rollout.context().toRecreate().stream()
                 .filter(one -> !assigned.contains(one.name()))
                 .map(one -> new Action.Recreate(one.name(), one.assigned().orElseThrow()))

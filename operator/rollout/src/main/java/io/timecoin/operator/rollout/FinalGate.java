@@ -33,23 +33,18 @@ final class FinalGate {
 
     static PartialDecision enter(ReconcileContext context, boolean keepSamples) {
         PartialDecision entered =
-                PartialDecision.of(context, RolloutState::enterFinalGate)
-                        .then(ProgressDeadline::start);
+                PartialDecision.of(context, RolloutState::enterFinalGate).then(ProgressDeadline::start);
         return keepSamples
                 ? entered
-                : entered.thenChange(RolloutState::forgetSamples)
-                        .waitFor(Obstacle.of("gates of the whole network"));
+                : entered.thenChange(RolloutState::forgetSamples).waitFor(Obstacle.of("gates of the whole network"));
     }
 
     static PartialDecision evaluate(ReconcileContext context) {
-        if (!Scopes.current(context).outdated(context.network()).isEmpty()
-                || CanaryHold.isDue(context)) {
+        if (!Scopes.current(context).outdated(context.network()).isEmpty() || CanaryHold.isDue(context)) {
             PartialDecision back = PartialDecision.of(context, RolloutState::returnToWaves);
             // An operator that does not know preflights may have left one running, which goes
             // first.
-            return back.context().phase() instanceof RolloutPhase.InWaves
-                    ? back.to(new Move.NextWave())
-                    : back;
+            return back.context().phase() instanceof RolloutPhase.InWaves ? back.to(new Move.NextWave()) : back;
         }
         return GateChecks.sample(context, gates(context))
                 .then(passed ->
@@ -64,8 +59,7 @@ final class FinalGate {
         Set<String> all = GateChecks.wholeNetwork(context);
         return unproven.toCheck().isEmpty()
                 ? GateChecks.of(context, all, true)
-                : GateChecks.of(context, unproven.toCheck(), true, unproven.unsigned())
-                        .widenedTo(all);
+                : GateChecks.of(context, unproven.toCheck(), true, unproven.unsigned()).widenedTo(all);
     }
 
     private static PartialDecision completeWithExcused(ReconcileContext context) {
@@ -76,9 +70,7 @@ final class FinalGate {
                         EnumSet.of(GateName.VERSION, GateName.READY, GateName.HANDSHAKES));
         return report.problem()
                 .map(problem ->
-                        new Obstacle(
-                                "masternodes down: " + problem + QuorumBudget.ADVICE,
-                                report.masternodes()))
+                        new Obstacle("masternodes down: " + problem + QuorumBudget.ADVICE, report.masternodes()))
                 .map(down ->
                         PartialDecision.of(context, RolloutState::suspendDeadline)
                                 .waitFor(down, WaitReason.MASTERNODES_DOWN))

@@ -56,11 +56,7 @@ public final class Forecast {
      * @param resumes whether the network is stopped, and first starts unchanged
      */
     public static ChangePlan of(
-            TimeNetwork desired,
-            Observation observed,
-            TimeNetworkStatus previous,
-            Instant now,
-            boolean resumes) {
+            TimeNetwork desired, Observation observed, TimeNetworkStatus previous, Instant now, boolean resumes) {
         ReconcileInput input = ReconcileInput.of(desired, observed, previous, now);
         return new Forecast(new ReconcileContext(input), resumes).plan();
     }
@@ -80,15 +76,11 @@ public final class Forecast {
                 List.of(),
                 List.of(),
                 List.of(),
-                names(
-                        context.input().roster().all().stream()
-                                .filter(one -> one.instance().isPresent())),
+                names(context.input().roster().all().stream().filter(one -> one.instance().isPresent())),
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                isIdle
-                        ? List.of()
-                        : List.of("spec.hibernated blocks all changes until it is set to false"),
+                isIdle ? List.of() : List.of("spec.hibernated blocks all changes until it is set to false"),
                 List.of());
     }
 
@@ -100,38 +92,26 @@ public final class Forecast {
                         .filter(this::isYetToRestart)
                         .toList();
         List<Masternode> touched =
-                Stream.concat(
-                                replaced.stream(),
-                                stepsOf(ScalingStep.JOINING).map(Scaling.PendingStep::masternode))
+                Stream.concat(replaced.stream(), stepsOf(ScalingStep.JOINING).map(Scaling.PendingStep::masternode))
                         .toList();
         Predicate<Masternode> isNew = one -> one.assigned().isEmpty();
         Predicate<Masternode> isDown = one -> one.instance().isEmpty();
         List<Masternode> comesUp =
-                resumes
-                        ? context.network().masternodes()
-                        : replaced.stream().filter(isDown).toList();
+                resumes ? context.network().masternodes() : replaced.stream().filter(isDown).toList();
         return new ChangePlan(
                 context.stable().map(Revision::image),
                 context.input().desired().image(),
                 remaining.strategy(),
                 names(touched.stream().filter(isNew)),
-                names(
-                        Stream.concat(comesUp.stream(), resuming())
-                                .distinct()
-                                .filter(isNew.negate())),
+                names(Stream.concat(comesUp.stream(), resuming()).distinct().filter(isNew.negate())),
                 names(
                         Stream.concat(
-                                replaced.stream()
-                                        .filter(
-                                                isNew.or(one -> !resumes && isDown.test(one))
-                                                        .negate()),
+                                replaced.stream().filter(isNew.or(one -> !resumes && isDown.test(one)).negate()),
                                 restartedReplacements())),
                 names(stepsOf(ScalingStep.REMOVING).map(Scaling.PendingStep::masternode)),
                 names(
                         context.network()
-                                .matching(one ->
-                                        !one.hibernated()
-                                                && hibernated.hibernated().contains(one.name()))),
+                                .matching(one -> !one.hibernated() && hibernated.hibernated().contains(one.name()))),
                 waves(),
                 scaling.stream().map(Forecast::step).toList(),
                 estimate(),
@@ -160,16 +140,13 @@ public final class Forecast {
         RevisionFields desired = RevisionFields.of(context.input().spec());
         return DroppedMasternodes.replacements(context.input()).stream()
                 .filter(one -> stable.hasPool(one.pool()))
-                .filter(one ->
-                        !stable.templateOf(one.pool()).equals(desired.templateOf(one.pool())));
+                .filter(one -> !stable.templateOf(one.pool()).equals(desired.templateOf(one.pool())));
     }
 
     /** Returns the hibernated masternodes that are about to resume. */
     private Stream<Masternode> resuming() {
         return context.network()
-                .matching(one ->
-                        !one.hibernated()
-                                && context.input().previous().hibernated().contains(one.name()));
+                .matching(one -> !one.hibernated() && context.input().previous().hibernated().contains(one.name()));
     }
 
     private Stream<Scaling.PendingStep> stepsOf(ScalingStep step) {
@@ -184,9 +161,7 @@ public final class Forecast {
     private List<ChangePlan.Wave> waves() {
         boolean removesFirst = !RemovalPrecedence.droppedVoters(context).isEmpty();
         Quorum quorum =
-                removesFirst && !scaling.isEmpty()
-                        ? scaling.getLast().after().quorum()
-                        : context.network().quorum();
+                removesFirst && !scaling.isEmpty() ? scaling.getLast().after().quorum() : context.network().quorum();
         int now =
                 resumes || removesFirst
                         ? quorum.faultTolerance()
@@ -196,17 +171,12 @@ public final class Forecast {
             waves.add(new ChangePlan.Wave(wave, waves.isEmpty() ? now : quorum.faultTolerance()));
         }
         restartedReplacements()
-                .forEach(one ->
-                        waves.add(
-                                new ChangePlan.Wave(List.of(one.name()), quorum.faultTolerance())));
+                .forEach(one -> waves.add(new ChangePlan.Wave(List.of(one.name()), quorum.faultTolerance())));
         return waves;
     }
 
     private Optional<ChangePlan.Estimate> estimate() {
-        Duration soak =
-                holdsAtCanaries()
-                        ? context.input().spec().rollout().soak().duration()
-                        : Duration.ZERO;
+        Duration soak = holdsAtCanaries() ? context.input().spec().rollout().soak().duration() : Duration.ZERO;
         ChangePlan.Estimate rollout = RolloutEstimate.of(context, remaining, soak);
         Duration steps =
                 scaling.stream()
@@ -220,16 +190,11 @@ public final class Forecast {
     private boolean holdsAtCanaries() {
         boolean isPast =
                 context.active()
+                        .filter(rollout -> rollout.revision().equals(context.input().desired().id()))
                         .filter(rollout ->
-                                rollout.revision().equals(context.input().desired().id()))
-                        .filter(rollout ->
-                                context.isRollback()
-                                        || (rollout.hold() != null
-                                                && Promotions.hold(rollout).isEmpty()))
+                                context.isRollback() || (rollout.hold() != null && Promotions.hold(rollout).isEmpty()))
                         .isPresent();
-        return !remaining.waves().isEmpty()
-                && !isPast
-                && Promotions.isRequired(context, remaining.strategy());
+        return !remaining.waves().isEmpty() && !isPast && Promotions.isRequired(context, remaining.strategy());
     }
 
     /** A registration or deregistration takes effect within two blocks. */
@@ -245,10 +210,7 @@ public final class Forecast {
     private static ChangePlan.Step step(Scaling.PendingStep expected) {
         Quorum quorum = expected.after().quorum();
         return new ChangePlan.Step(
-                expected.masternode().name(),
-                expected.step(),
-                quorum.members(),
-                quorum.faultTolerance());
+                expected.masternode().name(), expected.step(), quorum.members(), quorum.faultTolerance());
     }
 
     private List<String> blockers() {
@@ -262,8 +224,7 @@ public final class Forecast {
             held.add("the rollout holds at its canaries until timenet promote");
         }
         if (!remaining.waves().isEmpty()) {
-            KnownRules.refusal(context.input().previous(), context.input().desired().image())
-                    .ifPresent(held::add);
+            KnownRules.refusal(context.input().previous(), context.input().desired().image()).ifPresent(held::add);
             MaintenanceWindow.opening(context, context.input().desired().id())
                     .map("the waves wait for rollout.window, which opens "::concat)
                     .ifPresent(held::add);
@@ -338,8 +299,7 @@ public final class Forecast {
                 .forEach(one -> permanent.add("the chain data of " + one.name() + " is deleted"));
         stepsOf(ScalingStep.LEAVING)
                 .map(expected -> expected.masternode().name())
-                .forEach(name ->
-                        permanent.add(name + " is deregistered: it must register again to return"));
+                .forEach(name -> permanent.add(name + " is deregistered: it must register again to return"));
         return permanent;
     }
 }

@@ -25,8 +25,7 @@ final class GateChecks {
     static PartialDecision sample(ReconcileContext context, GateContext gates) {
         Sampling sampling = Sampling.take(context.current(), gates);
         PartialDecision sampled =
-                PartialDecision.of(context, state -> state.sample(sampling))
-                        .withGates(sampling.report());
+                PartialDecision.of(context, state -> state.sample(sampling)).withGates(sampling.report());
         return sampling.isPassed()
                 ? sampled
                 : sampled.then(next -> ProgressDeadline.waitOrFail(next, gates, sampling.report()));
@@ -56,11 +55,7 @@ final class GateChecks {
     }
 
     /** Returns the context of gates that also wait for a block which these voters have signed. */
-    static GateContext of(
-            ReconcileContext context,
-            Set<String> checked,
-            boolean isFinalGate,
-            Set<String> signers) {
+    static GateContext of(ReconcileContext context, Set<String> checked, boolean isFinalGate, Set<String> signers) {
         return new GateContext(
                 context.input().spec(),
                 context.network(),
@@ -82,8 +77,7 @@ final class GateChecks {
         return new GateDemands(
                 signers,
                 proof.seatedAt(),
-                Optional.ofNullable(proof.firstBlock())
-                        .filter(_ -> context.current().missedSlots() == 0),
+                Optional.ofNullable(proof.firstBlock()).filter(_ -> context.current().missedSlots() == 0),
                 context.stable().isPresent() && !proof.paymentsWereStopped());
     }
 

@@ -46,28 +46,23 @@ final class HaltedUpgrade {
         }
         return PartialDecision.of(context, RolloutState::suspendDeadline)
                 .waitFor(
-                        new Obstacle(
-                                QuorumBudget.describeWithAdvice(network),
-                                QuorumBudget.votersNotLive(network)),
+                        new Obstacle(QuorumBudget.describeWithAdvice(network), QuorumBudget.votersNotLive(network)),
                         WaitReason.QUORUM_LOST);
     }
 
     private static boolean runsEverywhere(ReconcileContext context) {
         return Gates.evaluate(
-                        GateChecks.of(context, GateChecks.wholeNetwork(context), false),
-                        EnumSet.of(GateName.VERSION))
+                        GateChecks.of(context, GateChecks.wholeNetwork(context), false), EnumSet.of(GateName.VERSION))
                 .isPassed();
     }
 
     /** Whether the spec accepts a pending recovery, or the chain follows a rule set that the old image lacks. */
     private static boolean isRecovered(ReconcileContext context) {
         return context.input().spec().acceptedRecoveries().stream()
-                        .anyMatch(id ->
-                                RecoveryId.parse(id).height() > context.network().height()
-                                        && wasHalted(context))
+                        .anyMatch(
+                                id -> RecoveryId.parse(id).height() > context.network().height() && wasHalted(context))
                 || context.stable()
-                        .flatMap(stable ->
-                                KnownRules.refusal(context.input().previous(), stable.image()))
+                        .flatMap(stable -> KnownRules.refusal(context.input().previous(), stable.image()))
                         .isPresent();
     }
 

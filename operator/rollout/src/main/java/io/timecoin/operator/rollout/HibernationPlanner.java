@@ -24,8 +24,8 @@ final class HibernationPlanner {
     private HibernationPlanner() {}
 
     /**
-     * Stops the unresponsive ones of the hibernated masternodes immediately, and all if the network hibernates and has all
-     * voters of its chain. A shared chain continues, so there they shut down gracefully, one at a time.
+     * Stops the unresponsive ones of the hibernated masternodes immediately, and all if the network hibernates and has
+     * all voters of its chain. A shared chain continues, so there they shut down gracefully, one at a time.
      */
     static List<Action.Terminate> terminations(ReconcileContext context, HibernatedNodes nodes) {
         Network network = context.network();
@@ -34,8 +34,7 @@ final class HibernationPlanner {
                         nodes.hibernated().stream()
                                 .flatMap(name -> find(context, name).stream())
                                 .filter(network::isUnresponsive),
-                        context.input().roster().all().stream()
-                                .filter(one -> stopsAll && one.instance().isPresent()))
+                        context.input().roster().all().stream().filter(one -> stopsAll && one.instance().isPresent()))
                 .map(one -> new Action.Terminate(one.name()))
                 .toList();
     }
@@ -50,16 +49,12 @@ final class HibernationPlanner {
             boolean isNeeded = known.filter(one -> contributesToQuorum(network, one)).isPresent();
             if (known.isEmpty()) {
                 refused.put(name, "there is no such masternode");
-            } else if (known.get().instance().isPresent()
-                    && context.input().workloads().lastCopies().isPresent()) {
+            } else if (known.get().instance().isPresent() && context.input().workloads().lastCopies().isPresent()) {
                 refused.put(name, "it has one of the last copies of the chain");
             } else if (isNeeded && context.active().isPresent()) {
                 refused.put(name, "a rollout is in progress");
             } else if (isNeeded && spare <= 0) {
-                refused.put(
-                        name,
-                        "the quorum cannot tolerate losing another voter; "
-                                + QuorumBudget.describe(network));
+                refused.put(name, "the quorum cannot tolerate losing another voter; " + QuorumBudget.describe(network));
             } else {
                 spare -= isNeeded ? 1 : 0;
                 asleep.add(name);
@@ -69,9 +64,7 @@ final class HibernationPlanner {
     }
 
     private static Optional<Masternode> find(ReconcileContext context, String name) {
-        return context.input().roster().all().stream()
-                .filter(one -> one.name().equals(name))
-                .findFirst();
+        return context.input().roster().all().stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
     /** Whether the masternode is a voter that is live, may be live, or is restarting. */

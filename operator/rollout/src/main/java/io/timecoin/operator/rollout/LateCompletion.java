@@ -24,8 +24,7 @@ final class LateCompletion {
     /** Ends the failed rollout successfully if every gate now passes for the whole network. */
     static PartialDecision of(ReconcileContext context) {
         return context.unresolvedRollout()
-                .filter(rollout ->
-                        rollout.step() == RolloutStep.FAILED || context.stable().isEmpty())
+                .filter(rollout -> rollout.step() == RolloutStep.FAILED || context.stable().isEmpty())
                 .map(failed -> of(context, Revision.of(failed.revision(), failed.image())))
                 .orElse(PartialDecision.of(context));
     }
@@ -35,9 +34,7 @@ final class LateCompletion {
         if (!isHealthy(context, target)) {
             return PartialDecision.of(context);
         }
-        return target.id().equals(failed.id())
-                ? RolloutEnd.complete(context)
-                : RolloutEnd.rolledBack(context);
+        return target.id().equals(failed.id()) ? RolloutEnd.complete(context) : RolloutEnd.rolledBack(context);
     }
 
     private static boolean isHealthy(ReconcileContext context, Revision target) {
@@ -58,8 +55,7 @@ final class LateCompletion {
                         GateDemands.NONE,
                         Optional.empty(),
                         context.now());
-        return !context.network()
-                        .has(one -> gated.contains(one.name()) && !one.isAssigned(target.id()))
+        return !context.network().has(one -> gated.contains(one.name()) && !one.isAssigned(target.id()))
                 && Gates.evaluate(gateContext.withBackdatedBaseline()).isPassed();
     }
 }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Excuses the masternodes that are away for a cause that cannot be the rollout's, because they run the stable revision (rollout-reference.md,
- * Failures). They count as down, so the waves continue only as far as the quorum allows.
+ * Excuses the masternodes that are away for a cause that cannot be the rollout's, because they run the stable revision
+ * (rollout-reference.md, Failures). They count as down, so the waves continue only as far as the quorum allows.
  */
 final class LostMasternodes {
     private LostMasternodes() {}
@@ -28,9 +28,7 @@ final class LostMasternodes {
                 || (!context.isRollback() && rollout.strategy() == RolloutStrategy.ALL_AT_ONCE)) {
             return PartialDecision.of(context);
         }
-        List<Masternode> lost =
-                context.network()
-                        .masternodes(one -> rollout.lostMasternodes().contains(one.name()));
+        List<Masternode> lost = context.network().masternodes(one -> rollout.lostMasternodes().contains(one.name()));
         List<String> broken = names(lost.stream().filter(one -> isBrokenOnStable(context, one)));
         List<String> back =
                 rollout.lostMasternodes().stream()
@@ -49,18 +47,14 @@ final class LostMasternodes {
         // One that was away, and that a superseded wave has restarted since, has been reported
         // before.
         List<String> known =
-                names(
-                        awayFromStart(context)
-                                .filter(one -> context.proof().unproven().contains(one.name())));
+                names(awayFromStart(context).filter(one -> context.proof().unproven().contains(one.name())));
         List<String> news = gone.stream().filter(name -> !known.contains(name)).toList();
         return news.isEmpty()
                 ? step
                 : step.emit(
                         EventReason.MASTERNODE_LOST,
                         "the Pod or host of %s is gone, which the change cannot have caused; %s"
-                                .formatted(
-                                        MessageText.abbreviate(news),
-                                        QuorumBudget.describe(context.network())));
+                                .formatted(MessageText.abbreviate(news), QuorumBudget.describe(context.network())));
     }
 
     private static List<String> names(Stream<Masternode> masternodes) {
@@ -75,12 +69,13 @@ final class LostMasternodes {
                         !context.isRollback()
                                 && rollout.excused().contains(one.name())
                                 && !rollout.lostMasternodes().contains(one.name()))
-                .filter(one ->
-                        !one.isAssigned(context.target().id())
-                                && Outages.isAwayOnStable(context, one));
+                .filter(one -> !one.isAssigned(context.target().id()) && Outages.isAwayOnStable(context, one));
     }
 
-    /** Whether one that seemed away when the rollout began cannot run on the stable revision, so that the change may be its cure. */
+    /**
+     * Whether one that seemed away when the rollout began cannot run on the stable revision, so that the change may be
+     * its cure.
+     */
     private static boolean isBrokenOnStable(ReconcileContext context, Masternode masternode) {
         return context.proof().downOnStable().contains(masternode.name())
                 && isOnStable(context, masternode)
@@ -101,10 +96,7 @@ final class LostMasternodes {
     static List<String> restarting(ReconcileContext context) {
         return restartedByWave(context)
                 .filter(one -> !context.current().excused().contains(one.name()))
-                .filter(one ->
-                        one.isGone()
-                                || !context.network().isLive(one)
-                                || isJustAssigned(context, one))
+                .filter(one -> one.isGone() || !context.network().isLive(one) || isJustAssigned(context, one))
                 .map(Masternode::name)
                 .toList();
     }
@@ -127,8 +119,7 @@ final class LostMasternodes {
 
     /** The observed StatefulSets may not show the last assignments yet, which the wave awaits. */
     private static boolean isJustAssigned(ReconcileContext context, Masternode masternode) {
-        return context.isBeingChecked()
-                && context.current().awaitedMasternodes().contains(masternode.name());
+        return context.isBeingChecked() && context.current().awaitedMasternodes().contains(masternode.name());
     }
 
     /** A dead host is known as such only after a while, in which a wave may assign its masternode the change. */
@@ -138,15 +129,10 @@ final class LostMasternodes {
                 .matching(one -> one.container() instanceof ContainerState.Stopped)
                 .filter(one ->
                         (rollout.upgrading().contains(one.name())
-                                        || (!context.isRollback()
-                                                && context.proof().unproven().contains(one.name())))
+                                        || (!context.isRollback() && context.proof().unproven().contains(one.name())))
                                 && !rollout.lostMasternodes().contains(one.name()))
                 .filter(one ->
-                        !isOnStable(context, one)
-                                && context.stable()
-                                        .map(Revision::id)
-                                        .filter(one::runs)
-                                        .isPresent());
+                        !isOnStable(context, one) && context.stable().map(Revision::id).filter(one::runs).isPresent());
     }
 
     static boolean isOnStable(ReconcileContext context, Masternode masternode) {
@@ -161,8 +147,7 @@ final class LostMasternodes {
                 .filter(one ->
                         isOnStable(context, one)
                                 || !one.runs(context.target().id())
-                                || !(Outages.isIsolated(context, one)
-                                        || Outages.neverComesUp(context, one)))
+                                || !(Outages.isIsolated(context, one) || Outages.neverComesUp(context, one)))
                 .isPresent();
     }
 }

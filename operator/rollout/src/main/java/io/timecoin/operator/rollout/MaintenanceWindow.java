@@ -48,10 +48,7 @@ final class MaintenanceWindow {
 
     private static boolean restartsLiveNode(ReconcileContext context, String target) {
         return context.network()
-                .has(one ->
-                        !one.isAssigned(target)
-                                && !context.isDropped(one)
-                                && context.network().isLive(one));
+                .has(one -> !one.isAssigned(target) && !context.isDropped(one) && context.network().isLive(one));
     }
 
     /** Returns when the window next opens; empty while it is open. */
@@ -61,12 +58,8 @@ final class MaintenanceWindow {
                 openings(today.minusDays(1))
                         .anyMatch(opens ->
                                 !opens.toInstant().isAfter(now)
-                                        && opens.plus(spec.duration().duration())
-                                                .toInstant()
-                                                .isAfter(now));
-        return isOpen
-                ? Optional.empty()
-                : openings(today).filter(opens -> opens.toInstant().isAfter(now)).findFirst();
+                                        && opens.plus(spec.duration().duration()).toInstant().isAfter(now));
+        return isOpen ? Optional.empty() : openings(today).filter(opens -> opens.toInstant().isAfter(now)).findFirst();
     }
 
     /** Returns the opening times from a date on. A start in a daylight saving gap moves an hour later. */
@@ -77,7 +70,6 @@ final class MaintenanceWindow {
     }
 
     private boolean isScheduledDay(LocalDate day) {
-        return spec.days().isEmpty()
-                || spec.days().contains(Weekday.valueOf(day.getDayOfWeek().name()));
+        return spec.days().isEmpty() || spec.days().contains(Weekday.valueOf(day.getDayOfWeek().name()));
     }
 }

@@ -27,29 +27,36 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the new image check the settings of each changed or restarting pool before the first wave (rollout-reference.md, Preflight). The platform
- * runs the checks that the stored status asks for, and reports their results in its observation.
+ * Has the new image check the settings of each changed or restarting pool before the first wave (rollout-reference.md,
+ * Preflight). The platform runs the checks that the stored status asks for, and reports their results in its
+ * observation.
  */
 public final class Preflight {
-    /** Enough for an autoscaler to add a host; the check itself takes seconds. A pull that masternodes need has {@code progressDeadline}. */
+    /**
+     * Enough for an autoscaler to add a host; the check itself takes seconds. A pull that masternodes need has {@code
+     * progressDeadline}.
+     */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private Preflight() {}
 
-    /** Returns the preflight whose checks the platform must run: on its own revision if it names one, or else on the rollout's. */
+    /**
+     * Returns the preflight whose checks the platform must run: on its own revision if it names one, or else on the
+     * rollout's.
+     */
     public static Optional<PreflightStatus> running(TimeNetworkStatus stored) {
         return running(Optional.ofNullable(stored.rollout()));
     }
 
     private static Optional<PreflightStatus> running(Optional<RolloutStatus> rollout) {
-        return rollout.filter(
-                        known -> RolloutPhase.of(known) instanceof RolloutPhase.CheckingSettings)
+        return rollout.filter(known -> RolloutPhase.of(known) instanceof RolloutPhase.CheckingSettings)
                 .map(RolloutStatus::preflight);
     }
 
     /**
-     * Whether a running preflight waits for a pull, which its message then describes. The platform must then retry a check that
-     * it loses or cannot start, and report it as {@link PreflightResult.Delayed}: a skip would stop a masternode for that image.
+     * Whether a running preflight waits for a pull, which its message then describes. The platform must then retry a
+     * check that it loses or cannot start, and report it as {@link PreflightResult.Delayed}: a skip would stop a
+     * masternode for that image.
      */
     public static boolean awaitsPull(PreflightStatus running) {
         return running.message() != null;
@@ -61,8 +68,7 @@ public final class Preflight {
                 .map(running -> evaluateResults(context, running))
                 .orElseGet(() ->
                         context.current().preflight() == null
-                                ? PartialDecision.of(context, RolloutState::suspendDeadline)
-                                        .then(Preflight::start)
+                                ? PartialDecision.of(context, RolloutState::suspendDeadline).then(Preflight::start)
                                 : PartialDecision.of(context));
     }
 
@@ -70,9 +76,7 @@ public final class Preflight {
     static PartialDecision skip(ReconcileContext context, String reason) {
         return running(context.active()).isPresent()
                 ? end(context, PreflightStep.SKIPPED, reason)
-                        .emit(
-                                EventReason.PREFLIGHT_SKIPPED,
-                                "the rollout continues without a preflight: " + reason)
+                        .emit(EventReason.PREFLIGHT_SKIPPED, "the rollout continues without a preflight: " + reason)
                 : PartialDecision.of(context);
     }
 
@@ -85,9 +89,7 @@ public final class Preflight {
 
     private static PartialDecision start(ReconcileContext context) {
         List<String> pools = poolsToCheck(context);
-        return pools.isEmpty()
-                        || context.input().preflight().isEmpty()
-                        || context.stable().isEmpty()
+        return pools.isEmpty() || context.input().preflight().isEmpty() || context.stable().isEmpty()
                 ? PartialDecision.of(context)
                 : PartialDecision.of(context, state -> state.startPreflight(pools))
                         .then(ProgressDeadline::start)
@@ -99,16 +101,14 @@ public final class Preflight {
         ReconcileInput input = context.input();
         boolean isRevert = context.isRevert();
         return input.roster().all().stream()
-                .filter(one ->
-                        one.restart() || !(isRevert || one.hasTemplateOf(input.desired().id())))
+                .filter(one -> one.restart() || !(isRevert || one.hasTemplateOf(input.desired().id())))
                 .filter(one -> Roster.isWanted(input.spec(), one))
                 .map(Masternode::pool)
                 .distinct()
                 .toList();
     }
 
-    private static PartialDecision evaluateResults(
-            ReconcileContext context, PreflightStatus running) {
+    private static PartialDecision evaluateResults(ReconcileContext context, PreflightStatus running) {
         Map<String, PreflightResult> results = context.input().preflight().orElse(Map.of());
         List<String> pending = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
@@ -117,13 +117,10 @@ public final class Preflight {
                 case null -> pending.add(pool);
                 case PreflightResult.Pulling(Optional<String> error, _) when error.isPresent() ->
                         skipped.add("pool " + pool + ": " + error.get());
-                case PreflightResult.Delayed _,
-                        PreflightResult.Pulling _,
-                        PreflightResult.Running _ ->
+                case PreflightResult.Delayed _, PreflightResult.Pulling _, PreflightResult.Running _ ->
                         pending.add(pool);
                 case PreflightResult.Passed() -> {}
-                case PreflightResult.Skipped(String reason) ->
-                        skipped.add("pool " + pool + ": " + reason);
+                case PreflightResult.Skipped(String reason) -> skipped.add("pool " + pool + ": " + reason);
                 case PreflightResult.Failed(String message) -> {
                     return fail(context, "pool " + pool + ": " + message);
                 }
@@ -146,14 +143,12 @@ public final class Preflight {
                 .emit(
                         EventReason.PREFLIGHT_PASSED,
                         "%s accepts the settings of %s"
-                                .formatted(
-                                        context.target().image(),
-                                        MessageText.abbreviate(running.pools())));
+                                .formatted(context.target().image(), MessageText.abbreviate(running.pools())));
     }
 
     /**
-     * Records the awaited pull, and starts the deadline unless it is running. It starts again when a pull begins or ends, so that
-     * a late host does not shorten the pull, nor a slow pull the check.
+     * Records the awaited pull, and starts the deadline unless it is running. It starts again when a pull begins or
+     * ends, so that a late host does not shorten the pull, nor a slow pull the check.
      */
     private static PartialDecision startStage(
             ReconcileContext context, PreflightStatus running, Optional<String> pull) {
@@ -168,20 +163,17 @@ public final class Preflight {
 
     private static PartialDecision awaitPull(ReconcileContext context, String problem) {
         return ProgressDeadline.isExpired(context)
-                ? fail(
-                        context,
-                        "%s; gave up after %s"
-                                .formatted(problem, MessageText.of(progressDeadline(context))))
+                ? fail(context, "%s; gave up after %s".formatted(problem, MessageText.of(progressDeadline(context))))
                 : PartialDecision.of(context).waitFor(Obstacle.of("the image for " + problem));
     }
 
-    /** The deadline tells how long the operator could act. An edit of {@code progressDeadline} distorts that, so the clock must agree. */
+    /**
+     * The deadline tells how long the operator could act. An edit of {@code progressDeadline} distorts that, so the
+     * clock must agree.
+     */
     private static boolean isTimedOut(ReconcileContext context, PreflightStatus running) {
-        Instant started =
-                Objects.requireNonNull(context.current().deadlineAt())
-                        .minus(progressDeadline(context));
-        return Stream.of(started, running.since())
-                .noneMatch(start -> context.now().isBefore(start.plus(TIMEOUT)));
+        Instant started = Objects.requireNonNull(context.current().deadlineAt()).minus(progressDeadline(context));
+        return Stream.of(started, running.since()).noneMatch(start -> context.now().isBefore(start.plus(TIMEOUT)));
     }
 
     private static Duration progressDeadline(ReconcileContext context) {
@@ -189,21 +181,15 @@ public final class Preflight {
     }
 
     private static PartialDecision fail(ReconcileContext context, String failure) {
-        return end(context, PreflightStep.FAILED, failure)
-                .to(new Move.Fail("preflight: " + failure));
+        return end(context, PreflightStep.FAILED, failure).to(new Move.Fail("preflight: " + failure));
     }
 
-    private static PartialDecision end(
-            ReconcileContext context, PreflightStep step, @Nullable String message) {
-        return PartialDecision.of(
-                context, state -> state.recordPreflight(step, message).suspendDeadline());
+    private static PartialDecision end(ReconcileContext context, PreflightStep step, @Nullable String message) {
+        return PartialDecision.of(context, state -> state.recordPreflight(step, message).suspendDeadline());
     }
 
     private static String timedOut(String pool, Map<String, PreflightResult> results) {
-        String cause =
-                results.get(pool) instanceof PreflightResult.Delayed(String reason)
-                        ? ": " + reason
-                        : "";
+        String cause = results.get(pool) instanceof PreflightResult.Delayed(String reason) ? ": " + reason : "";
         return "pool %s: no result within %s%s".formatted(pool, MessageText.of(TIMEOUT), cause);
     }
 

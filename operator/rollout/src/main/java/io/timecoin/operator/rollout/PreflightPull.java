@@ -12,22 +12,19 @@ final class PreflightPull {
     private PreflightPull() {}
 
     /**
-     * Describes the pull that the masternodes need and that has not succeeded; empty if there is none. The stored description
-     * stays between two attempts, when a host reports no error or a check has no host.
+     * Describes the pull that the masternodes need and that has not succeeded; empty if there is none. The stored
+     * description stays between two attempts, when a host reports no error or a check has no host.
      *
      * @param results by pool
      */
     static Optional<String> awaited(
-            ReconcileContext context,
-            PreflightStatus running,
-            Map<String, PreflightResult> results) {
+            ReconcileContext context, PreflightStatus running, Map<String, PreflightResult> results) {
         Optional<String> stored = Optional.ofNullable(running.message());
         Optional<String> unfinished = Optional.empty();
         for (String pool : running.pools()) {
             if (results.get(pool) instanceof PreflightResult.Pulling pull
                     && (pull.isPulledAtEveryStart() || isNewToHosts(context))) {
-                String subject =
-                        "pool %s: the pull of %s".formatted(pool, context.target().image());
+                String subject = "pool %s: the pull of %s".formatted(pool, context.target().image());
                 if (pull.error().isPresent()) {
                     return Optional.of(subject + " failed: " + pull.error().get());
                 }
@@ -37,16 +34,13 @@ final class PreflightPull {
         if (unfinished.isPresent()) {
             return stored.isPresent() ? stored : unfinished;
         }
-        return stored.filter(
-                _ -> results.values().stream().allMatch(PreflightResult.Delayed.class::isInstance));
+        return stored.filter(_ -> results.values().stream().allMatch(PreflightResult.Delayed.class::isInstance));
     }
 
     /** Kubernetes may check other credentials with the registry even on a host that has the image. */
     private static boolean isNewToHosts(ReconcileContext context) {
         return !context.isRestartOnStable()
-                && (!context.stable()
-                                .map(Revision::image)
-                                .equals(Optional.of(context.target().image()))
+                && (!context.stable().map(Revision::image).equals(Optional.of(context.target().image()))
                         || context.current().changes().contains("imagePullSecrets"));
     }
 }

@@ -34,15 +34,13 @@ final class Proofs {
         List<String> joiners = names(JoinerRevisions.onChange(context));
         Optional<String> stable = context.stable().map(Revision::id);
         List<String> liveOnStable =
-                network.names(
-                        one -> network.isUp(one) && stable.filter(one::hasTemplateOf).isPresent());
+                network.names(one -> network.isUp(one) && stable.filter(one::hasTemplateOf).isPresent());
         List<Masternode> excused = UnprovenVoters.of(context).excused();
         List<String> up = network.names(one -> excused.contains(one) && network.isUp(one));
         List<Masternode> newVoters = network.masternodes(one -> isJustSeated(context, one));
         List<String> seated = names(newVoters);
         // The gates ask more of a voter than of the standby that it was.
-        List<String> seatedOnChange =
-                names(newVoters.stream().filter(Scopes.current(context)::runsChange).toList());
+        List<String> seatedOnChange = names(newVoters.stream().filter(Scopes.current(context)::runsChange).toList());
         return PartialDecision.of(
                         context,
                         state ->
@@ -51,27 +49,19 @@ final class Proofs {
                                         .noteSeated(seated)
                                         .noteSoundOnStable(liveOnStable)
                                         .lose(List.of(), up))
-                .then(next ->
-                        afterReturn(next, Stream.concat(up.stream(), seated.stream()).toList()));
+                .then(next -> afterReturn(next, Stream.concat(up.stream(), seated.stream()).toList()));
     }
 
     /** Whether it votes, and was a standby or about to register when the status was stored. */
     private static boolean isJustSeated(ReconcileContext context, Masternode masternode) {
         boolean wasStandby =
-                Optional.ofNullable(context.input().previous().chain())
-                        .map(ChainStatus::seats)
-                        .stream()
+                Optional.ofNullable(context.input().previous().chain()).map(ChainStatus::seats).stream()
                         .flatMap(seats -> seats.waiting().stream())
-                        .anyMatch(standby ->
-                                context.network()
-                                        .nodeId(masternode)
-                                        .equals(Optional.of(standby.nodeId())));
+                        .anyMatch(
+                                standby -> context.network().nodeId(masternode).equals(Optional.of(standby.nodeId())));
         return context.network().isVoter(masternode)
                 && !context.proof().seatedAt().containsKey(masternode.name())
-                && (wasStandby
-                        || context.input()
-                                .scalingStep(masternode)
-                                .equals(Optional.of(ScalingStep.JOINING)));
+                && (wasStandby || context.input().scalingStep(masternode).equals(Optional.of(ScalingStep.JOINING)));
     }
 
     /** Starts the gates again if they now check one of these masternodes, which has come up or been seated. */
@@ -80,13 +70,15 @@ final class Proofs {
             return PartialDecision.of(context);
         }
         boolean areAllChecked = Scopes.current(context).outdated(context.network()).isEmpty();
-        return areAllChecked
-                        || back.stream().anyMatch(UnprovenVoters.of(context).toCheck()::contains)
+        return areAllChecked || back.stream().anyMatch(UnprovenVoters.of(context).toCheck()::contains)
                 ? PartialDecision.of(context, RolloutState::restartGates)
                 : PartialDecision.of(context);
     }
 
-    /** Records that these masternodes are about to get the change. Each one gets the whole deadline, and one that is up by now needs no excuse. */
+    /**
+     * Records that these masternodes are about to get the change. Each one gets the whole deadline, and one that is up
+     * by now needs no excuse.
+     */
     static PartialDecision beforeAssigning(ReconcileContext context, List<String> names) {
         if (context.isUndoing()) {
             return PartialDecision.of(context);
@@ -95,11 +87,7 @@ final class Proofs {
         List<Masternode> assigned = network.masternodes(one -> names.contains(one.name()));
         List<String> up = names(assigned.stream().filter(network::isUp).toList());
         // The change does not cure one that needs only its host, so a rollback must gate it.
-        List<String> away =
-                names(
-                        assigned.stream()
-                                .filter(one -> Outages.isAwayOnStable(context, one))
-                                .toList());
+        List<String> away = names(assigned.stream().filter(one -> Outages.isAwayOnStable(context, one)).toList());
         boolean areKnown = context.proof().unproven().containsAll(names);
         return PartialDecision.of(
                 context,
@@ -114,31 +102,22 @@ final class Proofs {
         UnprovenVoters unproven = UnprovenVoters.of(context);
         Set<String> unsigned = unproven.unsigned();
         List<Masternode> signers =
-                context.network()
-                        .masternodes(one ->
-                                unsigned.contains(one.name()) && FirstBlock.isSigned(gates, one));
+                context.network().masternodes(one -> unsigned.contains(one.name()) && FirstBlock.isSigned(gates, one));
         List<String> proven = unproven.provenBy(gates.checked(), signers);
-        return PartialDecision.of(
-                context,
-                state -> (signers.isEmpty() ? state : state.noteFirstBlock()).prove(proven));
+        return PartialDecision.of(context, state -> (signers.isEmpty() ? state : state.noteFirstBlock()).prove(proven));
     }
 
     /**
-     * Has the gates check the unproven voters and standbys while no wave does. They wait for a block, since nothing else can continue. Leaves the next move open if they can prove none.
+     * Has the gates check the unproven voters and standbys while no wave does. They wait for a block, since nothing
+     * else can continue. Leaves the next move open if they can prove none.
      */
     static PartialDecision checkWhileWaiting(ReconcileContext context) {
         UnprovenVoters unproven = UnprovenVoters.of(context);
         Set<String> checked = unproven.toCheck();
-        List<Masternode> members =
-                context.network().masternodes(one -> checked.contains(one.name()));
+        List<Masternode> members = context.network().masternodes(one -> checked.contains(one.name()));
         Set<String> provable =
-                Set.copyOf(
-                        unproven.provenBy(
-                                checked,
-                                members.stream().filter(context.network()::isVoter).toList()));
-        if (members.stream()
-                .noneMatch(one ->
-                        context.network().isRegistered(one) && provable.contains(one.name()))) {
+                Set.copyOf(unproven.provenBy(checked, members.stream().filter(context.network()::isVoter).toList()));
+        if (members.stream().noneMatch(one -> context.network().isRegistered(one) && provable.contains(one.name()))) {
             return PartialDecision.of(context);
         }
         GateContext gates = GateChecks.of(context, checked, false, unproven.unsigned());

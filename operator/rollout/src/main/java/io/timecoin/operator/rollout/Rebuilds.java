@@ -14,8 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Starts the deadline again whenever a masternode on the target revision makes progress in the rebuild of its data. A bad image can cause rebuilds, so only
- * the first one of each masternode counts, and only a percentage that it has not reached before.
+ * Starts the deadline again whenever a masternode on the target revision makes progress in the rebuild of its data. A
+ * bad image can cause rebuilds, so only the first one of each masternode counts, and only a percentage that it has not
+ * reached before.
  */
 final class Rebuilds {
     /** A node's words, such as {@code 35 % of the rebuild from the blocks, about 90 s left}. */
@@ -32,24 +33,16 @@ final class Rebuilds {
         }
         List<RebuildStatus> known = context.current().rebuilds();
         List<RebuildStatus> next =
-                context.network().masternodes().stream()
-                        .flatMap(one -> follow(context, one).stream())
-                        .toList();
-        boolean hasProgressed =
-                next.stream().anyMatch(rebuild -> !rebuild.finished() && !known.contains(rebuild));
+                context.network().masternodes().stream().flatMap(one -> follow(context, one).stream()).toList();
+        boolean hasProgressed = next.stream().anyMatch(rebuild -> !rebuild.finished() && !known.contains(rebuild));
         return PartialDecision.of(
-                context,
-                state ->
-                        (hasProgressed ? state.suspendDeadline().unblock() : state)
-                                .recordRebuilds(next));
+                context, state -> (hasProgressed ? state.suspendDeadline().unblock() : state).recordRebuilds(next));
     }
 
     private static Optional<RebuildStatus> follow(ReconcileContext context, Masternode masternode) {
         String name = masternode.name();
         Optional<RebuildStatus> known =
-                context.current().rebuilds().stream()
-                        .filter(one -> one.masternode().equals(name))
-                        .findFirst();
+                context.current().rebuilds().stream().filter(one -> one.masternode().equals(name)).findFirst();
         if (masternode.status().isPresent()) {
             return known.map(rebuild -> new RebuildStatus(name, Map.of(), true));
         }
@@ -58,8 +51,7 @@ final class Rebuilds {
                 || !(masternode.health() instanceof Health.Starting(String words))) {
             return known;
         }
-        Map<String, Integer> progress =
-                new TreeMap<>(known.map(RebuildStatus::progress).orElse(Map.of()));
+        Map<String, Integer> progress = new TreeMap<>(known.map(RebuildStatus::progress).orElse(Map.of()));
         Matcher step = PROGRESS.matcher(words);
         if (step.matches()) {
             progress.merge(step.group(2), Integer.parseInt(step.group(1)), Math::max);

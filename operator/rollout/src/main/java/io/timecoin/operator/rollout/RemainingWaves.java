@@ -24,28 +24,21 @@ record RemainingWaves(RolloutStrategy strategy, List<List<String>> waves) {
      */
     static RemainingWaves of(ReconcileContext context, boolean resumes) {
         String desired = context.input().desired().id();
-        boolean goesOn =
-                context.active().filter(known -> known.revision().equals(desired)).isPresent();
+        boolean goesOn = context.active().filter(known -> known.revision().equals(desired)).isPresent();
         if (goesOn) {
             return new RemainingWaves(
                     context.limits().strategy(),
-                    remaining(
-                            currentWave(context),
-                            plan(context, Scopes.current(context), context.limits(), resumes)));
+                    remaining(currentWave(context), plan(context, Scopes.current(context), context.limits(), resumes)));
         }
         RolloutStrategy strategy =
-                resumes
-                        ? context.input().spec().rollout().strategy()
-                        : RolloutStart.strategy(context);
+                resumes ? context.input().spec().rollout().strategy() : RolloutStart.strategy(context);
         if (context.active().isEmpty() && !context.isRolloutDue()) {
             return new RemainingWaves(strategy, List.of());
         }
         WaveLimits limits = WaveLimits.of(context.input().spec().rollout(), strategy);
-        List<String> down =
-                resumes ? List.of() : context.network().names(context.network()::isDown);
+        List<String> down = resumes ? List.of() : context.network().names(context.network()::isDown);
         RolloutScope scope = Scopes.of(context, desired, strategy, down);
-        return new RemainingWaves(
-                strategy, remaining(List.of(), plan(context, scope, limits, resumes)));
+        return new RemainingWaves(strategy, remaining(List.of(), plan(context, scope, limits, resumes)));
     }
 
     /** The canaries of a hold have passed their wave. */
@@ -64,9 +57,7 @@ record RemainingWaves(RolloutStrategy strategy, List<List<String>> waves) {
     /** Returns the current wave, followed by the planned ones. */
     private static List<List<String>> remaining(List<String> named, List<List<String>> planned) {
         List<List<String>> waves = new ArrayList<>(List.of(named));
-        planned.stream()
-                .map(wave -> wave.stream().filter(name -> !named.contains(name)).toList())
-                .forEach(waves::add);
+        planned.stream().map(wave -> wave.stream().filter(name -> !named.contains(name)).toList()).forEach(waves::add);
         waves.removeIf(List::isEmpty);
         return waves;
     }

@@ -34,15 +34,16 @@ final class RemovalPrecedence {
 
     private RemovalPrecedence() {}
 
-    /** Whether a masternode is to be removed, or a replacement has started, so that scaling does not wait for the end of a rollout. */
+    /**
+     * Whether a masternode is to be removed, or a replacement has started, so that scaling does not wait for the end of
+     * a rollout.
+     */
     static boolean isPending(ReconcileContext context) {
         ScalingStatus stored = context.input().previous().scaling();
         return !context.dropped().isEmpty()
                 || !context.input().roster().gone().isEmpty()
                 || !JoinerRevisions.onChange(context).isEmpty()
-                || (stored != null
-                        && (stored.step() == ScalingStep.LEAVING
-                                || stored.step() == ScalingStep.REMOVING));
+                || (stored != null && (stored.step() == ScalingStep.LEAVING || stored.step() == ScalingStep.REMOVING));
     }
 
     /**
@@ -51,10 +52,7 @@ final class RemovalPrecedence {
      */
     static Optional<Obstacle> awaited(ReconcileContext context) {
         List<String> voters = droppedVoters(context);
-        boolean isUrgent =
-                context.isRollback()
-                        || context.current().onHaltedChain()
-                        || context.input().isHalted();
+        boolean isUrgent = context.isRollback() || context.current().onHaltedChain() || context.input().isHalted();
         if (voters.isEmpty() || isUrgent || JoinerRevisions.waitForRollout(context)) {
             return Optional.empty();
         }
@@ -63,8 +61,7 @@ final class RemovalPrecedence {
 
     /** Describes the replacements that run the rollout's revision, and must join before it can be checked. */
     static Optional<Obstacle> joiningCanaries(ReconcileContext context) {
-        List<String> names =
-                JoinerRevisions.onChange(context).stream().map(Masternode::name).toList();
+        List<String> names = JoinerRevisions.onChange(context).stream().map(Masternode::name).toList();
         return names.isEmpty() || context.isRollback()
                 ? Optional.empty()
                 : Optional.of(
@@ -84,8 +81,7 @@ final class RemovalPrecedence {
 
     private static Obstacle removalOf(List<String> voters) {
         return new Obstacle(
-                "the removal of %s, which the condition Scaled explains"
-                        .formatted(MessageText.abbreviate(voters)),
+                "the removal of %s, which the condition Scaled explains".formatted(MessageText.abbreviate(voters)),
                 voters);
     }
 
@@ -97,15 +93,11 @@ final class RemovalPrecedence {
                         .multipliedBy(BLOCKS_PER_STEP)
                         .plus(input.spec().rollout().progressDeadline().duration());
         ScalingStatus step = input.previous().scaling();
-        return awaited(context)
-                .filter(_ -> step == null || context.now().isBefore(step.since().plus(patience)));
+        return awaited(context).filter(_ -> step == null || context.now().isBefore(step.since().plus(patience)));
     }
 
     static List<String> droppedVoters(ReconcileContext context) {
-        return context.dropped().stream()
-                .filter(context.network()::isVoter)
-                .map(Masternode::name)
-                .toList();
+        return context.dropped().stream().filter(context.network()::isVoter).map(Masternode::name).toList();
     }
 
     /** Whether the rollout has taken a voter down that is not back yet, or its gates are measuring. */
@@ -126,8 +118,6 @@ final class RemovalPrecedence {
         return context.isBeingChecked()
                 || network.matching(Scopes.gated(context, scope.target()).and(isTouched))
                         .anyMatch(one ->
-                                network.isVoter(one)
-                                        && !network.isLive(one)
-                                        && !scope.excused().contains(one.name()));
+                                network.isVoter(one) && !network.isLive(one) && !scope.excused().contains(one.name()));
     }
 }

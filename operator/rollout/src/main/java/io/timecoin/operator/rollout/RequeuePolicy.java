@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 
 /** Chooses the delay before the next reconcile: one gate interval, or less if a wave can progress sooner. */
 final class RequeuePolicy {
-    /** Polls per gate interval while a rollout waits for its preflight, a block that is being decided, or a restart in a small network. */
+    /**
+     * Polls per gate interval while a rollout waits for its preflight, a block that is being decided, or a restart in a
+     * small network.
+     */
     private static final int QUICK_POLLS = 5;
 
     /** Polls per gate interval during a restart. The gates measure from the first poll that finds the wave ready. */
@@ -38,8 +41,7 @@ final class RequeuePolicy {
         if (waitsForBlock(context)) {
             Duration untilSlot = QuorumBudget.untilNextBlock(context).orElseThrow();
             return Optional.of(
-                    (untilSlot.isPositive() ? untilSlot : Duration.ZERO)
-                            .plus(interval.dividedBy(QUICK_POLLS)));
+                    (untilSlot.isPositive() ? untilSlot : Duration.ZERO).plus(interval.dividedBy(QUICK_POLLS)));
         }
         Optional<GateBaseline> baseline = context.active().map(RolloutStatus::baseline);
         if (baseline.isPresent()) {
@@ -62,23 +64,11 @@ final class RequeuePolicy {
     private static Duration untilStable(ReconcileContext context, GateBaseline baseline) {
         Duration undisturbed =
                 wave(context)
-                        .flatMap(one ->
-                                context
-                                        .network()
-                                        .connections()
-                                        .newestConnectionAge(one.name())
-                                        .stream())
+                        .flatMap(one -> context.network().connections().newestConnectionAge(one.name()).stream())
                         .reduce(
                                 Duration.between(baseline.at(), context.now()),
                                 BinaryOperator.minBy(Duration::compareTo));
-        return context.input()
-                .spec()
-                .rollout()
-                .gates()
-                .handshakes()
-                .stableFor()
-                .duration()
-                .minus(undisturbed);
+        return context.input().spec().rollout().gates().handshakes().stableFor().duration().minus(undisturbed);
     }
 
     private static Stream<Masternode> wave(ReconcileContext context) {

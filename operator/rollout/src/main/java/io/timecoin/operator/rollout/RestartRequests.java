@@ -13,22 +13,26 @@ import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 
 /**
- * Reacts to a new request to restart masternodes, such as {@code kubectl rollout restart} (rollouts.md, Restart the masternodes). Their settings
- * may have changed although the revision has not, so the request is checked like an edit, and retries like one.
+ * Reacts to a new request to restart masternodes, such as {@code kubectl rollout restart} (rollouts.md, Restart the
+ * masternodes). Their settings may have changed although the revision has not, so the request is checked like an edit,
+ * and retries like one.
  */
 final class RestartRequests {
     private RestartRequests() {}
 
-    /** Records the current requests if a StatefulSet was deleted with its request after the rollout had ended, because that is no new one. */
+    /**
+     * Records the current requests if a StatefulSet was deleted with its request after the rollout had ended, because
+     * that is no new one.
+     */
     static PartialDecision afterDeletion(ReconcileContext context) {
-        return context.rollout().isPresent()
-                        && context.active().isEmpty()
-                        && !context.toRecreate().isEmpty()
+        return context.rollout().isPresent() && context.active().isEmpty() && !context.toRecreate().isEmpty()
                 ? PartialDecision.of(context, RolloutState::coverRestartRequest)
                 : PartialDecision.of(context);
     }
 
-    /** Lets a failed revision roll out again. One that a person has aborted stays aborted, so the stable one restarts. */
+    /**
+     * Lets a failed revision roll out again. One that a person has aborted stays aborted, so the stable one restarts.
+     */
     static PartialDecision retryAfterFailure(ReconcileContext context) {
         if (!context.hasNewRestartRequest()) {
             return PartialDecision.of(context);
@@ -36,16 +40,14 @@ final class RestartRequests {
         if (context.rollout().orElseThrow().abortedAt() == null) {
             return PartialDecision.of(context, RolloutState::forgetFailure);
         }
-        return context.unresolvedRollout()
-                        .filter(last -> last.step() == RolloutStep.ROLLED_BACK)
-                        .isPresent()
+        return context.unresolvedRollout().filter(last -> last.step() == RolloutStep.ROLLED_BACK).isPresent()
                 ? restartOnStable(context)
                 : PartialDecision.of(context);
     }
 
     /**
-     * Goes on to the restart that a failed rollout has not delivered, instead of ending its rollback. After an abort, nobody
-     * wants that; and a newer request gets its own retry first.
+     * Goes on to the restart that a failed rollout has not delivered, instead of ending its rollback. After an abort,
+     * nobody wants that; and a newer request gets its own retry first.
      */
     static PartialDecision afterRollback(ReconcileContext context) {
         return context.isRestartOnStable() || context.isAborting() || context.hasNewRestartRequest()
@@ -69,15 +71,11 @@ final class RestartRequests {
         List<String> down = LostMasternodes.downOnStable(context).map(Masternode::name).toList();
         return PartialDecision.of(
                         context,
-                        state ->
-                                state.rollBack(down, LostMasternodes.restarting(context))
-                                        .restartOnStable(pools))
+                        state -> state.rollBack(down, LostMasternodes.restarting(context)).restartOnStable(pools))
                 .emit(
                         EventReason.ROLLOUT_STARTED,
                         "the requested restart of %s follows on the stable revision of %s"
-                                .formatted(
-                                        MessageText.count(requested.size(), "masternode"),
-                                        stable.image()))
+                                .formatted(MessageText.count(requested.size(), "masternode"), stable.image()))
                 .waitFor(Preflight.checkOf(pools));
     }
 
@@ -87,8 +85,7 @@ final class RestartRequests {
             return PartialDecision.of(context);
         }
         if (context.phase() instanceof RolloutPhase.BeforeWaves) {
-            return PartialDecision.of(
-                    context, state -> state.forgetPreflight().coverRestartRequest());
+            return PartialDecision.of(context, state -> state.forgetPreflight().coverRestartRequest());
         }
         return context.current().onHaltedChain()
                 ? PartialDecision.of(context, RolloutState::coverRestartRequest)

@@ -57,15 +57,14 @@ final class RevisionFaults {
         boolean isLost =
                 !context.network().lacksExternalVoters()
                         && context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
-                        && context.input()
-                                .chain()
-                                .hasLackedQuorumFor(QUORUM_LOST_LIMIT, context.now());
+                        && context.input().chain().hasLackedQuorumFor(QUORUM_LOST_LIMIT, context.now());
         return isLost ? Optional.of(QuorumBudget.obstacle(context.network())) : Optional.empty();
     }
 
     /**
-     * Finds a chain that has stopped although its voters are live, as with an image that signs blocks and never proposes one. The
-     * own voters must be a quorum, or other owners may be the cause. A block that was due before the rollout says nothing about it.
+     * Finds a chain that has stopped although its voters are live, as with an image that signs blocks and never
+     * proposes one. The own voters must be a quorum, or other owners may be the cause. A block that was due before the
+     * rollout says nothing about it.
      */
     private static Optional<Obstacle> stoppedBlocks(ReconcileContext context) {
         RolloutStatus rollout = context.current();
@@ -81,26 +80,23 @@ final class RevisionFaults {
         // Every block looks overdue while the chain catches up, or if the operator's clock is
         // ahead.
         Instant expected =
-                Objects.requireNonNullElse(chain.advancedAt(), quorumSince)
-                        .plus(context.input().blockInterval());
+                Objects.requireNonNullElse(chain.advancedAt(), quorumSince).plus(context.input().blockInterval());
         return context.network()
                 .headSlot()
                 .map(head -> head.plus(context.input().blockInterval()))
                 .filter(due -> !due.isBefore(rollout.startedAt()))
                 .filter(due ->
                         Stream.of(due, quorumSince, expected)
-                                .allMatch(since ->
-                                        !context.now().isBefore(since.plus(NO_BLOCK_LIMIT))))
+                                .allMatch(since -> !context.now().isBefore(since.plus(NO_BLOCK_LIMIT))))
                 .map(due ->
                         Obstacle.of(
                                 "blocks: block %d was due at %s, and a live quorum has not decided it in %s"
-                                        .formatted(
-                                                chain.height() + 1,
-                                                due,
-                                                MessageText.of(NO_BLOCK_LIMIT))));
+                                        .formatted(chain.height() + 1, due, MessageText.of(NO_BLOCK_LIMIT))));
     }
 
-    /** A rollout that starts a network or has to save it is better than none, so there {@code VersionsMatch} only warns. */
+    /**
+     * A rollout that starts a network or has to save it is better than none, so there {@code VersionsMatch} only warns.
+     */
     private static Optional<String> mixedBuilds(ReconcileContext context) {
         if (context.stable().isEmpty() || context.current().onHaltedChain()) {
             return Optional.empty();
@@ -108,9 +104,7 @@ final class RevisionFaults {
         RolloutScope scope = Scopes.current(context);
         return Builds.mismatch(
                         context.network(),
-                        context.network()
-                                .masternodes(
-                                        one -> one.runs(scope.target()) && scope.runsChange(one)))
+                        context.network().masternodes(one -> one.runs(scope.target()) && scope.runsChange(one)))
                 .filter(_ -> !context.isRevert())
                 .map(builds ->
                         "version: %s is not one build: %s; pin the image by its digest"
@@ -131,21 +125,14 @@ final class RevisionFaults {
     }
 
     private static Optional<String> crashLoop(Masternode joiner) {
-        return joiner.isInCrashLoop()
-                        && joiner.container() instanceof ContainerState.Waiting waiting
-                ? Optional.of(
-                        "version: %s is in a crash loop%s"
-                                .formatted(joiner.name(), waiting.detail()))
+        return joiner.isInCrashLoop() && joiner.container() instanceof ContainerState.Waiting waiting
+                ? Optional.of("version: %s is in a crash loop%s".formatted(joiner.name(), waiting.detail()))
                 : Optional.empty();
     }
 
     private static Optional<String> isolation(Masternode joiner, Duration deadline) {
         return joiner.status()
-                .filter(status ->
-                        status.handshakes().completed() == 0
-                                && status.uptime().compareTo(deadline) > 0)
-                .map(_ ->
-                        "handshakes: %s has completed none in %s"
-                                .formatted(joiner.name(), MessageText.of(deadline)));
+                .filter(status -> status.handshakes().completed() == 0 && status.uptime().compareTo(deadline) > 0)
+                .map(_ -> "handshakes: %s has completed none in %s".formatted(joiner.name(), MessageText.of(deadline)));
     }
 }

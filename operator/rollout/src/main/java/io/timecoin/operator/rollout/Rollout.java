@@ -21,20 +21,23 @@ import java.util.stream.Stream;
 /**
  * Runs the rollout state machine: derives the next step from the spec, the observed network and the stored status.
  *
- * <p>{@link RolloutPhase} names the states, and {@link RolloutState} makes the transitions between them. Each part of the machine gets a read-only
- * {@link ReconcileContext}, and returns a {@link PartialDecision}. {@link Duties} has what is done in every phase.
+ * <p>{@link RolloutPhase} names the states, and {@link RolloutState} makes the transitions between them. Each part of
+ * the machine gets a read-only {@link ReconcileContext}, and returns a {@link PartialDecision}. {@link Duties} has what
+ * is done in every phase.
  *
- * <p>{@link RolloutStart} runs the phases before the waves, {@link Waves} the waves and the hold, and
- * {@link FinalGate} the last check. {@link RolloutFailureHandler} and {@link AbortHandler} begin a rollback, and {@link RolloutEnd} ends either.
- * A halted chain overrides the gates ({@link HaltedUpgrade}), and a failed rollout may still pass them ({@link LateCompletion}).
+ * <p>{@link RolloutStart} runs the phases before the waves, {@link Waves} the waves and the hold, and {@link FinalGate}
+ * the last check. {@link RolloutFailureHandler} and {@link AbortHandler} begin a rollback, and {@link RolloutEnd} ends
+ * either. A halted chain overrides the gates ({@link HaltedUpgrade}), and a failed rollout may still pass them ({@link
+ * LateCompletion}).
  *
  * <p>A rollout is suspended ({@link Suspension}) under {@code rollout.paused} and during {@link Hibernation}.
- * Masternodes join and leave ({@link Scaling}) between rollouts, or ahead of the waves if a voter is dropped ({@link RemovalPrecedence}).
+ * Masternodes join and leave ({@link Scaling}) between rollouts, or ahead of the waves if a voter is dropped ({@link
+ * RemovalPrecedence}).
  *
  * <p>Guarantees: a masternode is assigned a revision only if the stored status lists it in the wave; while the chain is
- * live, no voter that the quorum needs is restarted, and an unproven change reaches no more voters than it can lose ({@link
- * io.timecoin.operator.rollout.reconcile.UnprovenVoters}); after a crash between any two steps, another process continues
- * from the stored status. The platform must store the status, with an optimistic lock, before it acts ({@link
+ * live, no voter that the quorum needs is restarted, and an unproven change reaches no more voters than it can lose
+ * ({@link io.timecoin.operator.rollout.reconcile.UnprovenVoters}); after a crash between any two steps, another process
+ * continues from the stored status. The platform must store the status, with an optimistic lock, before it acts ({@link
  * Decision}).
  */
 public final class Rollout {
@@ -49,12 +52,9 @@ public final class Rollout {
      * @param previous the stored status; an empty one for a new network
      * @param now the platform's current time
      */
-    public static Decision decide(
-            TimeNetwork desired, Observation observed, TimeNetworkStatus previous, Instant now) {
+    public static Decision decide(TimeNetwork desired, Observation observed, TimeNetworkStatus previous, Instant now) {
         PartialDecision step =
-                Timekeeping.discountAbsence(
-                                new ReconcileContext(
-                                        ReconcileInput.of(desired, observed, previous, now)))
+                Timekeeping.discountAbsence(new ReconcileContext(ReconcileInput.of(desired, observed, previous, now)))
                         .then(Rollout::begin);
         while (!(step.move() instanceof Move.Wait wait)) {
             step = step.followedBy(execute(step.context(), step.move()));
@@ -65,11 +65,7 @@ public final class Rollout {
 
         TimeNetworkStatus status =
                 StatusBuilder.build(
-                        context,
-                        wait,
-                        duties.scaling(),
-                        duties.hibernated(),
-                        desired.getMetadata().getGeneration());
+                        context, wait, duties.scaling(), duties.hibernated(), desired.getMetadata().getGeneration());
         if (desired.getSpec().rollout().paused() && !context.network().masternodes().isEmpty()) {
             ChangePlan plan = Forecast.of(desired, observed, previous, now, false);
             status = status.toBuilder().pending(plan.hasChanges() ? plan.pending() : null).build();
@@ -119,8 +115,7 @@ public final class Rollout {
         String desired = context.input().desired().id();
         boolean finishesAbort =
                 context.isAborting()
-                        && (context.target().id().equals(desired)
-                                || context.input().spec().rollout().paused());
+                        && (context.target().id().equals(desired) || context.input().spec().rollout().paused());
         return !finishesAbort && !context.current().revision().equals(desired);
     }
 
@@ -144,25 +139,21 @@ public final class Rollout {
         };
     }
 
-    /** Returns zero after a new preflight, wave or scaling step, so that it is acted on; otherwise see {@link RequeuePolicy}. */
-    private static Duration recheckAfter(
-            ReconcileContext context, TimeNetworkStatus previous, TimeNetworkStatus next) {
+    /**
+     * Returns zero after a new preflight, wave or scaling step, so that it is acted on; otherwise see {@link
+     * RequeuePolicy}.
+     */
+    private static Duration recheckAfter(ReconcileContext context, TimeNetworkStatus previous, TimeNetworkStatus next) {
         List<String> named = currentWave(next);
         boolean newPreflight =
-                Preflight.running(next).isPresent()
-                        && !Preflight.running(next).equals(Preflight.running(previous));
-        boolean newIntent =
-                newPreflight || (!named.isEmpty() && !named.equals(currentWave(previous)));
+                Preflight.running(next).isPresent() && !Preflight.running(next).equals(Preflight.running(previous));
+        boolean newIntent = newPreflight || (!named.isEmpty() && !named.equals(currentWave(previous)));
         boolean newScaling = !Scaling.intent(next).equals(Scaling.intent(previous));
-        return (newIntent || newScaling) && !context.isPaused()
-                ? Duration.ZERO
-                : RequeuePolicy.delay(context);
+        return (newIntent || newScaling) && !context.isPaused() ? Duration.ZERO : RequeuePolicy.delay(context);
     }
 
     /** Returns the masternodes of the current wave; none once the rollout has ended. */
     private static List<String> currentWave(TimeNetworkStatus status) {
-        return Optional.ofNullable(status.rollout())
-                .map(RolloutStatus::upgrading)
-                .orElse(List.of());
+        return Optional.ofNullable(status.rollout()).map(RolloutStatus::upgrading).orElse(List.of());
     }
 }

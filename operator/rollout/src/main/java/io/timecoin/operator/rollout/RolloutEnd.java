@@ -28,12 +28,9 @@ final class RolloutEnd {
                 "%s runs on %s after %s in %s; %s missed"
                         .formatted(
                                 rollout.image(),
-                                RolloutText.nodes(
-                                        context.input().spec(),
-                                        context.network().masternodes().size()),
+                                RolloutText.nodes(context.input().spec(), context.network().masternodes().size()),
                                 MessageText.count(rollout.wave(), "wave"),
-                                MessageText.of(
-                                        Duration.between(rollout.startedAt(), context.now())),
+                                MessageText.of(Duration.between(rollout.startedAt(), context.now())),
                                 MessageText.count(rollout.missedSlots(), "slot"));
         return PartialDecision.of(context, RolloutState::complete)
                 .emit(EventReason.ROLLOUT_COMPLETE, message)
@@ -59,10 +56,8 @@ final class RolloutEnd {
     private static PartialDecision finalizeUpgrade(ReconcileContext context) {
         Optional<Instant> completed =
                 context.rollout()
-                        .filter(last ->
-                                last.step() == RolloutStep.COMPLETE && last.finalizedAt() == null)
-                        .map(last ->
-                                Objects.requireNonNullElse(last.completedAt(), last.startedAt()));
+                        .filter(last -> last.step() == RolloutStep.COMPLETE && last.finalizedAt() == null)
+                        .map(last -> Objects.requireNonNullElse(last.completedAt(), last.startedAt()));
         if (completed.isEmpty()) {
             return PartialDecision.of(context);
         }

@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Estimates the remaining time of a rollout. The waits for gates and blocks follow from the spec and the clock. Only the time of a
- * restart depends on the hosts, and comes from the last rollout.
+ * Estimates the remaining time of a rollout. The waits for gates and blocks follow from the spec and the clock. Only
+ * the time of a restart depends on the hosts, and comes from the last rollout.
  */
 final class RolloutEstimate {
     /** The time from a node's exit to the first response of its replacement, on a typical host. */
@@ -63,8 +63,7 @@ final class RolloutEstimate {
      *
      * @param soak how long the rollout will hold at its canaries
      */
-    static ChangePlan.Estimate of(
-            ReconcileContext context, RemainingWaves remaining, Duration soak) {
+    static ChangePlan.Estimate of(ReconcileContext context, RemainingWaves remaining, Duration soak) {
         return remaining.waves().isEmpty()
                 ? new ChangePlan.Estimate(Duration.ZERO, false)
                 : new RolloutEstimate(context, remaining, soak).estimate();
@@ -72,32 +71,23 @@ final class RolloutEstimate {
 
     private ChangePlan.Estimate estimate() {
         Optional<Instant> head =
-                Optional.ofNullable(context.input().previous().chain())
-                        .map(ChainStatus::lastBlockTime);
-        RolloutTimeline timeline =
-                new RolloutTimeline(spec, interval, head.orElseGet(this::genesis));
+                Optional.ofNullable(context.input().previous().chain()).map(ChainStatus::lastBlockTime);
+        RolloutTimeline timeline = new RolloutTimeline(spec, interval, head.orElseGet(this::genesis));
         // Nobody knows when a pause ends, and status.pending must not change with the clock.
-        Instant start =
-                spec.rollout().paused()
-                        ? timeline.slot().plus(interval.dividedBy(2))
-                        : context.now();
+        Instant start = spec.rollout().paused() ? timeline.slot().plus(interval.dividedBy(2)) : context.now();
         if (head.isEmpty() && spec.chain().join() == null && spec.restore() == null) {
             return new ChangePlan.Estimate(timeline.firstStart(start, START), false);
         }
         Optional<Duration> measured = lastRestart(timeline);
         return new ChangePlan.Estimate(
-                timeline.duration(start, course(), measured.orElse(TYPICAL_RESTART)),
-                measured.isPresent());
+                timeline.duration(start, course(), measured.orElse(TYPICAL_RESTART)), measured.isPresent());
     }
 
     /** Without {@code genesisTime}, a chain begins at a multiple of its interval. */
     private Instant genesis() {
         long seconds = interval.toSeconds();
         return Optional.ofNullable(spec.chain().genesisTime())
-                .orElse(
-                        Instant.ofEpochSecond(
-                                Math.ceilDiv(context.now().getEpochSecond() + 1, seconds)
-                                        * seconds));
+                .orElse(Instant.ofEpochSecond(Math.ceilDiv(context.now().getEpochSecond() + 1, seconds) * seconds));
     }
 
     /** A first start has one wave, which stops no node. */
@@ -109,8 +99,8 @@ final class RolloutEstimate {
     }
 
     /**
-     * Finds the restart time with which the timeline ends when this rollout did. Long slots hide it within a range, and then the most
-     * typical one counts. Empty if none fits.
+     * Finds the restart time with which the timeline ends when this rollout did. Long slots hide it within a range, and
+     * then the most typical one counts. Empty if none fits.
      */
     private Optional<Duration> restartOf(RolloutRecord ended, RolloutTimeline timeline) {
         Instant start = ended.startedAt();
@@ -119,25 +109,21 @@ final class RolloutEstimate {
             return Optional.empty();
         }
         List<Boolean> awaitsBlock =
-                IntStream.range(0, ended.waves())
-                        .mapToObj(wave -> wave == 0 && !waivesFirstBlock())
-                        .toList();
+                IntStream.range(0, ended.waves()).mapToObj(wave -> wave == 0 && !waivesFirstBlock()).toList();
         Course course = new Course(awaitsBlock, false, true, soak);
         Function<Duration, Duration> error =
                 restart -> timeline.duration(start, course, restart).minus(took.get()).abs();
         Duration tolerance = interval.plus(LONGEST_RESTART);
-        return Stream.iterate(
-                        Duration.ZERO,
-                        restart -> restart.compareTo(LONGEST_RESTART) <= 0,
-                        RESTART_STEP::plus)
-                .min(
-                        Comparator.comparing(error)
-                                .thenComparing(restart -> restart.minus(TYPICAL_RESTART).abs()))
+        return Stream.iterate(Duration.ZERO, restart -> restart.compareTo(LONGEST_RESTART) <= 0, RESTART_STEP::plus)
+                .min(Comparator.comparing(error).thenComparing(restart -> restart.minus(TYPICAL_RESTART).abs()))
                 .filter(restart -> restart.compareTo(LONGEST_RESTART) < 0)
                 .filter(restart -> error.apply(restart).compareTo(tolerance) <= 0);
     }
 
-    /** Follows the rule of {@link io.timecoin.operator.rollout.reconcile.UnprovenVoters}: after the first block, waves wait only at the limit. */
+    /**
+     * Follows the rule of {@link io.timecoin.operator.rollout.reconcile.UnprovenVoters}: after the first block, waves
+     * wait only at the limit.
+     */
     private Course course() {
         boolean keepsQuorum = remaining.strategy() != RolloutStrategy.ALL_AT_ONCE;
         int waves = remaining.waves().size();
@@ -149,9 +135,7 @@ final class RolloutEstimate {
         List<Masternode> unproven = new ArrayList<>();
         List<Boolean> awaitsBlock = new ArrayList<>();
         for (int wave = 0; wave < waves; wave++) {
-            votersOf(wave).stream()
-                    .filter(one -> !signed.containsAll(changesOf(List.of(one))))
-                    .forEach(unproven::add);
+            votersOf(wave).stream().filter(one -> !signed.containsAll(changesOf(List.of(one)))).forEach(unproven::add);
             boolean isAtLimit =
                     wave + 1 < waves
                             && unproven.size() + votersOf(wave + 1).size()
@@ -168,8 +152,7 @@ final class RolloutEstimate {
 
     /** Returns the changes of the voters that have passed their wave in this rollout. */
     private Set<String> signedSoFar() {
-        Set<String> waiting =
-                remaining.waves().stream().flatMap(List::stream).collect(Collectors.toSet());
+        Set<String> waiting = remaining.waves().stream().flatMap(List::stream).collect(Collectors.toSet());
         return context.active()
                 .map(RolloutStatus::revision)
                 .filter(context.input().desired().id()::equals)

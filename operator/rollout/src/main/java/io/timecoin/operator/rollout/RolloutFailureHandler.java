@@ -22,7 +22,8 @@ import java.util.List;
  * <ol>
  *   <li>Its revision is not retried.
  *   <li>A failed rollback stops, and so does a first rollout, which has nothing to roll back to.
- *   <li>The rollout fails in place with {@code onFailure: Pause}, or if it timed out without a known fault. It is a fault if all that run the change are silent and not ready.
+ *   <li>The rollout fails in place with {@code onFailure: Pause}, or if it timed out without a known fault. It is a
+ *       fault if all that run the change are silent and not ready.
  *   <li>A rollout that fails before its waves ends at once, and restarts no live masternode.
  *   <li>Otherwise the upgraded masternodes roll back to the stable revision, all at once if the chain has halted.
  *   <li>A restart that is still requested then follows on the stable revision: {@link RestartRequests}.
@@ -37,13 +38,10 @@ final class RolloutFailureHandler {
             return handleRestart(context, cause);
         }
         if (context.isRollback()) {
-            return PartialDecision.of(
-                            context,
-                            state -> state.failAgain("the rollback failed", cause).endFailed())
+            return PartialDecision.of(context, state -> state.failAgain("the rollback failed", cause).endFailed())
                     .emit(
                             EventReason.ROLLBACK_FAILED,
-                            "%s could not be restored: %s"
-                                    .formatted(context.target().image(), cause.message()))
+                            "%s could not be restored: %s".formatted(context.target().image(), cause.message()))
                     .to(new Move.Wait());
         }
         RolloutStatus rollout = context.current();
@@ -54,8 +52,7 @@ final class RolloutFailureHandler {
         return PartialDecision.of(context, state -> state.fail(cause))
                 .emit(
                         EventReason.ROLLOUT_FAILED,
-                        "%s failed %s: %s"
-                                .formatted(RolloutText.change(rollout), where, cause.message()))
+                        "%s failed %s: %s".formatted(RolloutText.change(rollout), where, cause.message()))
                 .then(failed -> stopOrRollBack(failed, fail.onlyUnknown()));
     }
 
@@ -63,31 +60,21 @@ final class RolloutFailureHandler {
     private static PartialDecision handleRestart(ReconcileContext context, Obstacle cause) {
         String what = "the restart on the stable revision failed";
         boolean isRefused =
-                RolloutPhase.restartPreflight(context.current()).orElseThrow().step()
-                        == PreflightStep.FAILED;
+                RolloutPhase.restartPreflight(context.current()).orElseThrow().step() == PreflightStep.FAILED;
         return PartialDecision.of(
-                        context,
-                        state ->
-                                isRefused
-                                        ? state.endRolledBack()
-                                        : state.failAgain(what, cause).endFailed())
+                        context, state -> isRefused ? state.endRolledBack() : state.failAgain(what, cause).endFailed())
                 .emit(EventReason.ROLLOUT_FAILED, what + ": " + cause.message())
                 .to(new Move.Wait());
     }
 
     private static PartialDecision stopOrRollBack(ReconcileContext context, boolean onlyUnknown) {
-        boolean canReturn =
-                context.stable().isPresent()
-                        && !context.history().isStable(context.current().revision());
+        boolean canReturn = context.stable().isPresent() && !context.history().isStable(context.current().revision());
         boolean staysInPlace = context.input().spec().rollout().onFailure() == FailureAction.PAUSE;
         // Masternodes that an earlier rollout moved are not restarted for a change that never
         // reached them.
         boolean isBeforeWaves = context.phase() instanceof RolloutPhase.BeforeWaves;
         List<Masternode> moved = context.network().masternodes(Scopes.current(context)::runsChange);
-        boolean leavesAlone =
-                isBeforeWaves
-                        && !moved.isEmpty()
-                        && moved.stream().allMatch(context.network()::isLive);
+        boolean leavesAlone = isBeforeWaves && !moved.isEmpty() && moved.stream().allMatch(context.network()::isLive);
         boolean isSilenced =
                 canReturn
                         && !moved.isEmpty()
@@ -105,16 +92,16 @@ final class RolloutFailureHandler {
         }
         return isBeforeWaves && moved.isEmpty()
                 ? RestartRequests.afterRollback(context)
-                        .then(next ->
-                                PartialDecision.of(next, RolloutState::endRolledBack)
-                                        .to(new Move.Wait()))
+                        .then(next -> PartialDecision.of(next, RolloutState::endRolledBack).to(new Move.Wait()))
                 : beginRollback(context).to(new Move.NextWave());
     }
 
-    /** Turns the last rollout into a rollback. It need not touch those on the stable revision, so it does not wait for them. */
+    /**
+     * Turns the last rollout into a rollback. It need not touch those on the stable revision, so it does not wait for
+     * them.
+     */
     static PartialDecision beginRollback(ReconcileContext context) {
         List<String> down = LostMasternodes.downOnStable(context).map(Masternode::name).toList();
-        return PartialDecision.of(
-                context, state -> state.rollBack(down, LostMasternodes.restarting(context)));
+        return PartialDecision.of(context, state -> state.rollBack(down, LostMasternodes.restarting(context)));
     }
 }

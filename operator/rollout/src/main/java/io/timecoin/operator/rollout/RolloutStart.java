@@ -30,7 +30,8 @@ import java.util.function.Predicate;
  *
  * <ol>
  *   <li>An image that is known not to support the active rule set fails before any masternode restarts.
- *   <li>Masternodes that are down while the chain is live are excused: the gates check them only once they are live on the change.
+ *   <li>Masternodes that are down while the chain is live are excused: the gates check them only once they are live on
+ *       the change.
  *   <li>On a live chain, the new image checks its settings first: {@link Preflight}.
  *   <li>The strategy is chosen once the chain's liveness is certain. On a halted chain and at the first start, all
  *       masternodes restart at once and none is excused.
@@ -43,19 +44,15 @@ final class RolloutStart {
     private RolloutStart() {}
 
     static PartialDecision begin(ReconcileContext context) {
-        return begin(
-                context, one -> !isFailedCanary(context, one) && !hasFailedRestart(context, one));
+        return begin(context, one -> !isFailedCanary(context, one) && !hasFailedRestart(context, one));
     }
 
     /** Nor is one that a restart broke, or a restart that does not fix it would pass. */
     private static boolean hasFailedRestart(ReconcileContext context, Masternode masternode) {
         return context.rollout()
-                .filter(last ->
-                        context.isRevert() || RolloutPhase.restartPreflight(last).isPresent())
+                .filter(last -> context.isRevert() || RolloutPhase.restartPreflight(last).isPresent())
                 .filter(last -> last.revision().equals(context.input().desired().id()))
-                .filter(last ->
-                        last.failedMasternodes().contains(masternode.name())
-                                || isUnproven(last, masternode))
+                .filter(last -> last.failedMasternodes().contains(masternode.name()) || isUnproven(last, masternode))
                 .isPresent();
     }
 
@@ -70,12 +67,8 @@ final class RolloutStart {
     private static boolean isFailedCanary(ReconcileContext context, Masternode masternode) {
         return !context.isRevert()
                 && masternode.assigned().isPresent()
-                && context.stable()
-                        .filter(stable -> !masternode.hasTemplateOf(stable.id()))
-                        .isPresent()
-                && context.rollout()
-                        .filter(last -> !last.excused().contains(masternode.name()))
-                        .isPresent();
+                && context.stable().filter(stable -> !masternode.hasTemplateOf(stable.id())).isPresent()
+                && context.rollout().filter(last -> !last.excused().contains(masternode.name())).isPresent();
     }
 
     /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */
@@ -94,14 +87,10 @@ final class RolloutStart {
                 .then(next -> begin(next, one -> old.excused().contains(one.name())));
     }
 
-    private static PartialDecision begin(
-            ReconcileContext context, Predicate<Masternode> mayBeExcused) {
-        List<String> excused =
-                context.network()
-                        .names(one -> context.network().isDown(one) && mayBeExcused.test(one));
+    private static PartialDecision begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {
+        List<String> excused = context.network().names(one -> context.network().isDown(one) && mayBeExcused.test(one));
         List<String> restarting = LostMasternodes.restarting(context);
-        PartialDecision begun =
-                PartialDecision.of(context, state -> state.begin(excused, restarting));
+        PartialDecision begun = PartialDecision.of(context, state -> state.begin(excused, restarting));
         return KnownRules.refusal(context.input().previous(), context.input().desired().image())
                 .map(refusal -> begun.to(new Move.Fail(refusal)))
                 .orElse(begun);
@@ -109,8 +98,7 @@ final class RolloutStart {
 
     /** Chooses the strategy, or waits for the preflight, or while the chain's liveness is in doubt. */
     static PartialDecision decideStrategy(ReconcileContext context) {
-        if (context.phase() instanceof RolloutPhase.Preflight(PreflightStatus checks)
-                && Preflight.awaitsPull(checks)) {
+        if (context.phase() instanceof RolloutPhase.Preflight(PreflightStatus checks) && Preflight.awaitsPull(checks)) {
             // An image that no host can pull cures no halt, and would make a short one long.
             return Preflight.evaluate(context);
         }
@@ -132,9 +120,7 @@ final class RolloutStart {
 
     /** The strategy of a rollout that begins now. */
     static RolloutStrategy strategy(ReconcileContext context) {
-        return needsNoBlocks(context)
-                ? RolloutStrategy.ALL_AT_ONCE
-                : context.input().spec().rollout().strategy();
+        return needsNoBlocks(context) ? RolloutStrategy.ALL_AT_ONCE : context.input().spec().rollout().strategy();
     }
 
     /** Whether there is no block production to protect. */
@@ -143,8 +129,7 @@ final class RolloutStart {
     }
 
     private static boolean isFirstStart(ReconcileContext context) {
-        return context.stable().isEmpty()
-                && context.network().live() < context.network().quorum().votes();
+        return context.stable().isEmpty() && context.network().live() < context.network().quorum().votes();
     }
 
     private static PartialDecision announce(ReconcileContext context) {

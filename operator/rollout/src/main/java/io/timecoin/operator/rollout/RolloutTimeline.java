@@ -10,7 +10,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Lays the waves of a healthy rollout on the chain's slots, to tell when it ends (rollout-reference.md, The first block).
+ * Lays the waves of a healthy rollout on the chain's slots, to tell when it ends (rollout-reference.md, The first
+ * block).
  *
  * @param interval the block interval
  * @param slot the time of any slot of the chain, past or future
@@ -24,8 +25,7 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
      * @param keepsQuorum whether waves leave the chain running, and so do not start just before a slot
      * @param soak how long the rollout holds after its first wave
      */
-    record Course(
-            List<Boolean> awaitsBlock, boolean hasFirstBlock, boolean keepsQuorum, Duration soak) {}
+    record Course(List<Boolean> awaitsBlock, boolean hasFirstBlock, boolean keepsQuorum, Duration soak) {}
 
     /**
      * Returns the time from the start of the first wave to the end of the final gate.
@@ -50,14 +50,15 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
         boolean countsFirstBlock =
                 !isEveryWave
                         && (course.hasFirstBlock()
-                                || course.awaitsBlock().reversed().stream()
-                                        .skip(1)
-                                        .anyMatch(Boolean::booleanValue));
+                                || course.awaitsBlock().reversed().stream().skip(1).anyMatch(Boolean::booleanValue));
         int blocks = countsFirstBlock ? Math.max(1, minAdvance - 1) : minAdvance;
         return Duration.between(start, later(passed, slotAfter(ready, blocks)));
     }
 
-    /** Returns the time until a new chain has passed the final gate. All its blocks count, and {@link #slot} is its genesis. */
+    /**
+     * Returns the time until a new chain has passed the final gate. All its blocks count, and {@link #slot} is its
+     * genesis.
+     */
     Duration firstStart(Instant start, Duration untilReady) {
         return Duration.between(
                 start,

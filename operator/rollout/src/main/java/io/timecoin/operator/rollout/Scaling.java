@@ -31,8 +31,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Adds and removes masternodes to match {@code replicas} (scaling.md): one at a time, additions first, and
- * never while the chain is halted. During a rollout, only removals and their replacements continue ({@link RemovalPrecedence}).
+ * Adds and removes masternodes to match {@code replicas} (scaling.md): one at a time, additions first, and never while
+ * the chain is halted. During a rollout, only removals and their replacements continue ({@link RemovalPrecedence}).
  *
  * <ol>
  *   <li>A joining masternode starts as a full node, syncs, and is then registered on the chain.
@@ -65,12 +65,10 @@ final class Scaling {
         Optional<ScalingStatus> stored = Optional.ofNullable(context.input().previous().scaling());
         Optional<String> hold = blockedBy(context);
         if (hold.isPresent()) {
-            return new Progress(
-                    stored.map(known -> waiting(known, hold.get())), PartialDecision.of(context));
+            return new Progress(stored.map(known -> waiting(known, hold.get())), PartialDecision.of(context));
         }
         PartialDecision reported =
-                stored.map(before -> reportIfDone(context, before))
-                        .orElse(PartialDecision.of(context));
+                stored.map(before -> reportIfDone(context, before)).orElse(PartialDecision.of(context));
         return handingOver(context.input(), stored)
                 .or(() -> choose(context.input(), stored, joinersNow(context)))
                 .map(chosen -> step(reported, chosen, stored))
@@ -96,8 +94,7 @@ final class Scaling {
 
     /** Returns the masternode and step that a status schedules for the next reconcile. */
     static Optional<String> intent(TimeNetworkStatus status) {
-        return Optional.ofNullable(status.scaling())
-                .map(scaling -> scaling.masternode() + " " + scaling.step());
+        return Optional.ofNullable(status.scaling()).map(scaling -> scaling.masternode() + " " + scaling.step());
     }
 
     private static Optional<String> blockedBy(ReconcileContext context) {
@@ -141,11 +138,9 @@ final class Scaling {
                             ? JoinerRevisions.onChange(context)
                             : DroppedMasternodes.replacements(context.input());
         }
-        boolean isBeforeWaves =
-                context.active().isPresent() && context.phase() instanceof RolloutPhase.BeforeWaves;
+        boolean isBeforeWaves = context.active().isPresent() && context.phase() instanceof RolloutPhase.BeforeWaves;
         boolean isRemovalUrgent =
-                !isBeforeWaves
-                        && leavers(context.input()).stream().anyMatch(context.network()::isDown);
+                !isBeforeWaves && leavers(context.input()).stream().anyMatch(context.network()::isDown);
         List<Masternode> startable =
                 joiners.stream()
                         .filter(one -> JoinerRevisions.revisionFor(context, one).isPresent())
@@ -172,28 +167,17 @@ final class Scaling {
         PartialDecision step = PartialDecision.of(context);
         return switch (before.step()) {
             case SYNCING, JOINING ->
-                    counted
-                            ? step.emit(
-                                    EventReason.MASTERNODE_JOINED,
-                                    name + " is registered; " + quorum)
-                            : step;
+                    counted ? step.emit(EventReason.MASTERNODE_JOINED, name + " is registered; " + quorum) : step;
             case LEAVING ->
-                    counted
-                            ? step
-                            : step.emit(
-                                    EventReason.MASTERNODE_LEFT,
-                                    name + " is deregistered; " + quorum);
+                    counted ? step : step.emit(EventReason.MASTERNODE_LEFT, name + " is deregistered; " + quorum);
             case REMOVING -> step;
         };
     }
 
     /** The masternode that has just left and stays as a full node, until the chain has its locks. */
-    private static Optional<Masternode> handingOver(
-            ReconcileInput input, Optional<ScalingStatus> stored) {
+    private static Optional<Masternode> handingOver(ReconcileInput input, Optional<ScalingStatus> stored) {
         Optional<ScalingStatus> departure =
-                stored.filter(known ->
-                        known.step() == ScalingStep.LEAVING
-                                || known.step() == ScalingStep.REMOVING);
+                stored.filter(known -> known.step() == ScalingStep.LEAVING || known.step() == ScalingStep.REMOVING);
         return input.roster().following().stream()
                 .filter(one -> input.spec().deregistered() && isStored(one, departure))
                 .filter(one -> DeregistrationChecks.handover(input, one).isPresent())
@@ -208,13 +192,8 @@ final class Scaling {
         all.addAll(joiners);
         all.addAll(leavers(input));
         Predicate<Masternode> isBlocked =
-                one ->
-                        roster.leaving().contains(one)
-                                && DeregistrationChecks.blocker(input, one).isPresent();
-        return all.stream()
-                .min(
-                        Comparator.comparing(isBlocked::test)
-                                .thenComparing(one -> !isStored(one, stored)));
+                one -> roster.leaving().contains(one) && DeregistrationChecks.blocker(input, one).isPresent();
+        return all.stream().min(Comparator.comparing(isBlocked::test).thenComparing(one -> !isStored(one, stored)));
     }
 
     private static List<Masternode> leavers(ReconcileInput input) {
@@ -228,19 +207,15 @@ final class Scaling {
         return stored.filter(known -> known.masternode().equals(masternode.name())).isPresent();
     }
 
-    private static Progress step(
-            PartialDecision before, Masternode chosen, Optional<ScalingStatus> stored) {
+    private static Progress step(PartialDecision before, Masternode chosen, Optional<ScalingStatus> stored) {
         ReconcileContext context = before.context();
         ScalingStep step = stepOf(context, chosen);
         Optional<ScalingStatus> same =
-                stored.filter(
-                        known -> known.masternode().equals(chosen.name()) && known.step() == step);
+                stored.filter(known -> known.masternode().equals(chosen.name()) && known.step() == step);
 
         Instant since = same.map(ScalingStatus::since).orElse(context.now());
         return new Progress(
-                Optional.of(
-                        new ScalingStatus(
-                                chosen.name(), step, since, describeWait(context, chosen, step))),
+                Optional.of(new ScalingStatus(chosen.name(), step, since, describeWait(context, chosen, step))),
                 before.act(same.flatMap(_ -> action(context, chosen, step)).stream().toList()));
     }
 
@@ -259,9 +234,7 @@ final class Scaling {
     }
 
     private static boolean isAssigned(ReconcileContext context, Masternode masternode) {
-        return JoinerRevisions.revisionFor(context, masternode)
-                .filter(masternode::isAssigned)
-                .isPresent();
+        return JoinerRevisions.revisionFor(context, masternode).filter(masternode::isAssigned).isPresent();
     }
 
     /** A network whose masternodes have all left has no other node to compare with. */
@@ -271,16 +244,13 @@ final class Scaling {
                 .status()
                 .filter(NodeStatus::synced)
                 .filter(status ->
-                        network.masternodes().isEmpty()
-                                || status.chain().genesisHash().equals(network.genesis()))
+                        network.masternodes().isEmpty() || status.chain().genesisHash().equals(network.genesis()))
                 .filter(status ->
-                        status.chain().height() + input.spec().rollout().gates().maxHeightLag()
-                                >= network.height())
+                        status.chain().height() + input.spec().rollout().gates().maxHeightLag() >= network.height())
                 .isPresent();
     }
 
-    private static Optional<Action> action(
-            ReconcileContext context, Masternode chosen, ScalingStep step) {
+    private static Optional<Action> action(ReconcileContext context, Masternode chosen, ScalingStep step) {
         return switch (step) {
             case SYNCING ->
                     JoinerRevisions.revisionFor(context, chosen)
@@ -292,9 +262,7 @@ final class Scaling {
                                             false,
                                             context.input().deleted().contains(chosen.name())));
             case JOINING ->
-                    mayRegister(context, chosen)
-                            ? Optional.of(new Action.Register(chosen.name()))
-                            : Optional.empty();
+                    mayRegister(context, chosen) ? Optional.of(new Action.Register(chosen.name())) : Optional.empty();
             case LEAVING ->
                     departureWait(context.input(), chosen).isPresent()
                             ? Optional.empty()
@@ -314,34 +282,26 @@ final class Scaling {
                                 .filter(_ -> DeregistrationChecks.awaitsMotion(input, leaver)));
     }
 
-    private static String describeWait(
-            ReconcileContext context, Masternode chosen, ScalingStep step) {
+    private static String describeWait(ReconcileContext context, Masternode chosen, ScalingStep step) {
         ReconcileInput input = context.input();
-        Optional<String> obstacle =
-                input.registrations().blocker(chosen.name()).map(RegistrationBlocker::message);
+        Optional<String> obstacle = input.registrations().blocker(chosen.name()).map(RegistrationBlocker::message);
         return switch (step) {
             case SYNCING -> describeStart(context, chosen);
             case JOINING ->
                     mayRegister(context, chosen)
                             ? obstacle.orElse("a block that registers " + chosen.name())
                             : "a quorum that does not need %s, whose change is unproven; %s"
-                                    .formatted(
-                                            chosen.name(),
-                                            QuorumBudget.describe(context.network()));
+                                    .formatted(chosen.name(), QuorumBudget.describe(context.network()));
             case LEAVING ->
-                    departureWait(input, chosen)
-                            .or(() -> obstacle)
-                            .orElse("a block that deregisters " + chosen.name());
-            case REMOVING ->
-                    DeregistrationChecks.handover(input, chosen).orElse(chosen.name() + " to stop");
+                    departureWait(input, chosen).or(() -> obstacle).orElse("a block that deregisters " + chosen.name());
+            case REMOVING -> DeregistrationChecks.handover(input, chosen).orElse(chosen.name() + " to stop");
         };
     }
 
     private static String describeStart(ReconcileContext context, Masternode joiner) {
         if (JoinerRevisions.revisionFor(context, joiner).isEmpty()) {
             return isRolloutPending(context)
-                    ? "the rollout that adds pool %s to pass its canaries and be promoted"
-                            .formatted(joiner.pool())
+                    ? "the rollout that adds pool %s to pass its canaries and be promoted".formatted(joiner.pool())
                     : "a revision with pool %s: the rollout that added it did not complete; correct the spec, or remove the pool"
                             .formatted(joiner.pool());
         }
@@ -355,14 +315,9 @@ final class Scaling {
                 joiner.status()
                         .map(status ->
                                 "%s to follow the chain: height %d of %d"
-                                        .formatted(
-                                                joiner.name(),
-                                                status.chain().height(),
-                                                context.network().height()))
+                                        .formatted(joiner.name(), status.chain().height(), context.network().height()))
                         .orElse(joiner.name() + " to answer");
-        return isSlow
-                ? progress + "; if it is stuck, check its log, or remove it from the spec"
-                : progress;
+        return isSlow ? progress + "; if it is stuck, check its log, or remove it from the spec" : progress;
     }
 
     private static ScalingStatus waiting(ScalingStatus known, String what) {

@@ -49,14 +49,12 @@ final class StatusEvents {
         if (next.hibernation() == null
                 && lacksQuorum(next) != lacksQuorum(previous)
                 && (hasLostQuorum(next) || hasLostQuorum(previous))) {
-            EventReason reason =
-                    lacksQuorum(next) ? EventReason.QUORUM_LOST : EventReason.QUORUM_REGAINED;
+            EventReason reason = lacksQuorum(next) ? EventReason.QUORUM_LOST : EventReason.QUORUM_REGAINED;
             events.add(new RolloutEvent(reason, QuorumBudget.describe(context.network())));
         }
         for (EventReason reason : CONDITION_EVENTS) {
             if (conditionMessage(previous, reason).isEmpty()) {
-                conditionMessage(next, reason)
-                        .ifPresent(message -> events.add(new RolloutEvent(reason, message)));
+                conditionMessage(next, reason).ifPresent(message -> events.add(new RolloutEvent(reason, message)));
             }
         }
         return events.stream();
@@ -82,18 +80,12 @@ final class StatusEvents {
         }
         Stream<RolloutEvent> seated =
                 before.seats().waiting().stream()
-                        .flatMap(standby ->
-                                findOwn(network, standby.nodeId())
-                                        .filter(network::isVoter)
-                                        .stream())
+                        .flatMap(standby -> findOwn(network, standby.nodeId()).filter(network::isVoter).stream())
                         .map(one -> one.name() + " has a seat; " + QuorumBudget.describe(network))
                         .map(message -> new RolloutEvent(EventReason.MASTERNODE_SEATED, message));
         Stream<RolloutEvent> unseated =
                 before.masternodes().stream()
-                        .flatMap(voter ->
-                                findOwn(network, voter.nodeId())
-                                        .filter(network::isStandby)
-                                        .stream())
+                        .flatMap(voter -> findOwn(network, voter.nodeId()).filter(network::isStandby).stream())
                         .map(one ->
                                 one.name()
                                         + " lost its seat for silence; it is seated again after it has followed the chain for an hour")
@@ -102,8 +94,7 @@ final class StatusEvents {
     }
 
     private static Optional<Masternode> findOwn(Network network, String nodeId) {
-        return network.matching(one -> network.nodeId(one).filter(nodeId::equals).isPresent())
-                .findFirst();
+        return network.matching(one -> network.nodeId(one).filter(nodeId::equals).isPresent()).findFirst();
     }
 
     private static Optional<RolloutEvent> ofHibernation(
@@ -111,15 +102,10 @@ final class StatusEvents {
         HibernationStatus before = previous.hibernation();
         HibernationStatus now = next.hibernation();
         if (before != null && now == null) {
-            return Optional.of(
-                    new RolloutEvent(EventReason.AWAKE, QuorumBudget.describe(context.network())));
+            return Optional.of(new RolloutEvent(EventReason.AWAKE, QuorumBudget.describe(context.network())));
         }
-        String kept =
-                "no masternode runs; the chain is kept at height "
-                        + context.input().chain().status().height();
-        return now != null
-                        && now.step() == HibernationStep.ASLEEP
-                        && (before == null || before.step() != now.step())
+        String kept = "no masternode runs; the chain is kept at height " + context.input().chain().status().height();
+        return now != null && now.step() == HibernationStep.ASLEEP && (before == null || before.step() != now.step())
                 ? Optional.of(new RolloutEvent(EventReason.HIBERNATED, kept))
                 : Optional.empty();
     }

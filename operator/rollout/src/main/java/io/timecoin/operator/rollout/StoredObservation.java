@@ -55,15 +55,12 @@ public final class StoredObservation {
     private StoredObservation(TimeNetwork network, TimeNetwork wanted, Instant now) {
         this.known = network.getSpec();
         this.wanted = wanted.getSpec();
-        this.status =
-                Optional.ofNullable(network.getStatus())
-                        .orElseGet(() -> TimeNetworkStatus.builder().build());
+        this.status = Optional.ofNullable(network.getStatus()).orElseGet(() -> TimeNetworkStatus.builder().build());
         this.now = now;
         Optional.ofNullable(status.stable())
                 .filter(stable -> RevisionFields.of(stable).isKnown())
                 .ifPresent(stable -> revisions.put(stable.revision(), RevisionFields.of(stable)));
-        Stream.of(known, this.wanted)
-                .forEach(spec -> revisions.put(Revision.of(spec).id(), RevisionFields.of(spec)));
+        Stream.of(known, this.wanted).forEach(spec -> revisions.put(Revision.of(spec).id(), RevisionFields.of(spec)));
         // A large network lists only members with a problem; the rest run the spec's revision.
         status.members().forEach(member -> members.put(member.pod(), member));
         known.masternodes().forEach(this::addHealthyMembers);
@@ -104,8 +101,7 @@ public final class StoredObservation {
 
     /** Returns how many ready masternodes are still missing from the members. */
     private long unlisted() {
-        int ready =
-                Optional.ofNullable(status.masternodes()).map(MasternodeCounts::ready).orElse(0);
+        int ready = Optional.ofNullable(status.masternodes()).map(MasternodeCounts::ready).orElse(0);
         return Math.max(0, ready - members.values().stream().filter(MemberStatus::ready).count());
     }
 
@@ -126,25 +122,21 @@ public final class StoredObservation {
                 .filter(member ->
                         !isListed
                                 || chainMembers().stream()
-                                        .anyMatch(one ->
-                                                one.here() && member.pod().equals(one.name())));
+                                        .anyMatch(one -> one.here() && member.pod().equals(one.name())));
     }
 
     /** Returns the voters of other owners. A large chain lists only those with a problem; the rest are live. */
     private List<ChainMemberStatus> externalVoters() {
-        List<ChainMemberStatus> listed =
-                chainMembers().stream().filter(one -> !one.here()).toList();
+        List<ChainMemberStatus> listed = chainMembers().stream().filter(one -> !one.here()).toList();
         Stream<ChainMemberStatus> fine =
                 LongStream.range(0, chainSize() - ownVoters().count() - listed.size())
                         .mapToObj(number ->
-                                new ChainMemberStatus(
-                                        "other/" + number, null, false, true, null, false, null));
+                                new ChainMemberStatus("other/" + number, null, false, true, null, false, null));
         return Stream.concat(listed.stream(), fine).toList();
     }
 
     private void addHealthyMembers(MasternodePool pool) {
-        Optional<String> scaled =
-                Optional.ofNullable(status.scaling()).map(ScalingStatus::masternode);
+        Optional<String> scaled = Optional.ofNullable(status.scaling()).map(ScalingStatus::masternode);
         names(known, pool).stream()
                 .filter(name -> scaled.filter(name::equals).isEmpty())
                 .filter(name -> !members.containsKey(name))
@@ -187,8 +179,7 @@ public final class StoredObservation {
         members.forEach((name, member) -> all.computeIfAbsent(name, _ -> toMasternode(member)));
         Map<String, String> ids = new LinkedHashMap<>();
         members.values().forEach(member -> ids.put(member.pod(), id(member)));
-        return new Observation(
-                List.copyOf(all.values()), new RegistrationState(ids, Map.of()), now);
+        return new Observation(List.copyOf(all.values()), new RegistrationState(ids, Map.of()), now);
     }
 
     private static Masternode missing(String name, MasternodePool pool) {
@@ -226,8 +217,7 @@ public final class StoredObservation {
     /** Returns the revision assigned to a hibernated masternode, which has no running instance to report one. */
     private Optional<String> hibernatedRevision(MemberStatus member) {
         return Optional.ofNullable(status.stable())
-                .filter(_ ->
-                        status.hibernation() != null || status.hibernated().contains(member.pod()))
+                .filter(_ -> status.hibernation() != null || status.hibernated().contains(member.pod()))
                 .map(StableRevision::revision);
     }
 
@@ -260,22 +250,15 @@ public final class StoredObservation {
                         .findFirst();
         RevisionFields desired = RevisionFields.of(wanted);
         revisions.forEach((id, fields) -> {
-            if (assigned.filter(own -> own.isEquivalent(fields, member.pool(), desired))
-                    .isPresent()) {
+            if (assigned.filter(own -> own.isEquivalent(fields, member.pool(), desired)).isPresent()) {
                 alike.add(id);
             }
         });
-        Optional.ofNullable(member.revision())
-                .filter(runs -> !revisions.containsKey(runs))
-                .ifPresent(alike::add);
+        Optional.ofNullable(member.revision()).filter(runs -> !revisions.containsKey(runs)).ifPresent(alike::add);
         // A dropped pool keeps its settings, and gets only the new image.
-        boolean isDropped =
-                wanted.masternodes().stream().noneMatch(pool -> pool.name().equals(member.pool()));
+        boolean isDropped = wanted.masternodes().stream().noneMatch(pool -> pool.name().equals(member.pool()));
         StableRevision stable = status.stable();
-        if (isDropped
-                && stable != null
-                && alike.contains(stable.revision())
-                && stable.image().equals(wanted.image())) {
+        if (isDropped && stable != null && alike.contains(stable.revision()) && stable.image().equals(wanted.image())) {
             alike.add(Revision.of(wanted).id());
         }
         return alike;
@@ -284,10 +267,7 @@ public final class StoredObservation {
     /** The status is not written for every block, so this assumes a current head unless blocks have stopped. */
     private Optional<Instant> lastBlock() {
         boolean stopped =
-                ConditionType.BLOCKS_ADVANCING
-                        .findIn(status)
-                        .filter(ConditionStatus.FALSE::matches)
-                        .isPresent();
+                ConditionType.BLOCKS_ADVANCING.findIn(status).filter(ConditionStatus.FALSE::matches).isPresent();
         return stopped ? Optional.empty() : Optional.of(now);
     }
 
@@ -296,25 +276,18 @@ public final class StoredObservation {
         long height = Optional.ofNullable(status.chain()).map(ChainStatus::height).orElse(0L);
         List<NodeStatus.MemberActivity> voters =
                 Stream.concat(
-                                ownVoters()
-                                        .map(one ->
-                                                NodeStatus.MemberActivity.signedAt(
-                                                        id(one), one.pod(), 0)),
+                                ownVoters().map(one -> NodeStatus.MemberActivity.signedAt(id(one), one.pod(), 0)),
                                 externalVoters.stream()
                                         .map(one ->
                                                 NodeStatus.MemberActivity.signedAt(
-                                                        one.nodeId(),
-                                                        requireNonNullElse(one.name(), ""),
-                                                        0)))
+                                                        one.nodeId(), requireNonNullElse(one.name(), ""), 0)))
                         .toList();
         List<NodeStatus.Peer> peers =
                 Stream.concat(
                                 members.values().stream()
                                         .filter(other -> other.ready() && !other.equals(member))
                                         .map(StoredObservation::id),
-                                externalVoters.stream()
-                                        .filter(ChainMemberStatus::live)
-                                        .map(ChainMemberStatus::nodeId))
+                                externalVoters.stream().filter(ChainMemberStatus::live).map(ChainMemberStatus::nodeId))
                         .map(id -> new NodeStatus.Peer(id, "", 0, height, "", 0, 0))
                         .toList();
         return new NodeStatus(
@@ -329,11 +302,7 @@ public final class StoredObservation {
                         0,
                         new NodeStatus.Chain("", height, "", lastBlock(), 0, List.of()),
                         new NodeStatus.Consensus(
-                                peers.size() + 1,
-                                voters.size(),
-                                new Quorum(voters.size()).votes(),
-                                height + 1,
-                                voters),
+                                peers.size() + 1, voters.size(), new Quorum(voters.size()).votes(), height + 1, voters),
                         NodeStatus.Handshakes.NONE,
                         0,
                         peers,

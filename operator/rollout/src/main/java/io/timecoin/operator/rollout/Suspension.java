@@ -9,13 +9,12 @@ import io.timecoin.operator.rollout.text.PauseText;
 import java.util.Optional;
 
 /**
- * Suspends a rollout under {@code rollout.paused}, during hibernation, while the masternodes have the last
- * copies of the chain, and before its maintenance window opens. No
- * masternode is replaced, deadlines are suspended, and the status shows the plan.
+ * Suspends a rollout under {@code rollout.paused}, during hibernation, while the masternodes have the last copies of
+ * the chain, and before its maintenance window opens. No masternode is replaced, deadlines are suspended, and the
+ * status shows the plan.
  */
 final class Suspension {
-    static final String LASTING_COPY =
-            "a volume that keeps the chain, which the condition VolumesMatch explains";
+    static final String LASTING_COPY = "a volume that keeps the chain, which the condition VolumesMatch explains";
 
     private Suspension() {}
 
@@ -34,16 +33,13 @@ final class Suspension {
 
     /** Keeps a due rollout from beginning while the window is closed. */
     static PartialDecision untilWindow(ReconcileContext context) {
-        Optional<String> opening =
-                MaintenanceWindow.opening(context, context.input().desired().id());
+        Optional<String> opening = MaintenanceWindow.opening(context, context.input().desired().id());
         return opening.isEmpty()
                 ? PartialDecision.of(context)
                 : PartialDecision.of(context)
                         .to(
                                 new Move.Wait(
-                                        WaitReason.OUTSIDE_WINDOW,
-                                        RemainingWaves.of(context, false).waves(),
-                                        opening));
+                                        WaitReason.OUTSIDE_WINDOW, RemainingWaves.of(context, false).waves(), opening));
     }
 
     /** Suspends the rollout during hibernation. A completed one is not finalized, because no node is running. */
@@ -53,20 +49,10 @@ final class Suspension {
     }
 
     private static PartialDecision suspend(ReconcileContext context, String what, boolean resumes) {
-        WaitReason reason =
-                context.input().spec().rollout().paused()
-                        ? WaitReason.PAUSED
-                        : WaitReason.IN_PROGRESS;
+        WaitReason reason = context.input().spec().rollout().paused() ? WaitReason.PAUSED : WaitReason.IN_PROGRESS;
         return PartialDecision.of(
                         context,
-                        state ->
-                                context.active().isPresent()
-                                        ? state.suspend().waitFor(Obstacle.of(what))
-                                        : state)
-                .to(
-                        new Move.Wait(
-                                reason,
-                                RemainingWaves.of(context, resumes).waves(),
-                                Optional.empty()));
+                        state -> context.active().isPresent() ? state.suspend().waitFor(Obstacle.of(what)) : state)
+                .to(new Move.Wait(reason, RemainingWaves.of(context, resumes).waves(), Optional.empty()));
     }
 }

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a rollout's limits count only the time in which the operator could act. Each gap between two decisions counts up to an allowance, so that a slow
- * operator still reaches the deadline of a bad change, and one that was away or blocked does not fail a good one.
+ * Makes a rollout's limits count only the time in which the operator could act. Each gap between two decisions counts
+ * up to an allowance, so that a slow operator still reaches the deadline of a bad change, and one that was away or
+ * blocked does not fail a good one.
  */
 final class Timekeeping {
     /** Longer than a reconcile of the largest network. */
@@ -48,8 +49,7 @@ final class Timekeeping {
         }
         Instant recent = context.now().minus(allowance(context).dividedBy(RECORDS_PER_ALLOWANCE));
         Instant decidedAt = lastRecorded(context).filter(recent::isBefore).orElse(context.now());
-        return PartialDecision.of(
-                context, state -> state.keepTime(decidedAt, context.network().hasOwnQuorum()));
+        return PartialDecision.of(context, state -> state.keepTime(decidedAt, context.network().hasOwnQuorum()));
     }
 
     private static Optional<Instant> lastRecorded(ReconcileContext context) {

@@ -28,10 +28,11 @@ import java.util.regex.Pattern;
 
 /**
  * Lists the waves of a rollout or rollback for a client that has only the resource and its events. The status names
- * only the current wave. So those that have passed come from their events, and those to come from a
- * {@link StoredObservation}, which knows no zones.
+ * only the current wave. So those that have passed come from their events, and those to come from a {@link
+ * StoredObservation}, which knows no zones.
  *
- * @param isPending whether the waves are those of a change that has not begun, because it is paused or waits for its window
+ * @param isPending whether the waves are those of a change that has not begun, because it is paused or waits for its
+ *     window
  * @param waves in their order; none if no rollout is in progress or pending
  */
 public record WaveList(boolean isPending, List<Entry> waves) {
@@ -41,10 +42,7 @@ public record WaveList(boolean isPending, List<Entry> waves) {
 
     /** The events after which waves are numbered from 1 again. */
     private static final Set<EventReason> NEW_NUMBERS =
-            Set.of(
-                    EventReason.ROLLOUT_STARTED,
-                    EventReason.ROLLOUT_FAILED,
-                    EventReason.ROLLOUT_ABORTED);
+            Set.of(EventReason.ROLLOUT_STARTED, EventReason.ROLLOUT_FAILED, EventReason.ROLLOUT_ABORTED);
 
     public WaveList {
         waves = List.copyOf(waves);
@@ -78,8 +76,7 @@ public record WaveList(boolean isPending, List<Entry> waves) {
      */
     public static WaveList of(TimeNetwork network, List<RolloutEvent> events, Instant now) {
         TimeNetworkStatus status =
-                Objects.requireNonNullElseGet(
-                        network.getStatus(), () -> TimeNetworkStatus.builder().build());
+                Objects.requireNonNullElseGet(network.getStatus(), () -> TimeNetworkStatus.builder().build());
         String desired = Revision.of(network.getSpec()).id();
         return Optional.ofNullable(status.rollout())
                 .filter(RolloutPhase::isActive)
@@ -96,16 +93,14 @@ public record WaveList(boolean isPending, List<Entry> waves) {
                         .toList());
     }
 
-    private static WaveList inProgress(
-            RolloutStatus rollout, Map<Integer, Entry> started, List<List<String>> toCome) {
+    private static WaveList inProgress(RolloutStatus rollout, Map<Integer, Entry> started, List<List<String>> toCome) {
         List<String> current = current(rollout, started);
         Set<String> later = new HashSet<>(current);
         toCome.forEach(later::addAll);
 
         List<Entry> waves = new ArrayList<>();
         for (int number = rollout.wave() - (current.isEmpty() ? 0 : 1); number > 0; number--) {
-            Entry passed =
-                    started.getOrDefault(number, new Entry(number, State.PASSED, List.of(), 0));
+            Entry passed = started.getOrDefault(number, new Entry(number, State.PASSED, List.of(), 0));
             // A wave may have left some of its masternodes to a later one.
             List<String> names = without(passed.masternodes(), later);
             later.addAll(names);
@@ -151,19 +146,14 @@ public record WaveList(boolean isPending, List<Entry> waves) {
     }
 
     /** Plans as the operator will once the current wave has passed. */
-    private static List<List<String>> toCome(
-            TimeNetwork network, RolloutStatus rollout, Instant now) {
+    private static List<List<String>> toCome(TimeNetwork network, RolloutStatus rollout, Instant now) {
         TimeNetwork later = new TimeNetwork();
         later.setMetadata(network.getMetadata());
         later.setSpec(network.getSpec());
         later.setStatus(afterWave(network.getStatus(), rollout));
         ReconcileContext context =
                 new ReconcileContext(
-                        ReconcileInput.of(
-                                later,
-                                StoredObservation.of(later, later, now),
-                                later.getStatus(),
-                                now));
+                        ReconcileInput.of(later, StoredObservation.of(later, later, now), later.getStatus(), now));
         return Planner.plan(context.network(), Scopes.current(context), context.limits()).stream()
                 .filter(wave -> !wave.isEmpty())
                 .toList();
@@ -172,16 +162,12 @@ public record WaveList(boolean isPending, List<Entry> waves) {
     /** Returns the status in which the masternodes of the current wave are ready on their new revision. */
     private static TimeNetworkStatus afterWave(TimeNetworkStatus status, RolloutStatus rollout) {
         String target =
-                RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack
-                                && status.stable() != null
+                RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack && status.stable() != null
                         ? status.stable().revision()
                         : rollout.revision();
         List<MemberStatus> members =
                 status.members().stream()
-                        .map(one ->
-                                rollout.upgrading().contains(one.pod())
-                                        ? readyOn(target, one)
-                                        : one)
+                        .map(one -> rollout.upgrading().contains(one.pod()) ? readyOn(target, one) : one)
                         .toList();
         int returned = countReady(members) - countReady(status.members());
         return status.toBuilder()
@@ -218,12 +204,7 @@ public record WaveList(boolean isPending, List<Entry> waves) {
     /** The status of a large network only counts its healthy masternodes. */
     private static MasternodeCounts withMoreReady(MasternodeCounts counts, int more) {
         return new MasternodeCounts(
-                counts.desired(),
-                counts.ready() + more,
-                counts.live(),
-                counts.active(),
-                counts.upgraded(),
-                null);
+                counts.desired(), counts.ready() + more, counts.live(), counts.active(), counts.upgraded(), null);
     }
 
     private static List<String> without(List<String> names, Set<String> others) {

@@ -16,9 +16,7 @@ final class WaveText {
 
     private static String kind(RolloutStatus rollout) {
         if (RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack) {
-            return RolloutPhase.restartPreflight(rollout).isPresent()
-                    ? "restart wave"
-                    : "rollback wave";
+            return RolloutPhase.restartPreflight(rollout).isPresent() ? "restart wave" : "rollback wave";
         }
         return "wave";
     }

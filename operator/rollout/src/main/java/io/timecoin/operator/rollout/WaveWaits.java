@@ -17,8 +17,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * The waits in which no masternode can be restarted. The gates check the unproven voters meanwhile. Apart from that, such a wait has a deadline only if an upgraded masternode is
- * not live; the failure of another one is not the revision's fault.
+ * The waits in which no masternode can be restarted. The gates check the unproven voters meanwhile. Apart from that,
+ * such a wait has a deadline only if an upgraded masternode is not live; the failure of another one is not the
+ * revision's fault.
  */
 final class WaveWaits {
     private WaveWaits() {}
@@ -54,13 +55,12 @@ final class WaveWaits {
                                 : wait.apply(next));
     }
 
-    /** An excused voter that stays down on the change does not fail it, but nothing will end the wait without the owner. */
+    /**
+     * An excused voter that stays down on the change does not fail it, but nothing will end the wait without the owner.
+     */
     private static PartialDecision forVoters(ReconcileContext context) {
         Network network = context.network();
-        Obstacle shortage =
-                new Obstacle(
-                        QuorumBudget.describeShortage(network),
-                        QuorumBudget.votersNotLive(network));
+        Obstacle shortage = new Obstacle(QuorumBudget.describeShortage(network), QuorumBudget.votersNotLive(network));
         List<String> blocking =
                 network.names(one ->
                         network.isVoter(one)
@@ -73,19 +73,14 @@ final class WaveWaits {
         }
         Duration patience = context.input().spec().rollout().progressDeadline().duration();
         Instant since = Objects.requireNonNullElse(context.timers().blockedSince(), context.now());
-        PartialDecision blocked =
-                PartialDecision.of(context, state -> state.suspendDeadline().block());
+        PartialDecision blocked = PartialDecision.of(context, state -> state.suspendDeadline().block());
         if (!context.now().isAfter(since.plus(patience))) {
             return blocked.waitFor(shortage);
         }
         String stalled =
                 "%s stayed down for %s, and no other voter can restart; %s"
-                        .formatted(
-                                MessageText.abbreviate(blocking),
-                                MessageText.of(patience),
-                                shortage.message());
-        return blocked.waitFor(
-                new Obstacle(stalled, blocking), WaitReason.PROGRESS_DEADLINE_EXCEEDED);
+                        .formatted(MessageText.abbreviate(blocking), MessageText.of(patience), shortage.message());
+        return blocked.waitFor(new Obstacle(stalled, blocking), WaitReason.PROGRESS_DEADLINE_EXCEEDED);
     }
 
     private static boolean isAway(ReconcileContext context, Masternode voter) {
@@ -94,7 +89,6 @@ final class WaveWaits {
     }
 
     private static PartialDecision withoutDeadline(ReconcileContext context, Obstacle what) {
-        return PartialDecision.of(context, state -> state.suspendDeadline().unblock())
-                .waitFor(what);
+        return PartialDecision.of(context, state -> state.suspendDeadline().unblock()).waitFor(what);
     }
 }

@@ -11,8 +11,7 @@ import java.util.function.Consumer;
 
 /** Network specs for tests. */
 public final class Networks {
-    private static final JsonMapper JSON =
-            JsonMapper.builder().addModule(new JavaTimeModule()).build();
+    private static final JsonMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
     private Networks() {}
 

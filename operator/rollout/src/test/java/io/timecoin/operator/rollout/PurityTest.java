@@ -89,11 +89,7 @@ class PurityTest {
     /** The rollout's states may depend on their successors, but not cyclically. */
     @Test
     void statesHaveNoCyclicDependencies() {
-        SlicesRuleDefinition.slices()
-                .assignedFrom(new TopLevelClasses())
-                .should()
-                .beFreeOfCycles()
-                .check(CORE);
+        SlicesRuleDefinition.slices().assignedFrom(new TopLevelClasses()).should().beFreeOfCycles().check(CORE);
     }
 
     private static final class TopLevelClasses implements SliceAssignment {

@@ -64,11 +64,7 @@ public record CheckReport(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RanImage(
-            String name,
-            String source,
-            @Nullable String digest,
-            @Nullable String version,
-            @Nullable String commit) {
+            String name, String source, @Nullable String digest, @Nullable String version, @Nullable String commit) {
         String describe() {
             return "%s from %s: digest %s, version %s, commit %s"
                     .formatted(
@@ -115,18 +111,13 @@ public record CheckReport(
                                         step.seconds() + " s",
                                         step.detail().lines().findFirst().orElse("")))
                         .toList();
-        List<String> lines =
-                new ArrayList<>(
-                        new Table(List.of("STEP", "RESULT", "TIME", "DETAIL"), rows).lines(width));
+        List<String> lines = new ArrayList<>(new Table(List.of("STEP", "RESULT", "TIME", "DETAIL"), rows).lines(width));
         lines.add("");
         images.forEach(image -> lines.add(image.describe()));
         if (payments != null) {
             lines.add(
                     "payments: %d sent, %d final, %d double spends tried"
-                            .formatted(
-                                    payments.sent(),
-                                    payments.finalized(),
-                                    payments.doubleSpends()));
+                            .formatted(payments.sent(), payments.finalized(), payments.doubleSpends()));
             lines.add(
                     "several inputs: %d payments final, %d double spends that share only some, %d of them decided"
                             .formatted(

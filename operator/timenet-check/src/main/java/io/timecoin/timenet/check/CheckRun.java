@@ -69,8 +69,7 @@ public final class CheckRun {
     private Optional<Path> report = Optional.empty();
     private volatile boolean isCancelled;
 
-    public CheckRun(
-            CliContext context, Plan plan, CheckEnvironment environment, Reporter reporter) {
+    public CheckRun(CliContext context, Plan plan, CheckEnvironment environment, Reporter reporter) {
         this.plan = plan;
         this.environment = environment;
         this.reporter = reporter;
@@ -113,32 +112,20 @@ public final class CheckRun {
             staged.add(environment.stage(plan.from().get()));
         }
         staged.add(environment.stage(plan.image()));
-        if (staged.size() > 1
-                && staged.getFirst().reference().equals(staged.getLast().reference())) {
-            throw CommandException.badInput(
-                    "--from and --image are the same image; leave out --from");
+        if (staged.size() > 1 && staged.getFirst().reference().equals(staged.getLast().reference())) {
+            throw CommandException.badInput("--from and --image are the same image; leave out --from");
         }
         waits.throwIfAborted();
         NetworkClient created =
-                environment.create(
-                        CheckedNetwork.manifest(
-                                plan, staged.getFirst(), environment.blockInterval()));
+                environment.create(CheckedNetwork.manifest(plan, staged.getFirst(), environment.blockInterval()));
         network = Optional.of(created);
-        return Steps.Done.passed(
-                "timenet status%s shows the network".formatted(created.arguments()));
+        return Steps.Done.passed("timenet status%s shows the network".formatted(created.arguments()));
     }
 
     private void check(NetworkClient client) throws InterruptedException {
         try (Faults faults = client.faults();
                 Clients clients = new Clients(faults, ledger, clock)) {
-            Steps steps =
-                    new Steps(
-                            new CheckedNetwork(client, waits),
-                            faults,
-                            clients,
-                            ledger,
-                            waits,
-                            clock);
+            Steps steps = new Steps(new CheckedNetwork(client, waits), faults, clients, ledger, waits, clock);
             script(client, steps, clients);
             if (plan.soak().isPresent() && log.isIntact()) {
                 soak(plan.soak().get(), client, steps, faults.freezer().isPresent());
@@ -157,8 +144,7 @@ public final class CheckRun {
         }
     }
 
-    private void script(NetworkClient client, Steps steps, Clients clients)
-            throws InterruptedException {
+    private void script(NetworkClient client, Steps steps, Clients clients) throws InterruptedException {
         StagedImage first = staged.getFirst();
         StagedImage image = staged.getLast();
         StepLog.Work start =
@@ -183,27 +169,22 @@ public final class CheckRun {
         }
         log.check("kill a masternode", () -> steps.kill("gold-0"));
         log.check("keep a masternode down, and see it sync", () -> steps.keepDown("silver-0"));
-        log.check(
-                "kill all voters between finality and block",
-                () -> steps.killAllVoters(environment.blockInterval()));
+        log.check("kill all voters between finality and block", () -> steps.killAllVoters(environment.blockInterval()));
         log.check("add a masternode", () -> steps.changeMembership(true));
         log.check("remove it", () -> steps.changeMembership(false));
         if (plan.from().isPresent()) {
             log.check(
                     "roll back to " + first.name(),
                     () -> {
-                        Optional<String> refusal =
-                                KnownRules.refusal(client.status(), first.reference());
+                        Optional<String> refusal = KnownRules.refusal(client.status(), first.reference());
                         return refusal.isPresent()
-                                ? Steps.Done.skipped(
-                                        refusal.get().replace(first.reference(), first.name()))
+                                ? Steps.Done.skipped(refusal.get().replace(first.reference(), first.name()))
                                 : steps.changeImage(first);
                     });
         }
     }
 
-    private void soak(Soak soak, NetworkClient client, Steps steps, boolean canFreeze)
-            throws InterruptedException {
+    private void soak(Soak soak, NetworkClient client, Steps steps, boolean canFreeze) throws InterruptedException {
         StagedImage image = staged.getLast();
         if (plan.from().isPresent()) {
             log.check(

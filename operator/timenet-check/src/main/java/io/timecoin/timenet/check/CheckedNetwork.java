@@ -32,10 +32,14 @@ final class CheckedNetwork {
     /** The masternode that joins and leaves. */
     static final String GUEST = "free-1";
 
-    /** A preflight, a wave for each of five masternodes, and the final gate. The platform fails a stage that times out. */
+    /**
+     * A preflight, a wave for each of five masternodes, and the final gate. The platform fails a stage that times out.
+     */
     private static final int STAGES_OF_CHANGE = 7;
 
-    /** A wave waits for the blocks that fit in this time, and at least for one. The verdict does not rest on the gates. */
+    /**
+     * A wave waits for the blocks that fit in this time, and at least for one. The verdict does not rest on the gates.
+     */
     private static final Duration BLOCKS_GATE_TIME = Duration.ofSeconds(4);
 
     /** Kubernetes' reasons for a Pod that cannot start, whatever its image contains. */
@@ -85,10 +89,7 @@ final class CheckedNetwork {
                 spec -> {
                     setImage(spec, image);
                     plan.pullSecrets()
-                            .forEach(secret ->
-                                    spec.withArray("/imagePullSecrets")
-                                            .addObject()
-                                            .put("name", secret));
+                            .forEach(secret -> spec.withArray("/imagePullSecrets").addObject().put("name", secret));
                 });
     }
 
@@ -109,9 +110,7 @@ final class CheckedNetwork {
 
     /** Returns the masternodes that the spec asks for. */
     List<String> masternodes() {
-        return Masternodes.of(client.desired().getSpec()).stream()
-                .map(Masternodes.Desired::name)
-                .toList();
+        return Masternodes.of(client.desired().getSpec()).stream().map(Masternodes.Desired::name).toList();
     }
 
     void requestImage(StagedImage image) throws IOException {
@@ -139,8 +138,7 @@ final class CheckedNetwork {
         try {
             client.change(edited(client.desired(), edit));
         } catch (CommandException e) {
-            throw new CommandException(
-                    ExitCode.NOT_FOUND, "the spec cannot be changed: " + e.getMessage(), e);
+            throw new CommandException(ExitCode.NOT_FOUND, "the spec cannot be changed: " + e.getMessage(), e);
         }
     }
 
@@ -157,7 +155,10 @@ final class CheckedNetwork {
         }
     }
 
-    /** Like {@link #awaitSpec}, but returns why the rollout failed. It does not wait for the rollback, which deletes the evidence. */
+    /**
+     * Like {@link #awaitSpec}, but returns why the rollout failed. It does not wait for the rollback, which deletes the
+     * evidence.
+     */
     Optional<String> awaitOutcome() throws InterruptedException {
         TimeNetwork desired = client.desired();
         waits.until(
@@ -166,8 +167,7 @@ final class CheckedNetwork {
                     TimeNetworkStatus status = client.status();
                     return failure(desired, status).isPresent() || isCarriedOut(desired, status)
                             ? Optional.empty()
-                            : Optional.of(
-                                    "the change still waits for " + StatusLines.waitingFor(status));
+                            : Optional.of("the change still waits for " + StatusLines.waitingFor(status));
                 });
         return failure(desired, client.status());
     }
@@ -196,8 +196,7 @@ final class CheckedNetwork {
         TimeNetworkStatus status = client.status();
         if (status.observedGeneration() == null) {
             throw CommandException.notFound(
-                    "no operator or supervisor manages network %s in %s"
-                            .formatted(client.name(), client.location()));
+                    "no operator or supervisor manages network %s in %s".formatted(client.name(), client.location()));
         }
         String description = StatusLines.progress(client.started(), client.masternodes(), status);
         requireNoPlatformFault(description);

@@ -62,18 +62,14 @@ final class SoakPlan {
             Stream<String> faults =
                     events.stream()
                             .filter(event -> event.action() != Action.THAW)
-                            .map(event ->
-                                    event.action().name().toLowerCase(Locale.ROOT)
-                                            + " "
-                                            + event.masternode());
+                            .map(event -> event.action().name().toLowerCase(Locale.ROOT) + " " + event.masternode());
             return Stream.concat(first, faults).collect(Collectors.joining(", "));
         }
 
         /** Returns the masternodes that must come back as new processes. */
         List<String> restarted() {
             return events.stream()
-                    .filter(event ->
-                            event.action() == Action.KILL || event.action() == Action.RESTART)
+                    .filter(event -> event.action() == Action.KILL || event.action() == Action.RESTART)
                     .map(Event::masternode)
                     .toList();
         }
@@ -89,13 +85,7 @@ final class SoakPlan {
     }
 
     Round next() {
-        Change change =
-                pick(
-                        List.of(
-                                Change.NONE,
-                                Change.NONE,
-                                Change.ROLLOUT,
-                                hasGuest ? Change.LEAVE : Change.JOIN));
+        Change change = pick(List.of(Change.NONE, Change.NONE, Change.ROLLOUT, hasGuest ? Change.LEAVE : Change.JOIN));
         List<String> targets = new ArrayList<>(CheckedNetwork.VOTERS);
         if (hasGuest && change != Change.LEAVE) {
             targets.add(CheckedNetwork.GUEST);

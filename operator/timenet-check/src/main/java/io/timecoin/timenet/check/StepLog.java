@@ -35,9 +35,7 @@ final class StepLog {
         if (isIntact) {
             run(name, work, CheckReport.Outcome.FAILED);
         } else {
-            steps.add(
-                    new CheckReport.Step(
-                            name, CheckReport.Outcome.SKIPPED, 0, "an earlier step failed"));
+            steps.add(new CheckReport.Step(name, CheckReport.Outcome.SKIPPED, 0, "an earlier step failed"));
         }
     }
 
@@ -46,24 +44,20 @@ final class StepLog {
         run(name, work, CheckReport.Outcome.ERROR);
     }
 
-    private void run(String name, Work work, CheckReport.Outcome ofFailure)
-            throws InterruptedException {
+    private void run(String name, Work work, CheckReport.Outcome ofFailure) throws InterruptedException {
         progress.printLine(name);
         long start = System.nanoTime();
         Steps.Done done = attempt(work, ofFailure);
         long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
         steps.add(new CheckReport.Step(name, done.outcome(), seconds, done.detail()));
-        progress.printLine(
-                "  %s after %d s: %s".formatted(done.outcome().text(), seconds, done.detail()));
+        progress.printLine("  %s after %d s: %s".formatted(done.outcome().text(), seconds, done.detail()));
     }
 
-    private Steps.Done attempt(Work work, CheckReport.Outcome ofFailure)
-            throws InterruptedException {
+    private Steps.Done attempt(Work work, CheckReport.Outcome ofFailure) throws InterruptedException {
         try {
             return work.run();
         } catch (CommandException e) {
-            return ended(
-                    e.exitCode() == ExitCode.FAILED ? ofFailure : CheckReport.Outcome.ERROR, e);
+            return ended(e.exitCode() == ExitCode.FAILED ? ofFailure : CheckReport.Outcome.ERROR, e);
         } catch (RpcException | WalletException e) {
             return ended(ofFailure, e);
         } catch (KubernetesClientException e) {

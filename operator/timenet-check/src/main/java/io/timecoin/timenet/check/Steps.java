@@ -53,13 +53,7 @@ final class Steps {
     private final Waits waits;
     private final Clock clock;
 
-    Steps(
-            CheckedNetwork network,
-            Faults faults,
-            Clients clients,
-            Ledger ledger,
-            Waits waits,
-            Clock clock) {
+    Steps(CheckedNetwork network, Faults faults, Clients clients, Ledger ledger, Waits waits, Clock clock) {
         this.network = network;
         this.faults = faults;
         this.clients = clients;
@@ -84,8 +78,7 @@ final class Steps {
         return recover();
     }
 
-    Done changeImage(StagedImage image)
-            throws IOException, RpcException, WalletException, InterruptedException {
+    Done changeImage(StagedImage image) throws IOException, RpcException, WalletException, InterruptedException {
         Map<String, NodeStatus> before = clients.processes();
         network.requestImage(image);
         network.awaitSpec();
@@ -100,34 +93,29 @@ final class Steps {
         return recover();
     }
 
-    Done keepDown(String masternode)
-            throws IOException, RpcException, WalletException, InterruptedException {
+    Done keepDown(String masternode) throws IOException, RpcException, WalletException, InterruptedException {
         Map<String, NodeStatus> before = clients.processes();
         network.requestDown(List.of(masternode));
-        waits.until(() ->
-                unless(!clients.processes().containsKey(masternode), masternode + " still runs"));
+        waits.until(() -> unless(!clients.processes().containsKey(masternode), masternode + " still runs"));
         long height = ledger.height() + MISSED_BLOCKS;
         long finalized = ledger.finalized();
-        waits.until(() ->
-                unless(ledger.height() >= height, "the chain has halted without " + masternode));
-        waits.until(() ->
-                unless(
-                        ledger.finalized() > finalized,
-                        "no payment is final without " + masternode));
+        waits.until(() -> unless(ledger.height() >= height, "the chain has halted without " + masternode));
+        waits.until(() -> unless(ledger.finalized() > finalized, "no payment is final without " + masternode));
         network.requestDown(List.of());
         waits.until(clients.restartOf(List.of(masternode), before));
         return recover();
     }
 
     /**
-     * Kills all voters while payments are final and in no block, and sends their conflicting transactions to the new processes.
+     * Kills all voters while payments are final and in no block, and sends their conflicting transactions to the new
+     * processes.
      *
-     * <p>Only a voter's stored locks must save these payments, so every other copy is ruled out: no client sends them again, no
-     * node outlives the others, and no stored proposal names them. The chain shows the last afterwards: a payment is in a
-     * block whose slot opened when all were dead. An outage without such a payment is repeated until the timeout.
+     * <p>Only a voter's stored locks must save these payments, so every other copy is ruled out: no client sends them
+     * again, no node outlives the others, and no stored proposal names them. The chain shows the last afterwards: a
+     * payment is in a block whose slot opened when all were dead. An outage without such a payment is repeated until
+     * the timeout.
      */
-    Done killAllVoters(Duration blockInterval)
-            throws RpcException, WalletException, InterruptedException {
+    Done killAllVoters(Duration blockInterval) throws RpcException, WalletException, InterruptedException {
         Instant end = clock.instant().plus(waits.timeout());
         int outages = 0;
         while (outages < MIN_OUTAGES || clock.instant().isBefore(end)) {
@@ -141,8 +129,7 @@ final class Steps {
             waits.until(clients.restartOf(CheckedNetwork.VOTERS, before));
             Done recovered = recover();
             if (challenged.stream().anyMatch(coin -> ledger.isSpentInSlotAfter(coin, dead))) {
-                return Done.passed(
-                        "%s; rivals refused: %d".formatted(recovered.detail(), challenged.size()));
+                return Done.passed("%s; rivals refused: %d".formatted(recovered.detail(), challenged.size()));
             }
         }
         return Done.inconclusive(
@@ -150,13 +137,14 @@ final class Steps {
                         .formatted(outages));
     }
 
-    /** Returns when the last was killed. Each kill waits for a disk or an API server, so one after another may take a slot. */
+    /**
+     * Returns when the last was killed. Each kill waits for a disk or an API server, so one after another may take a
+     * slot.
+     */
     private Instant killVotersAtOnce() {
         List<Instant> times =
                 CheckedNetwork.VOTERS.stream()
-                        .gather(
-                                Gatherers.mapConcurrent(
-                                        CheckedNetwork.VOTERS.size(), this::killNow))
+                        .gather(Gatherers.mapConcurrent(CheckedNetwork.VOTERS.size(), this::killNow))
                         .toList();
         return Collections.max(times);
     }
@@ -176,16 +164,14 @@ final class Steps {
                         && !ledger.unconfirmed().isEmpty());
     }
 
-    Done changeMembership(boolean withGuest)
-            throws IOException, RpcException, WalletException, InterruptedException {
+    Done changeMembership(boolean withGuest) throws IOException, RpcException, WalletException, InterruptedException {
         network.requestGuest(withGuest);
         network.awaitSpec();
         return recover();
     }
 
     /** Plays one round of a soak. */
-    Done play(SoakPlan.Round round)
-            throws IOException, RpcException, WalletException, InterruptedException {
+    Done play(SoakPlan.Round round) throws IOException, RpcException, WalletException, InterruptedException {
         Map<String, NodeStatus> before = clients.processes();
         switch (round.change()) {
             case NONE -> {}
@@ -208,8 +194,7 @@ final class Steps {
         }
         Done recovered = recover();
         waits.pause(round.rest());
-        return failure.map(
-                        why -> Done.passed(recovered.detail() + "; rolled out again after: " + why))
+        return failure.map(why -> Done.passed(recovered.detail() + "; rolled out again after: " + why))
                 .orElse(recovered);
     }
 
@@ -233,11 +218,13 @@ final class Steps {
         clients.watch(network.masternodes());
         waits.until(clients.recovery());
         fund();
-        return Done.passed(
-                "height %d, %d payments final".formatted(ledger.height(), ledger.finalized()));
+        return Done.passed("height %d, %d payments final".formatted(ledger.height(), ledger.finalized()));
     }
 
-    /** Conflicting transactions freeze coins, and without payments the next step would prove little. Only a ready node takes the funds. */
+    /**
+     * Conflicting transactions freeze coins, and without payments the next step would prove little. Only a ready node
+     * takes the funds.
+     */
     private void fund() throws RpcException, WalletException, InterruptedException {
         if (clients.lackingCoins() > 0) {
             network.awaitSpec();

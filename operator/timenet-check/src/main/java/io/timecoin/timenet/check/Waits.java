@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 
-/** Waits for conditions and shows progress. Every wait ends at once if the ledger finds a violation, or the user cancels. */
+/**
+ * Waits for conditions and shows progress. Every wait ends at once if the ledger finds a violation, or the user
+ * cancels.
+ */
 final class Waits {
     /** For conditions that ask the nodes or the platform. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -56,8 +59,7 @@ final class Waits {
             }
             Duration waited = Duration.ofNanos(System.nanoTime() - start);
             if (waited.compareTo(limit) > 0) {
-                throw CommandException.failed(
-                        "after %d s, %s".formatted(limit.toSeconds(), unmet.get()));
+                throw CommandException.failed("after %d s, %s".formatted(limit.toSeconds(), unmet.get()));
             }
             if (waited.compareTo(nextProgress) > 0) {
                 progress.show("  waiting: " + unmet.get());

@@ -24,8 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
 class CheckReportTest {
-    private final StepLog log =
-            new StepLog(new Progress(new Terminal(discarded(), discarded(), false)));
+    private final StepLog log = new StepLog(new Progress(new Terminal(discarded(), discarded(), false)));
 
     private static PrintStream discarded() {
         return new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
@@ -50,9 +49,7 @@ class CheckReportTest {
         assertThat(result().lines())
                 .anyMatch(line -> line.matches("roll back +skipped .* it cannot go back"))
                 .endsWith("the check passed");
-        assertThat(StateFiles.toJson(result()))
-                .contains("\"result\" : \"passed\"")
-                .doesNotContain("seed");
+        assertThat(StateFiles.toJson(result())).contains("\"result\" : \"passed\"").doesNotContain("seed");
     }
 
     @Test
@@ -78,10 +75,7 @@ class CheckReportTest {
 
         assertThat(result().steps())
                 .extracting(CheckReport.Step::result)
-                .containsExactly(
-                        CheckReport.Outcome.FAILED,
-                        CheckReport.Outcome.SKIPPED,
-                        CheckReport.Outcome.ERROR);
+                .containsExactly(CheckReport.Outcome.FAILED, CheckReport.Outcome.SKIPPED, CheckReport.Outcome.ERROR);
         assertThat(result().result()).isEqualTo(CheckReport.Outcome.FAILED);
         assertThat(result().lines()).endsWith("the check failed at \"kill\": a payment is lost");
     }
@@ -128,7 +122,6 @@ class CheckReportTest {
 
         assertThat(Stream.of("tests", "failures", "errors", "skipped").map(suite::getAttribute))
                 .containsExactly("3", "1", "0", "1");
-        assertThat(suite.getElementsByTagName("failure").item(0).getTextContent())
-                .isEqualTo("\"a\" & <b>?\nc");
+        assertThat(suite.getElementsByTagName("failure").item(0).getTextContent()).isEqualTo("\"a\" & <b>?\nc");
     }
 }

@@ -36,20 +36,19 @@ class CheckedNetworkTest {
         NetworkClient client =
                 (NetworkClient)
                         Proxy.newProxyInstance(
-                                getClass().getClassLoader(),
-                                new Class<?>[] {NetworkClient.class},
-                                refusing);
+                                getClass().getClassLoader(), new Class<?>[] {NetworkClient.class}, refusing);
         Progress progress = new Progress(CliContext.ofProcess().terminal());
         Waits waits = new Waits(Duration.ZERO, new Ledger(), progress, () -> false);
 
         assertThatThrownBy(new CheckedNetwork(client, waits)::requestRestart)
                 .hasMessageContaining("port 24109 is in use")
                 .isInstanceOfSatisfying(
-                        CommandException.class,
-                        e -> assertThat(e.exitCode()).isEqualTo(ExitCode.NOT_FOUND));
+                        CommandException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.NOT_FOUND));
     }
 
-    /** The check applies its manifest unvalidated, and a default that it lacked would change the revision on a cluster. */
+    /**
+     * The check applies its manifest unvalidated, and a default that it lacked would change the revision on a cluster.
+     */
     @Test
     void theManifestIsWhatAnApiServerWouldStore() {
         String image = "registry.example:5000/team/node:pr-17";
@@ -61,9 +60,7 @@ class CheckedNetworkTest {
                         List.of("login"),
                         Duration.ofSeconds(20),
                         Optional.empty());
-        StagedImage staged =
-                new StagedImage(
-                        image, "its registry", image, ImagePullPolicy.ALWAYS, Optional.empty());
+        StagedImage staged = new StagedImage(image, "its registry", image, ImagePullPolicy.ALWAYS, Optional.empty());
 
         TimeNetwork manifest = CheckedNetwork.manifest(plan, staged, Duration.ofSeconds(2));
 

@@ -14,9 +14,7 @@ class SoakPlanTest {
     }
 
     private static Stream<SoakPlan.Action> actions(List<SoakPlan.Round> rounds) {
-        return rounds.stream()
-                .flatMap(round -> round.events().stream())
-                .map(SoakPlan.Event::action);
+        return rounds.stream().flatMap(round -> round.events().stream()).map(SoakPlan.Event::action);
     }
 
     @Test
@@ -35,16 +33,14 @@ class SoakPlanTest {
 
     @Test
     void nothingIsFrozenWhereThePlatformCannot() {
-        assertThat(actions(rounds(1, false)))
-                .containsOnly(SoakPlan.Action.KILL, SoakPlan.Action.RESTART);
+        assertThat(actions(rounds(1, false))).containsOnly(SoakPlan.Action.KILL, SoakPlan.Action.RESTART);
     }
 
     @Test
     void aRoundThawsWhatItFreezesAndDisturbsTheGuestOnlyWhileItStays() {
         boolean isMember = false;
         for (SoakPlan.Round round : rounds(1, true)) {
-            assertThat(round.change())
-                    .isNotEqualTo(isMember ? SoakPlan.Change.JOIN : SoakPlan.Change.LEAVE);
+            assertThat(round.change()).isNotEqualTo(isMember ? SoakPlan.Change.JOIN : SoakPlan.Change.LEAVE);
             isMember &= round.change() != SoakPlan.Change.LEAVE;
             Set<String> frozen = new HashSet<>();
             for (SoakPlan.Event event : round.events()) {

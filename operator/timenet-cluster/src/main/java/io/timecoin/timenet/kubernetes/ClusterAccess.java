@@ -23,9 +23,7 @@ final class ClusterAccess {
         return new NetworkAccess(
                 network.name(),
                 genesis.map(known -> known.hash().toHex()).orElse(null),
-                URI.create(
-                        "%s://%s.%s.svc:%d"
-                                .formatted(scheme, names.rpcService(), network.namespace(), port)),
+                URI.create("%s://%s.%s.svc:%d".formatted(scheme, names.rpcService(), network.namespace(), port)),
                 token(network.objects()).orElse(null),
                 null,
                 "%skubectl port-forward --namespace %s service/%s %d"

@@ -22,8 +22,7 @@ public final class ClusterFailures {
         if (rootCause(failure) instanceof CommandException explained) {
             return explained;
         }
-        return new CommandException(
-                exitCode(failure.getCode()), Secrets.maskUrls(message(failure)), failure);
+        return new CommandException(exitCode(failure.getCode()), Secrets.maskUrls(message(failure)), failure);
     }
 
     private static ExitCode exitCode(int status) {
@@ -43,8 +42,7 @@ public final class ClusterFailures {
         return switch (failure.getCode()) {
             case HttpURLConnection.HTTP_UNAUTHORIZED ->
                     "the cluster does not accept the credentials of the kubeconfig; renew them";
-            case HttpURLConnection.HTTP_FORBIDDEN ->
-                    message + "; the user of the kubeconfig lacks that permission";
+            case HttpURLConnection.HTTP_FORBIDDEN -> message + "; the user of the kubeconfig lacks that permission";
             case HttpURLConnection.HTTP_NOT_FOUND -> message;
             case UNPROCESSABLE -> "the cluster rejected the request: " + message;
             default -> "the cluster returned an error: " + message;

@@ -36,13 +36,10 @@ final class ClusterFunds implements Funds {
     @Override
     public List<Supplier<NodeAccess>> access() {
         List<Supplier<NodeAccess>> nodes =
-                pods.access(Readiness::isPodReady).stream()
-                        .<Supplier<NodeAccess>>map(access -> () -> access)
-                        .toList();
+                pods.access(Readiness::isPodReady).stream().<Supplier<NodeAccess>>map(access -> () -> access).toList();
         if (nodes.isEmpty()) {
             throw CommandException.notFound(
-                    "no masternode of %s is ready in namespace %s"
-                            .formatted(objects.name(), objects.namespace()));
+                    "no masternode of %s is ready in namespace %s".formatted(objects.name(), objects.namespace()));
         }
         return nodes;
     }
@@ -50,14 +47,11 @@ final class ClusterFunds implements Funds {
     @Override
     public OwnedKey key() {
         String name =
-                Optional.ofNullable(network.getSpec().chain().fundingSecret())
-                        .orElse(objects.names().fundingSecret());
+                Optional.ofNullable(network.getSpec().chain().fundingSecret()).orElse(objects.names().fundingSecret());
         String pem =
                 SecretEntries.find(secret(name), Names.KEY_ENTRY)
                         .orElseThrow(() ->
-                                CommandException.failed(
-                                        "Secret %s has no entry %s"
-                                                .formatted(name, Names.KEY_ENTRY)));
+                                CommandException.failed("Secret %s has no entry %s".formatted(name, Names.KEY_ENTRY)));
         return OwnedKey.of(MasternodeKey.parse(pem).seed());
     }
 
@@ -73,9 +67,7 @@ final class ClusterFunds implements Funds {
     public Hold lock() throws InterruptedException {
         FundingLeases leases = new FundingLeases();
         String holder = "timenet-" + UUID.randomUUID();
-        for (Duration waited = Duration.ZERO;
-                waited.compareTo(LOCK_TIMEOUT) < 0;
-                waited = waited.plus(RETRY)) {
+        for (Duration waited = Duration.ZERO; waited.compareTo(LOCK_TIMEOUT) < 0; waited = waited.plus(RETRY)) {
             Optional<FundingLease> lease = leases.tryAcquire(objects.client(), network, holder);
             if (lease.isPresent()) {
                 return lease.get()::close;

@@ -34,8 +34,7 @@ record ClusterImages(CliContext context, Cluster cluster, KubernetesClient clien
             load(image);
         } else if (ContainerBuild.isOperator(image) && holdsAnotherBuild(image)) {
             load(image);
-            context.terminal()
-                    .printErr("restarting the operator, which ran another build of " + image);
+            context.terminal().printErr("restarting the operator, which ran another build of " + image);
             client.pods()
                     .inNamespace(OperatorInstaller.NAMESPACE)
                     .withLabel(Labels.APPLICATION, OperatorInstaller.NAME)
@@ -49,13 +48,11 @@ record ClusterImages(CliContext context, Cluster cluster, KubernetesClient clien
     private void load(ImageReference image) {
         ImageArchives archives = new ImageArchives(context);
         Path archive = archives.require(image);
-        context.terminal()
-                .printErr("loading image %s into %s".formatted(image, cluster.description()));
+        context.terminal().printErr("loading image %s into %s".formatted(image, cluster.description()));
         cluster.load(archive);
         archives.buildIn(image)
                 .ifPresentOrElse(
-                        build -> StateFiles.write(record(image), build),
-                        () -> StateFiles.delete(record(image)));
+                        build -> StateFiles.write(record(image), build), () -> StateFiles.delete(record(image)));
     }
 
     /** If another tool or version loaded the image, only its tag is known. */
@@ -64,22 +61,17 @@ record ClusterImages(CliContext context, Cluster cluster, KubernetesClient clien
             return Optional.empty();
         }
         Build checkout = ContainerBuild.on(context).buildOf(image);
-        boolean taken =
-                holdsAnotherBuild(checkout.image()) && isOnEveryNode(client, checkout.image());
+        boolean taken = holdsAnotherBuild(checkout.image()) && isOnEveryNode(client, checkout.image());
         return checkout.noticeAbout(
                 image,
                 loaded(image),
                 "timenet upgrade --on %s --image %s"
-                        .formatted(
-                                cluster.option(),
-                                taken ? checkout.uniqueImage() : checkout.image()));
+                        .formatted(cluster.option(), taken ? checkout.uniqueImage() : checkout.image()));
     }
 
     private static boolean isEarlierVersion(String tag) {
         return tag.matches("\\d+\\.\\d+\\.\\d+")
-                && ModuleDescriptor.Version.parse(tag)
-                                .compareTo(ModuleDescriptor.Version.parse(Version.NUMBER))
-                        < 0;
+                && ModuleDescriptor.Version.parse(tag).compareTo(ModuleDescriptor.Version.parse(Version.NUMBER)) < 0;
     }
 
     private boolean holdsAnotherBuild(ImageReference image) {

@@ -36,8 +36,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The client of a network on Kubernetes, backed by its TimeNetwork resource. */
-record ClusterNetwork(
-        CliContext context, Cluster cluster, KubernetesClient client, String namespace, String name)
+record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient client, String namespace, String name)
         implements NetworkClient {
     /** How soon following a log ends after its output was closed or has failed. */
     private static final Duration OUTPUT_CHECK_INTERVAL = Duration.ofMillis(200);
@@ -47,8 +46,7 @@ record ClusterNetwork(
                 .stored()
                 .map(StoredNetwork::read)
                 .orElseThrow(() ->
-                        CommandException.notFound(
-                                "network %s is gone from namespace %s".formatted(name, namespace)));
+                        CommandException.notFound("network %s is gone from namespace %s".formatted(name, namespace)));
     }
 
     @Override
@@ -68,8 +66,7 @@ record ClusterNetwork(
 
     @Override
     public TimeNetworkStatus status() {
-        return Optional.ofNullable(read().network().getStatus())
-                .orElseGet(() -> TimeNetworkStatus.builder().build());
+        return Optional.ofNullable(read().network().getStatus()).orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
     /** Always true: the status carries its observed generation, and is not rewritten while nothing changes. */
@@ -83,14 +80,12 @@ record ClusterNetwork(
     public ChangePlan forecast(TimeNetwork wanted) {
         Instant now = context.clock().instant();
         TimeNetwork resolved = JoinedChain.resolve(wanted, this::genesis);
-        return Forecast.of(
-                resolved, StoredObservation.of(desired(), wanted, now), status(), now, false);
+        return Forecast.of(resolved, StoredObservation.of(desired(), wanted, now), status(), now, false);
     }
 
     private Optional<Genesis> genesis() {
         String configMap = new Names(name).genesis();
-        return Optional.ofNullable(
-                        client.configMaps().inNamespace(namespace).withName(configMap).get())
+        return Optional.ofNullable(client.configMaps().inNamespace(namespace).withName(configMap).get())
                 .map(found -> found.getData().get(Names.GENESIS_ENTRY))
                 .map(Genesis::parse);
     }
@@ -108,9 +103,7 @@ record ClusterNetwork(
 
     @Override
     public long started() {
-        return objects().pods().stream()
-                .filter(pod -> "Running".equals(pod.getStatus().getPhase()))
-                .count();
+        return objects().pods().stream().filter(pod -> "Running".equals(pod.getStatus().getPhase())).count();
     }
 
     @Override
@@ -141,10 +134,7 @@ record ClusterNetwork(
     public String hint() {
         String kubectl = cluster.kubectlHint();
         return "inspect with: timenet status --watch, timenet logs NODE -f, kubectl describe tnet %s -n %s%s"
-                .formatted(
-                        name,
-                        namespace,
-                        kubectl.isEmpty() ? "" : "\nfor kubectl, first run:\n" + kubectl);
+                .formatted(name, namespace, kubectl.isEmpty() ? "" : "\nfor kubectl, first run:\n" + kubectl);
     }
 
     @Override
@@ -206,13 +196,8 @@ record ClusterNetwork(
     }
 
     @Override
-    public void showLog(String masternode, boolean follow, OptionalInt tail)
-            throws InterruptedException {
-        var container =
-                client.pods()
-                        .inNamespace(namespace)
-                        .withName(podOf(masternode))
-                        .inContainer(Names.CONTAINER);
+    public void showLog(String masternode, boolean follow, OptionalInt tail) throws InterruptedException {
+        var container = client.pods().inNamespace(namespace).withName(podOf(masternode)).inContainer(Names.CONTAINER);
         Loggable log = tail.isPresent() ? container.tailingLines(tail.getAsInt()) : container;
         if (!follow) {
             context.terminal().out().print(log.getLog());
@@ -227,10 +212,7 @@ record ClusterNetwork(
     }
 
     private String podOf(String masternode) {
-        List<String> known =
-                Masternodes.of(desired().getSpec()).stream()
-                        .map(Masternodes.Desired::name)
-                        .toList();
+        List<String> known = Masternodes.of(desired().getSpec()).stream().map(Masternodes.Desired::name).toList();
         if (!known.contains(masternode)) {
             throw CommandException.notFound(
                     "network %s has no masternode \"%s\"; it has %s"

@@ -49,9 +49,7 @@ public final class ClusterOperator {
     private String leader() {
         return replicas().stream()
                 .filter(pod ->
-                        proxyGet(pod, "/metrics")
-                                .filter(text -> text.contains(RECONCILE_COUNT_METRIC))
-                                .isPresent())
+                        proxyGet(pod, "/metrics").filter(text -> text.contains(RECONCILE_COUNT_METRIC)).isPresent())
                 .findFirst()
                 .orElseThrow(() -> CommandException.failed("no operator replica is the leader"));
     }
@@ -64,13 +62,10 @@ public final class ClusterOperator {
     public Replica restartFollower() {
         String leader = leader();
         Set<String> before = Set.copyOf(replicas());
-        before.stream()
-                .filter(pod -> !pod.equals(leader))
-                .forEach(pod -> pods().withName(pod).delete());
+        before.stream().filter(pod -> !pod.equals(leader)).forEach(pod -> pods().withName(pod).delete());
         boolean ready = Poller.until(LIMIT, () -> readySince(before).isPresent());
         if (!ready) {
-            throw CommandException.failed(
-                    "no new replica of the operator is ready after " + LIMIT.toSeconds() + " s");
+            throw CommandException.failed("no new replica of the operator is ready after " + LIMIT.toSeconds() + " s");
         }
         String started = readySince(before).orElseThrow();
         return new Replica(metricsOf(started), pods().withName(started).getLog());
@@ -79,10 +74,7 @@ public final class ClusterOperator {
     private Optional<String> readySince(Set<String> before) {
         return replicas().stream()
                 .filter(pod -> !before.contains(pod))
-                .filter(pod ->
-                        proxyGet(pod, "/health/ready")
-                                .filter(text -> text.contains("UP"))
-                                .isPresent())
+                .filter(pod -> proxyGet(pod, "/health/ready").filter(text -> text.contains("UP")).isPresent())
                 .findFirst();
     }
 

@@ -63,22 +63,14 @@ final class ClusterReportSource implements ReportSource {
     }
 
     @Override
-    public void collect(Contents contents, Tasks tasks, NodePages pages)
-            throws InterruptedException {
-        Pending<StoredNetwork> stored =
-                start(tasks, "spec.json", () -> objects.stored().orElseThrow());
+    public void collect(Contents contents, Tasks tasks, NodePages pages) throws InterruptedException {
+        Pending<StoredNetwork> stored = start(tasks, "spec.json", () -> objects.stored().orElseThrow());
         Pending<List<Pod>> pods = start(tasks, "pods.json", objects::pods);
         Pending<List<PersistentVolumeClaim>> claims =
-                start(
-                        tasks,
-                        "claims.json",
-                        () -> objects.select(client.persistentVolumeClaims()).list().getItems());
+                start(tasks, "claims.json", () -> objects.select(client.persistentVolumeClaims()).list().getItems());
         Pending<List<Job>> jobs = start(tasks, "jobs.json", this::jobs);
         Pending<List<StatefulSet>> sets =
-                start(
-                        tasks,
-                        "statefulsets.json",
-                        () -> objects.select(client.apps().statefulSets()).list().getItems());
+                start(tasks, "statefulsets.json", () -> objects.select(client.apps().statefulSets()).list().getItems());
         Pending<List<Pod>> operators = start(tasks, "operator", this::operators);
         // Logs and events can quote the variables of any revision, including one that was rolled
         // back.
@@ -86,18 +78,13 @@ final class ClusterReportSource implements ReportSource {
                 start(
                         tasks,
                         Contents.VALUES_TO_MASK,
-                        () ->
-                                objects.select(client.apps().controllerRevisions())
-                                        .list()
-                                        .getItems());
+                        () -> objects.select(client.apps().controllerRevisions()).list().getItems());
 
         List<HasMetadata> all = new ArrayList<>();
         stored.await()
                 .ifPresent(network -> {
                     all.add(network);
-                    contents.addSpec(
-                            client.getKubernetesSerialization()
-                                    .convertValue(network, ObjectNode.class));
+                    contents.addSpec(client.getKubernetesSerialization().convertValue(network, ObjectNode.class));
                     Optional.ofNullable(network.getStatus()).ifPresent(contents::addStatus);
                 });
         List<Pod> nodes = add(contents, "pods.json", pods, AllowList.POD);
@@ -130,8 +117,7 @@ final class ClusterReportSource implements ReportSource {
         }
     }
 
-    private <T> List<T> add(
-            Contents contents, String entry, Pending<List<T>> listing, AllowList allowed)
+    private <T> List<T> add(Contents contents, String entry, Pending<List<T>> listing, AllowList allowed)
             throws InterruptedException {
         Optional<List<T>> items = listing.await();
         items.ifPresent(found -> contents.add(entry, json(found), allowed));
@@ -142,14 +128,12 @@ final class ClusterReportSource implements ReportSource {
         return client.getKubernetesSerialization().convertValue(items, JsonNode.class);
     }
 
-    private void maskVariables(Contents contents, Tasks tasks, JsonNode all)
-            throws InterruptedException {
+    private void maskVariables(Contents contents, Tasks tasks, JsonNode all) throws InterruptedException {
         contents.maskVariables(all);
         List<Pending<List<String>>> values =
                 VariableSource.in(all)
                         .distinct()
-                        .map(source ->
-                                start(tasks, Contents.VALUES_TO_MASK, () -> source.values(objects)))
+                        .map(source -> start(tasks, Contents.VALUES_TO_MASK, () -> source.values(objects)))
                         .toList();
         for (Pending<List<String>> pending : values) {
             pending.await().orElse(List.of()).forEach(contents::mask);
@@ -159,14 +143,7 @@ final class ClusterReportSource implements ReportSource {
     /** A CronJob's Jobs have only their owner to tell whose they are. */
     private List<Job> jobs() {
         String backups = objects.names().backups();
-        return client
-                .batch()
-                .v1()
-                .jobs()
-                .inNamespace(objects.namespace())
-                .list()
-                .getItems()
-                .stream()
+        return client.batch().v1().jobs().inNamespace(objects.namespace()).list().getItems().stream()
                 .filter(job ->
                         Labels.find(job, Labels.NETWORK).equals(Optional.of(objects.name()))
                                 || job.getMetadata().getOwnerReferences().stream()
@@ -175,15 +152,10 @@ final class ClusterReportSource implements ReportSource {
     }
 
     private List<Pod> podsOf(List<Job> jobs) {
-        String[] names =
-                jobs.stream().map(job -> job.getMetadata().getName()).toArray(String[]::new);
+        String[] names = jobs.stream().map(job -> job.getMetadata().getName()).toArray(String[]::new);
         return names.length == 0
                 ? List.of()
-                : client.pods()
-                        .inNamespace(objects.namespace())
-                        .withLabelIn(JOB_LABEL, names)
-                        .list()
-                        .getItems();
+                : client.pods().inNamespace(objects.namespace()).withLabelIn(JOB_LABEL, names).list().getItems();
     }
 
     /** An operator that is confined to the network's namespace comes first; a chart can install one anywhere. */
@@ -208,19 +180,15 @@ final class ClusterReportSource implements ReportSource {
 
     private void addOperator(Contents contents, List<Pod> replicas) {
         if (replicas.stream().noneMatch(Readiness::isPodReady)) {
-            contents.addProblem(
-                    "no ready operator Pod was found, so the status may be out of date");
+            contents.addProblem("no ready operator Pod was found, so the status may be out of date");
         }
         contents.add("operator/pods.json", json(replicas), AllowList.POD);
         for (Pod pod : replicas) {
             String folder = "operator/" + pod.getMetadata().getName();
-            contents.add(
-                    folder + "/current.log",
-                    limit -> ownLines(logs.read(pod, OPERATOR_CONTAINER, false, limit)));
+            contents.add(folder + "/current.log", limit -> ownLines(logs.read(pod, OPERATOR_CONTAINER, false, limit)));
             if (hasRestarted(pod, OPERATOR_CONTAINER)) {
                 contents.add(
-                        folder + "/previous.log",
-                        limit -> ownLines(logs.read(pod, OPERATOR_CONTAINER, true, limit)));
+                        folder + "/previous.log", limit -> ownLines(logs.read(pod, OPERATOR_CONTAINER, true, limit)));
             }
         }
     }
@@ -242,30 +210,21 @@ final class ClusterReportSource implements ReportSource {
 
     private void addNode(Contents contents, NodePages pages, Pod pod) {
         String name = Labels.find(pod, Labels.MASTERNODE).orElse(pod.getMetadata().getName());
-        contents.add(
-                NodePages.entry(name, "current.log"),
-                limit -> logs.read(pod, Names.CONTAINER, false, limit));
+        contents.add(NodePages.entry(name, "current.log"), limit -> logs.read(pod, Names.CONTAINER, false, limit));
         if (hasRestarted(pod, Names.CONTAINER)) {
-            contents.add(
-                    NodePages.entry(name, "previous.log"),
-                    limit -> logs.read(pod, Names.CONTAINER, true, limit));
+            contents.add(NodePages.entry(name, "previous.log"), limit -> logs.read(pod, Names.CONTAINER, true, limit));
         }
         NodePages.addTo(contents, name, (path, limit) -> page(pages, pod, path, limit));
     }
 
     /** Unlike the API server's proxy, a port forward is not subject to the NetworkPolicy. */
-    private Excerpt page(NodePages pages, Pod pod, String path, int limit)
-            throws IOException, InterruptedException {
-        if (container(pod, Names.CONTAINER)
-                .map(ContainerStatus::getState)
-                .map(ContainerState::getRunning)
-                .isEmpty()) {
+    private Excerpt page(NodePages pages, Pod pod, String path, int limit) throws IOException, InterruptedException {
+        if (container(pod, Names.CONTAINER).map(ContainerStatus::getState).map(ContainerState::getRunning).isEmpty()) {
             throw CommandException.failed("the node is not running");
         }
         try (LocalPortForward forward = ForwardedNodes.forward(objects, pod)) {
             try {
-                return pages.get(
-                        URI.create("http://127.0.0.1:" + forward.getLocalPort() + path), limit);
+                return pages.get(URI.create("http://127.0.0.1:" + forward.getLocalPort() + path), limit);
             } catch (IOException e) {
                 throw new CommandException(
                         ExitCode.FAILED,
@@ -305,8 +264,7 @@ final class ClusterReportSource implements ReportSource {
         return Stream.ofNullable(pod.getStatus())
                 .flatMap(status ->
                         Stream.concat(
-                                status.getInitContainerStatuses().stream(),
-                                status.getContainerStatuses().stream()));
+                                status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream()));
     }
 
     /** Returns the events of these objects and of the network's CronJob, oldest first. */
@@ -314,9 +272,7 @@ final class ClusterReportSource implements ReportSource {
         Set<String> names = new HashSet<>(List.of(objects.name(), objects.names().backups()));
         subjects.forEach(subject -> names.add(subject.getMetadata().getName()));
         String lines =
-                explained(() -> client.v1().events().inNamespace(objects.namespace()).list())
-                        .getItems()
-                        .stream()
+                explained(() -> client.v1().events().inNamespace(objects.namespace()).list()).getItems().stream()
                         .filter(event -> names.contains(event.getInvolvedObject().getName()))
                         .map(ClusterReportSource::line)
                         .sorted()

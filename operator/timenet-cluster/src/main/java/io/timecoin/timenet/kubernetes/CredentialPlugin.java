@@ -41,21 +41,18 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
         String algorithm() {
             try {
                 return CertificateFactory.getInstance("X.509")
-                        .generateCertificate(
-                                new ByteArrayInputStream(chain.getBytes(StandardCharsets.UTF_8)))
+                        .generateCertificate(new ByteArrayInputStream(chain.getBytes(StandardCharsets.UTF_8)))
                         .getPublicKey()
                         .getAlgorithm();
             } catch (CertificateException e) {
                 throw CommandException.failed(
-                        "the certificate from the kubeconfig's login plugin cannot be read: "
-                                + e.getMessage());
+                        "the certificate from the kubeconfig's login plugin cannot be read: " + e.getMessage());
             }
         }
     }
 
     /** A plugin's answer: a bearer token, a client certificate, or both. */
-    record Credential(
-            Optional<String> token, Optional<ClientCertificate> certificate, Instant expiresAt) {}
+    record Credential(Optional<String> token, Optional<ClientCertificate> certificate, Instant expiresAt) {}
 
     /**
      * Runs the plugin. It shares this process's standard error, and its standard input if that is a terminal.
@@ -66,9 +63,7 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
         try {
             return parse(answer(start(isInteractive(terminal))));
         } catch (IOException e) {
-            String hint =
-                    Optional.ofNullable(exec.getInstallHint())
-                            .orElse("install it, or correct the kubeconfig");
+            String hint = Optional.ofNullable(exec.getInstallHint()).orElse("install it, or correct the kubeconfig");
             throw failure("could not be run (%s); %s".formatted(e.getMessage(), hint.strip()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -77,8 +72,7 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
     }
 
     private boolean isInteractive(Terminal terminal) throws IOException {
-        boolean isInteractive =
-                !"Never".equals(exec.getInteractiveMode()) && terminal.isInputTyped();
+        boolean isInteractive = !"Never".equals(exec.getInteractiveMode()) && terminal.isInputTyped();
         if (!isInteractive && "Always".equals(exec.getInteractiveMode())) {
             throw failure("needs a terminal as standard input; run the command in one");
         }
@@ -97,18 +91,14 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
         Kubeconfigs.listed(exec.getEnv())
                 .forEach(variable ->
                         builder.environment()
-                                .put(
-                                        variable.getName(),
-                                        Optional.ofNullable(variable.getValue()).orElse("")));
+                                .put(variable.getName(), Optional.ofNullable(variable.getValue()).orElse("")));
         builder.environment().put("KUBERNETES_EXEC_INFO", request(isInteractive).toString());
         return builder.start();
     }
 
     private JsonNode request(boolean isInteractive) {
         ObjectNode request =
-                JSON.createObjectNode()
-                        .put("apiVersion", exec.getApiVersion())
-                        .put("kind", "ExecCredential");
+                JSON.createObjectNode().put("apiVersion", exec.getApiVersion()).put("kind", "ExecCredential");
         ObjectNode spec = request.putObject("spec").put("interactive", isInteractive);
         if (Boolean.TRUE.equals(exec.getProvideClusterInfo())) {
             spec.set("cluster", cluster);
@@ -128,8 +118,7 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
             int code = plugin.waitFor();
             if (code != 0) {
                 throw failure(
-                        "failed with exit code %d; log in again, and check with kubectl get nodes"
-                                .formatted(code));
+                        "failed with exit code %d; log in again, and check with kubectl get nodes".formatted(code));
             }
             return new String(answer, StandardCharsets.UTF_8);
         } finally {
@@ -146,28 +135,23 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
             Optional<ClientCertificate> certificate =
                     text(status, "clientCertificateData")
                             .flatMap(chain ->
-                                    text(status, "clientKeyData")
-                                            .map(key -> new ClientCertificate(chain, key)));
+                                    text(status, "clientKeyData").map(key -> new ClientCertificate(chain, key)));
             if (!answer.path("apiVersion").asText().equals(exec.getApiVersion())
                     || (token.isEmpty() && certificate.isEmpty())) {
                 throw noCredential();
             }
             if (token.filter(value -> !Secrets.fitsHeader(value)).isPresent()) {
-                throw failure(
-                        "printed a token that is not one line of printable ASCII; update the plugin");
+                throw failure("printed a token that is not one line of printable ASCII; update the plugin");
             }
             return new Credential(
-                    token,
-                    certificate,
-                    text(status, "expirationTimestamp").map(Instant::parse).orElse(Instant.MAX));
+                    token, certificate, text(status, "expirationTimestamp").map(Instant::parse).orElse(Instant.MAX));
         } catch (JsonProcessingException | DateTimeParseException _) {
             throw noCredential();
         }
     }
 
     private static Optional<String> text(JsonNode status, String field) {
-        return Optional.ofNullable(status.path(field).textValue())
-                .filter(value -> !value.isEmpty());
+        return Optional.ofNullable(status.path(field).textValue()).filter(value -> !value.isEmpty());
     }
 
     private CommandException noCredential() {
@@ -177,7 +161,6 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
     }
 
     private CommandException failure(String what) {
-        return CommandException.failed(
-                "the kubeconfig's login plugin %s %s".formatted(exec.getCommand(), what));
+        return CommandException.failed("the kubeconfig's login plugin %s %s".formatted(exec.getCommand(), what));
     }
 }

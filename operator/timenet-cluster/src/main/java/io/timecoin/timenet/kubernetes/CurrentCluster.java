@@ -18,9 +18,7 @@ public record CurrentCluster(boolean installing, Optional<String> registry) impl
     public String description() {
         Config config = config();
         return "cluster %s (%s)"
-                .formatted(
-                        config.getCurrentContext().getName(),
-                        Secrets.maskUrls(config.getMasterUrl()));
+                .formatted(config.getCurrentContext().getName(), Secrets.maskUrls(config.getMasterUrl()));
     }
 
     @Override
@@ -58,8 +56,7 @@ public record CurrentCluster(boolean installing, Optional<String> registry) impl
 
     @Override
     public void load(Path archive) {
-        throw new UnsupportedOperationException(
-                "the current cluster pulls its images from a registry");
+        throw new UnsupportedOperationException("the current cluster pulls its images from a registry");
     }
 
     @Override

@@ -61,8 +61,7 @@ public record ExternalProgram(String program, String hint, Map<String, String> e
         try {
             return run(command, output, said);
         } catch (IOException e) {
-            throw CommandException.failed(
-                    program + " could not be run (" + e.getMessage() + "); " + hint);
+            throw CommandException.failed(program + " could not be run (" + e.getMessage() + "); " + hint);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw CommandException.failed(program + " was interrupted");
@@ -73,8 +72,7 @@ public record ExternalProgram(String program, String hint, Map<String, String> e
 
     private String run(List<String> command, ProcessBuilder.Redirect output, Path said)
             throws IOException, InterruptedException {
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectOutput(output).redirectError(said.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(output).redirectError(said.toFile());
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();
@@ -86,10 +84,7 @@ public record ExternalProgram(String program, String hint, Map<String, String> e
         if (code != 0) {
             throw CommandException.failed(
                     "%s failed with exit code %d:%n%s"
-                            .formatted(
-                                    String.join(" ", command),
-                                    code,
-                                    lastLines(printed + Files.readString(said))));
+                            .formatted(String.join(" ", command), code, lastLines(printed + Files.readString(said))));
         }
         return printed;
     }

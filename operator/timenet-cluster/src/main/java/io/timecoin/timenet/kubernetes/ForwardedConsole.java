@@ -35,8 +35,7 @@ public final class ForwardedConsole implements AutoCloseable {
         Supplier<CommandException> notYet =
                 () ->
                         CommandException.failed(
-                                "the console of %s is not running: see its ConsoleAvailable condition"
-                                        .formatted(name));
+                                "the console of %s is not running: see its ConsoleAvailable condition".formatted(name));
         Pod pod =
                 client
                         .pods()
@@ -49,22 +48,17 @@ public final class ForwardedConsole implements AutoCloseable {
                         .filter(Readiness::isPodReady)
                         .findFirst()
                         .orElseThrow(notYet);
-        Secret secret =
-                client.secrets().inNamespace(namespace).withName(new Names(name).console()).get();
+        Secret secret = client.secrets().inNamespace(namespace).withName(new Names(name).console()).get();
         key =
                 Optional.ofNullable(secret)
                         .flatMap(found -> SecretEntries.find(found, Names.CONSOLE_KEY_ENTRY))
                         .orElseThrow(notYet);
         try {
             forward =
-                    client.pods()
-                            .resource(pod)
-                            .portForward(
-                                    Names.CONSOLE_PORT, InetAddress.getLoopbackAddress(), port);
+                    client.pods().resource(pod).portForward(Names.CONSOLE_PORT, InetAddress.getLoopbackAddress(), port);
         } catch (KubernetesClientException | IllegalStateException | IllegalArgumentException e) {
             throw CommandException.badInput(
-                    "port %d is unavailable: %s; choose another one"
-                            .formatted(port, e.getMessage()));
+                    "port %d is unavailable: %s; choose another one".formatted(port, e.getMessage()));
         }
     }
 

@@ -38,8 +38,7 @@ final class ForwardedNodes implements RunningNodes {
     List<NodeAccess> access(Predicate<Pod> wanted) {
         return objects.pods().stream()
                 .filter(wanted)
-                .flatMap(pod ->
-                        Labels.find(pod, Labels.MASTERNODE).map(name -> access(pod, name)).stream())
+                .flatMap(pod -> Labels.find(pod, Labels.MASTERNODE).map(name -> access(pod, name)).stream())
                 .toList();
     }
 
@@ -61,9 +60,7 @@ final class ForwardedNodes implements RunningNodes {
                         .flatMap(container -> container.getPorts().stream())
                         .filter(offered -> Names.RPC_PORT.equals(offered.getName()))
                         .findFirst()
-                        .orElseThrow(() ->
-                                CommandException.failed(
-                                        pod.getMetadata().getName() + " offers no RPC port"))
+                        .orElseThrow(() -> CommandException.failed(pod.getMetadata().getName() + " offers no RPC port"))
                         .getContainerPort();
         return objects.client()
                 .pods()

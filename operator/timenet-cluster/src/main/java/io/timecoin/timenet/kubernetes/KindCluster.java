@@ -52,13 +52,7 @@ public record KindCluster(CliContext context, String name, boolean zones) implem
     @Override
     public void start() {
         if (isRunning()) {
-            KIND.run(
-                    "export",
-                    "kubeconfig",
-                    "--name",
-                    name,
-                    "--kubeconfig",
-                    kubeconfig().toString());
+            KIND.run("export", "kubeconfig", "--name", name, "--kubeconfig", kubeconfig().toString());
             return;
         }
         context.terminal()
@@ -66,9 +60,7 @@ public record KindCluster(CliContext context, String name, boolean zones) implem
                         "creating kind cluster %s with %s"
                                 .formatted(
                                         name,
-                                        zones
-                                                ? "a control plane and three workers, each in a zone"
-                                                : "one node"));
+                                        zones ? "a control plane and three workers, each in a zone" : "one node"));
         Path layout = kubeconfig().resolveSibling(name + ".yaml");
         StateFiles.writeText(layout, zones ? THREE_ZONES : ONE_NODE);
         KIND.run(

@@ -28,14 +28,12 @@ record Kubeconfig(Config config, Optional<CredentialPlugin> plugin) {
         // The JDK's own TLS is slow in a short-lived JVM.
         AmazonCorrettoCryptoProvider.install();
         KubernetesClientBuilder client =
-                new KubernetesClientBuilder()
-                        .withKubernetesSerialization(TolerantJson.serialization());
+                new KubernetesClientBuilder().withKubernetesSerialization(TolerantJson.serialization());
         if (plugin.isEmpty()) {
             return client.withConfig(config).build();
         }
         Credential first = plugin.get().run(context.terminal());
-        PluginLogin login =
-                new PluginLogin(first, () -> plugin.get().run(context.terminal()), context.clock());
+        PluginLogin login = new PluginLogin(first, () -> plugin.get().run(context.terminal()), context.clock());
         return client.withConfig(first.certificate().map(this::configWith).orElse(config))
                 .withHttpClientBuilderConsumer(
                         http -> http.addOrReplaceInterceptor(TokenRefreshInterceptor.NAME, login))

@@ -20,8 +20,7 @@ final class Kubeconfigs {
     private static final int RETRIES = 2;
 
     /** The {@code kubectl} on the PATH, which uses the current context. */
-    static final ExternalProgram KUBECTL =
-            ExternalProgram.of("kubectl", "install kubectl and put it in PATH");
+    static final ExternalProgram KUBECTL = ExternalProgram.of("kubectl", "install kubectl and put it in PATH");
 
     private Kubeconfigs() {}
 
@@ -40,11 +39,7 @@ final class Kubeconfigs {
 
     /** Loads the current context of KUBECONFIG, or of the user's default kubeconfig. It runs no login plugin. */
     static Kubeconfig current() {
-        List<Path> files =
-                Config.getKubeconfigFilenames().stream()
-                        .map(Path::of)
-                        .filter(Files::isReadable)
-                        .toList();
+        List<Path> files = Config.getKubeconfigFilenames().stream().map(Path::of).filter(Files::isReadable).toList();
         if (files.isEmpty()) {
             throw CommandException.notFound(
                     "there is no kubeconfig (looked at KUBECONFIG and ~/.kube/config); set"
@@ -52,15 +47,15 @@ final class Kubeconfigs {
         }
         Kubeconfig loaded =
                 PluginKubeconfigs.read(files)
-                        .orElseGet(
-                                () -> new Kubeconfig(Config.autoConfigure(null), Optional.empty()));
+                        .orElseGet(() -> new Kubeconfig(Config.autoConfigure(null), Optional.empty()));
         return new Kubeconfig(checked(loaded.config(), files.getFirst()), loaded.plugin());
     }
 
     /**
      * Parses one file.
      *
-     * @throws CommandException if it is malformed; unlike the parser's error, it quotes no line, which may hold a secret
+     * @throws CommandException if it is malformed; unlike the parser's error, it quotes no line, which may hold a
+     *     secret
      */
     static io.fabric8.kubernetes.api.model.Config parse(File file) {
         try {
@@ -68,8 +63,7 @@ final class Kubeconfigs {
         } catch (RuntimeException e) {
             // The client passes on the unchecked exceptions of two parsers.
             throw CommandException.badInput(
-                    "kubeconfig %s cannot be parsed; kubectl config view says what is wrong with it"
-                            .formatted(file));
+                    "kubeconfig %s cannot be parsed; kubectl config view says what is wrong with it".formatted(file));
         }
     }
 
@@ -82,9 +76,7 @@ final class Kubeconfigs {
     private static Config checked(Config config, Path file) {
         if (config.getCurrentContext() == null) {
             throw CommandException.badInput(
-                    "kubeconfig "
-                            + file
-                            + " has no current context; choose one with kubectl config use-context");
+                    "kubeconfig " + file + " has no current context; choose one with kubectl config use-context");
         }
         String token = config.getAutoOAuthToken();
         if (token != null && !token.isEmpty() && !Secrets.fitsHeader(token)) {

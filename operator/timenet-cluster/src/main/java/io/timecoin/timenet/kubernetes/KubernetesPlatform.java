@@ -56,9 +56,7 @@ public final class KubernetesPlatform implements Platform {
     }
 
     private String namespace() {
-        return namespace
-                .or(() -> Optional.ofNullable(cluster.config().getNamespace()))
-                .orElse(DEFAULT_NAMESPACE);
+        return namespace.or(() -> Optional.ofNullable(cluster.config().getNamespace())).orElse(DEFAULT_NAMESPACE);
     }
 
     /** Returns the connection to the cluster, which this platform closes. */
@@ -76,12 +74,7 @@ public final class KubernetesPlatform implements Platform {
         if (!OperatorInstaller.isCrdInstalled(client())) {
             return List.of();
         }
-        return client()
-                .resources(StoredNetwork.class)
-                .inNamespace(namespace())
-                .list()
-                .getItems()
-                .stream()
+        return client().resources(StoredNetwork.class).inNamespace(namespace()).list().getItems().stream()
                 .map(network -> network.getMetadata().getName())
                 .sorted()
                 .<NetworkClient>map(this::named)
@@ -220,8 +213,7 @@ public final class KubernetesPlatform implements Platform {
     public Optional<NetworkClient> resume(Optional<String> name) {
         cluster.start();
         Optional<NetworkClient> known = find(name);
-        known.ifPresent(
-                network -> prepare(ImageOverride.current(network.desired(), network.status())));
+        known.ifPresent(network -> prepare(ImageOverride.current(network.desired(), network.status())));
         return known;
     }
 
@@ -248,12 +240,7 @@ public final class KubernetesPlatform implements Platform {
 
     private void ensureNamespace() {
         if (cluster.mayInstall() && client().namespaces().withName(namespace()).get() == null) {
-            client().resource(
-                            new NamespaceBuilder()
-                                    .withNewMetadata()
-                                    .withName(namespace())
-                                    .endMetadata()
-                                    .build())
+            client().resource(new NamespaceBuilder().withNewMetadata().withName(namespace()).endMetadata().build())
                     .create();
         }
     }
@@ -266,9 +253,7 @@ public final class KubernetesPlatform implements Platform {
                         .addToAnnotations(Labels.APPLIED_IMAGE, imageInFile)
                         .build());
         // The response may still hold an unreadable field that another manager owns.
-        StoredNetwork stored =
-                client().getKubernetesSerialization()
-                        .convertValue(toApply(wanted), StoredNetwork.class);
+        StoredNetwork stored = client().getKubernetesSerialization().convertValue(toApply(wanted), StoredNetwork.class);
         client().resource(stored).fieldManager("timenet").forceConflicts().serverSideApply();
     }
 

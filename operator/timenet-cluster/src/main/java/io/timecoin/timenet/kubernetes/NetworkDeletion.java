@@ -48,9 +48,7 @@ record NetworkDeletion(NetworkObjects objects, TimeNetwork network, Terminal ter
         }
         objects.select(client.persistentVolumeClaims()).delete();
         Set<String> kept = SharedChain.of(network).isShared() ? keysWithCoins() : Set.of();
-        secrets()
-                .filter(secret -> !kept.contains(nameOf(secret)))
-                .forEach(secret -> client.resource(secret).delete());
+        secrets().filter(secret -> !kept.contains(nameOf(secret))).forEach(secret -> client.resource(secret).delete());
         objects.select(client.configMaps()).delete();
         await("volume claims and keys", () -> hasNoData(kept));
         if (!kept.isEmpty()) {
@@ -71,10 +69,7 @@ record NetworkDeletion(NetworkObjects objects, TimeNetwork network, Terminal ter
                 .filter(secret -> secret.getMetadata().getOwnerReferences().isEmpty())
                 .filter(secret -> SecretEntries.find(secret, Names.KEY_ENTRY).isPresent())
                 .filter(secret ->
-                        Labels.find(secret, Labels.TIER)
-                                .flatMap(Labels::tier)
-                                .filter(Tier.NONE::equals)
-                                .isEmpty())
+                        Labels.find(secret, Labels.TIER).flatMap(Labels::tier).filter(Tier.NONE::equals).isEmpty())
                 .map(NetworkDeletion::nameOf)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -90,8 +85,7 @@ record NetworkDeletion(NetworkObjects objects, TimeNetwork network, Terminal ter
     private void requireAllRetained() {
         String lost =
                 network.getSpec().masternodes().stream()
-                        .filter(pool ->
-                                SharedChain.of(network).reclaim(pool) == ReclaimPolicy.DELETE)
+                        .filter(pool -> SharedChain.of(network).reclaim(pool) == ReclaimPolicy.DELETE)
                         .map(MasternodePool::name)
                         .collect(Collectors.joining(", "));
         if (!lost.isEmpty()) {
@@ -105,13 +99,7 @@ record NetworkDeletion(NetworkObjects objects, TimeNetwork network, Terminal ter
         if (!Poller.until(LIMIT, gone)) {
             throw CommandException.failed(
                     "%s of network %s are still there after %d s; kubectl -n %s get all,pvc,secret -l %s=%s shows them"
-                            .formatted(
-                                    what,
-                                    name(),
-                                    LIMIT.toSeconds(),
-                                    objects.namespace(),
-                                    Labels.NETWORK,
-                                    name()));
+                            .formatted(what, name(), LIMIT.toSeconds(), objects.namespace(), Labels.NETWORK, name()));
         }
     }
 

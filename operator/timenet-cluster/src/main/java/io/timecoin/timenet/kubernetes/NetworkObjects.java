@@ -19,14 +19,12 @@ record NetworkObjects(KubernetesClient client, String namespace, String name) {
     }
 
     /** Narrows an operation, such as {@code client.pods()}, to the objects with the network's label. */
-    <T, L, R extends Resource<T>> FilterWatchListDeletable<T, L, R> select(
-            MixedOperation<T, L, R> kind) {
+    <T, L, R extends Resource<T>> FilterWatchListDeletable<T, L, R> select(MixedOperation<T, L, R> kind) {
         return kind.inNamespace(namespace).withLabel(Labels.NETWORK, name);
     }
 
     Optional<StoredNetwork> stored() {
-        return Optional.ofNullable(
-                client.resources(StoredNetwork.class).inNamespace(namespace).withName(name).get());
+        return Optional.ofNullable(client.resources(StoredNetwork.class).inNamespace(namespace).withName(name).get());
     }
 
     List<Pod> pods() {

@@ -33,7 +33,9 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
     /** An operator starts within seconds; its image may have to be pulled. */
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
-    /** The oldest supported Kubernetes 1.x: older API servers overestimate the cost of the CRD's rules, and refuse it. */
+    /**
+     * The oldest supported Kubernetes 1.x: older API servers overestimate the cost of the CRD's rules, and refuse it.
+     */
     private static final int MIN_MINOR_VERSION = 30;
 
     private static final String SHARED =
@@ -73,7 +75,10 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
         awaitStart();
     }
 
-    /** Whether an operator of any version is installed, in any namespace. On a shared cluster, only the CRD may be readable. */
+    /**
+     * Whether an operator of any version is installed, in any namespace. On a shared cluster, only the CRD may be
+     * readable.
+     */
     boolean isAnyInstalled() {
         return isCrdInstalled(client)
                 && (!cluster.mayInstall()
@@ -91,8 +96,7 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
             Path folder = Files.createTempDirectory(NAME);
             try {
                 source.writeKustomization(folder, manifests());
-                cluster.kubectl(
-                        "apply", "--server-side", "--force-conflicts", "-k", folder.toString());
+                cluster.kubectl("apply", "--server-side", "--force-conflicts", "-k", folder.toString());
             } finally {
                 StateFiles.deleteTree(folder);
             }
@@ -140,18 +144,15 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
                 .map(root -> root.resolve("manifests/operator"))
                 .orElseThrow(() ->
                         CommandException.failed(
-                                "the operator is installed from a checkout of the project; run its"
-                                        + " ./timenet"));
+                                "the operator is installed from a checkout of the project; run its" + " ./timenet"));
     }
 
     private Optional<Deployment> deployment() {
-        return Optional.ofNullable(
-                client.apps().deployments().inNamespace(NAMESPACE).withName(NAME).get());
+        return Optional.ofNullable(client.apps().deployments().inNamespace(NAMESPACE).withName(NAME).get());
     }
 
     private void awaitStart() {
-        boolean decided =
-                Poller.until(START_LIMIT, () -> isStarted() || missingImage().isPresent());
+        boolean decided = Poller.until(START_LIMIT, () -> isStarted() || missingImage().isPresent());
         missingImage()
                 .filter(_ -> !isStarted())
                 .ifPresent(reason -> {
@@ -175,24 +176,17 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
     static boolean isStarted(Deployment deployment) {
         DeploymentStatus status = deployment.getStatus();
         return status != null
-                && Objects.equals(
-                        status.getObservedGeneration(), deployment.getMetadata().getGeneration())
+                && Objects.equals(status.getObservedGeneration(), deployment.getMetadata().getGeneration())
                 && Objects.equals(status.getUpdatedReplicas(), status.getReplicas())
                 && Objects.requireNonNullElse(status.getReadyReplicas(), 0) > 0;
     }
 
     private Optional<String> missingImage() {
-        List<Pod> pods =
-                client.pods()
-                        .inNamespace(NAMESPACE)
-                        .withLabel(Labels.APPLICATION, NAME)
-                        .list()
-                        .getItems();
+        List<Pod> pods = client.pods().inNamespace(NAMESPACE).withLabel(Labels.APPLICATION, NAME).list().getItems();
         return pods.stream()
                 .flatMap(OperatorInstaller::waiting)
                 .filter(waiting ->
-                        List.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull")
-                                .contains(waiting.getReason()))
+                        List.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull").contains(waiting.getReason()))
                 .map(ContainerStateWaiting::getMessage)
                 .findFirst();
     }

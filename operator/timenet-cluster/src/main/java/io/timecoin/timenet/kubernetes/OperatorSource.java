@@ -28,18 +28,14 @@ record OperatorSource(String repository) {
      *
      * @throws CommandException if none is available
      */
-    static OperatorSource of(
-            Cluster cluster, KubernetesClient client, Optional<Deployment> installed) {
+    static OperatorSource of(Cluster cluster, KubernetesClient client, Optional<Deployment> installed) {
         if (cluster.acceptsArchives()) {
             return new OperatorSource(PLAIN.name());
         }
         Optional<String> known =
                 cluster.registry()
                         .map(registry -> registry + "/" + PLAIN.name())
-                        .or(() ->
-                                installed
-                                        .map(OperatorSource::repositoryOf)
-                                        .filter(name -> name.indexOf('/') >= 0));
+                        .or(() -> installed.map(OperatorSource::repositoryOf).filter(name -> name.indexOf('/') >= 0));
         if (known.isEmpty() && !ClusterImages.isOnEveryNode(client, PLAIN)) {
             throw CommandException.badInput(
                     "the cluster cannot pull the operator's image "
@@ -52,8 +48,7 @@ record OperatorSource(String repository) {
     }
 
     private static String repositoryOf(Deployment installed) {
-        String image =
-                installed.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage();
+        String image = installed.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage();
         return TAG_AND_DIGEST.matcher(image).replaceFirst("");
     }
 

@@ -29,7 +29,9 @@ final class PluginKubeconfigs {
 
     private PluginKubeconfigs() {}
 
-    /** Loads the current context of these files, the first of which has precedence. Empty if its user needs no plugin. */
+    /**
+     * Loads the current context of these files, the first of which has precedence. Empty if its user needs no plugin.
+     */
     static Optional<Kubeconfig> read(List<Path> files) {
         var parsed =
                 files.stream()
@@ -40,9 +42,7 @@ final class PluginKubeconfigs {
         // Merging would run the plugin.
         Map<String, Optional<ExecConfig>> plugins = new HashMap<>();
         for (NamedAuthInfo user :
-                Stream.of(parsed)
-                        .flatMap(file -> Kubeconfigs.listed(file.getUsers()).stream())
-                        .toList()) {
+                Stream.of(parsed).flatMap(file -> Kubeconfigs.listed(file.getUsers()).stream()).toList()) {
             if (user.getUser() != null) {
                 plugins.putIfAbsent(user.getName(), pluginOf(user.getUser()));
                 user.getUser().setExec(null);
@@ -61,13 +61,10 @@ final class PluginKubeconfigs {
         Optional<NamedCluster> cluster =
                 Stream.of(parsed)
                         .flatMap(file -> Kubeconfigs.listed(file.getClusters()).stream())
-                        .filter(one ->
-                                Objects.equals(one.getName(), context.getCluster())
-                                        && one.getCluster() != null)
+                        .filter(one -> Objects.equals(one.getName(), context.getCluster()) && one.getCluster() != null)
                         .findFirst();
         Path folder = config.getFileWithAuthInfo().toPath().toAbsolutePath().resolveSibling("");
-        CredentialPlugin plugin =
-                new CredentialPlugin(exec.get(), folder, clusterInfo(config, cluster));
+        CredentialPlugin plugin = new CredentialPlugin(exec.get(), folder, clusterInfo(config, cluster));
         Config.configFromSysPropsOrEnvVars(config);
         return Optional.of(new Kubeconfig(config, Optional.of(plugin)));
     }
@@ -75,14 +72,9 @@ final class PluginKubeconfigs {
     /** A user with credentials of its own needs no plugin, for kubectl either. */
     private static Optional<ExecConfig> pluginOf(AuthInfo user) {
         boolean hasCredentials =
-                Stream.of(
-                                user.getToken(),
-                                user.getPassword(),
-                                user.getClientKey(),
-                                user.getClientKeyData())
+                Stream.of(user.getToken(), user.getPassword(), user.getClientKey(), user.getClientKeyData())
                         .anyMatch(value -> value != null && !value.isEmpty());
-        return Optional.ofNullable(user.getExec())
-                .filter(exec -> exec.getCommand() != null && !hasCredentials);
+        return Optional.ofNullable(user.getExec()).filter(exec -> exec.getCommand() != null && !hasCredentials);
     }
 
     private static JsonNode clusterInfo(Config config, Optional<NamedCluster> named) {
@@ -97,8 +89,7 @@ final class PluginKubeconfigs {
                             .put("proxy-url", cluster.getProxyUrl());
                     Kubeconfigs.listed(cluster.getExtensions()).stream()
                             .filter(extension -> EXTENSION.equals(extension.getName()))
-                            .forEach(extension ->
-                                    info.set("config", json.valueToTree(extension.getExtension())));
+                            .forEach(extension -> info.set("config", json.valueToTree(extension.getExtension())));
                 });
         return info.removeNulls();
     }
@@ -109,9 +100,7 @@ final class PluginKubeconfigs {
             return Optional.ofNullable(config.getCaCertData());
         }
         try {
-            return Optional.of(
-                    Base64.getEncoder()
-                            .encodeToString(Files.readAllBytes(Path.of(config.getCaCertFile()))));
+            return Optional.of(Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of(config.getCaCertFile()))));
         } catch (IOException e) {
             throw CommandException.badInput(
                     "the kubeconfig's certificate-authority %s cannot be read; correct its path or permissions"

@@ -11,8 +11,8 @@ import java.util.Optional;
 /** Injects faults into a network on Kubernetes by deleting its Pods. */
 final class PodFaults implements Faults {
     /**
-     * The shortest grace period, after which the kubelet sends SIGKILL. With 0, the replacement would start beside the old
-     * process.
+     * The shortest grace period, after which the kubelet sends SIGKILL. With 0, the replacement would start beside the
+     * old process.
      */
     private static final long KILL_GRACE_SECONDS = 1;
 
@@ -53,10 +53,7 @@ final class PodFaults implements Faults {
     }
 
     private PodResource pod(String masternode) {
-        return objects.client()
-                .pods()
-                .inNamespace(objects.namespace())
-                .withName(objects.names().pod(masternode));
+        return objects.client().pods().inNamespace(objects.namespace()).withName(objects.names().pod(masternode));
     }
 
     @Override

@@ -25,8 +25,7 @@ final class PodLogs {
     }
 
     /** Reads the log of a container's latest run, or of the run before it. */
-    Excerpt read(Pod pod, String container, boolean previous, int maxBytes)
-            throws IOException, InterruptedException {
+    Excerpt read(Pod pod, String container, boolean previous, int maxBytes) throws IOException, InterruptedException {
         var latest =
                 client.pods()
                         .inNamespace(pod.getMetadata().getNamespace())
@@ -36,8 +35,7 @@ final class PodLogs {
         requests.acquire();
         try (InputStream log = run.tailingLines(MAX_LINES).getLogInputStream()) {
             Excerpt end = Excerpt.tail(log, maxBytes);
-            return new Excerpt(
-                    end.text(), end.truncated() || end.text().lines().count() >= MAX_LINES);
+            return new Excerpt(end.text(), end.truncated() || end.text().lines().count() >= MAX_LINES);
         } catch (KubernetesClientException e) {
             throw ClusterFailures.explain(e);
         } finally {

@@ -20,9 +20,7 @@ import java.util.Optional;
 /** Builds the masternode table of a network on Kubernetes from its status and its Pods. */
 record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
     private static final List<String> HEADER =
-            List.of(
-                    "NODE", "TIER", "VERSION", "WORKER", "STATE", "HEIGHT", "PEERS", "SIGNED",
-                    "COMMIT");
+            List.of("NODE", "TIER", "VERSION", "WORKER", "STATE", "HEIGHT", "PEERS", "SIGNED", "COMMIT");
 
     Table table() {
         return new Table(
@@ -37,17 +35,14 @@ record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
         Optional<Pod> pod =
                 pods.stream()
                         .filter(found ->
-                                Labels.find(found, Labels.MASTERNODE)
-                                        .filter(masternode.name()::equals)
-                                        .isPresent())
+                                Labels.find(found, Labels.MASTERNODE).filter(masternode.name()::equals).isPresent())
                         .findFirst();
         return List.of(
                 masternode.name(),
                 ResourceText.of(masternode.pool().tier()),
                 member.map(MemberStatus::version).orElse("-"),
                 pod.map(found -> found.getSpec().getNodeName()).orElse("-"),
-                pod.map(found -> state(found, health.unreadyState(masternode.name())))
-                        .orElse("no Pod"),
+                pod.map(found -> state(found, health.unreadyState(masternode.name()))).orElse("no Pod"),
                 member.map(seen -> Long.toString(seen.height())).orElse("-"),
                 member.map(seen -> Integer.toString(seen.peers())).orElse("-"),
                 member.map(seen -> Long.toString(seen.lastSigned())).orElse("-"),
@@ -68,10 +63,8 @@ record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
 
     private static String state(ContainerStatus container, String whileUnready) {
         Optional<ContainerState> state = Optional.ofNullable(container.getState());
-        Optional<String> waiting =
-                state.map(ContainerState::getWaiting).map(ContainerStateWaiting::getReason);
-        Optional<String> ended =
-                state.map(ContainerState::getTerminated).map(ContainerStateTerminated::getReason);
+        Optional<String> waiting = state.map(ContainerState::getWaiting).map(ContainerStateWaiting::getReason);
+        Optional<String> ended = state.map(ContainerState::getTerminated).map(ContainerStateTerminated::getReason);
         boolean started = Boolean.TRUE.equals(container.getStarted());
         return waiting.or(() -> ended).orElse(started ? whileUnready : "starting");
     }

@@ -22,9 +22,7 @@ public record SourceCluster(CliContext context) implements Cluster {
     public void start() {
         if (!isRunning()) {
             context.terminal()
-                    .printErr(
-                            "starting Kubernetes from source (several minutes the first time, to"
-                                    + " compile it)");
+                    .printErr("starting Kubernetes from source (several minutes the first time, to" + " compile it)");
             script("up").run();
         }
     }
@@ -42,15 +40,11 @@ public record SourceCluster(CliContext context) implements Cluster {
         return running()
                 .orElseThrow(() ->
                         CommandException.notFound(
-                                "no cluster from source runs on this machine; timenet up --on source"
-                                        + " starts it"));
+                                "no cluster from source runs on this machine; timenet up --on source" + " starts it"));
     }
 
     private Optional<Path> running() {
-        return Optional.of(script("kubeconfig").run())
-                .map(String::strip)
-                .filter(path -> !path.isEmpty())
-                .map(Path::of);
+        return Optional.of(script("kubeconfig").run()).map(String::strip).filter(path -> !path.isEmpty()).map(Path::of);
     }
 
     /** Stops the cluster and deletes everything on it. */
@@ -88,7 +82,6 @@ public record SourceCluster(CliContext context) implements Cluster {
                                         "--on source builds Kubernetes from a checkout of the"
                                                 + " project; run its ./timenet"));
         return ExternalProgram.of(
-                checkout.resolve("e2e/cluster").resolve(name).toString(),
-                "it is part of the checkout");
+                checkout.resolve("e2e/cluster").resolve(name).toString(), "it is part of the checkout");
     }
 }

@@ -22,9 +22,7 @@ record VariableSource(boolean isSecret, String name, Optional<String> key) {
                 .flatMap(field -> document.findValues(field).stream())
                 .flatMap(variables ->
                         Stream.of("secretKeyRef", "secretRef", "configMapKeyRef", "configMapRef")
-                                .flatMap(kind ->
-                                        variables.findValues(kind).stream()
-                                                .map(ref -> of(kind, ref))))
+                                .flatMap(kind -> variables.findValues(kind).stream().map(ref -> of(kind, ref))))
                 .filter(source -> !source.name().isEmpty());
     }
 
@@ -43,13 +41,11 @@ record VariableSource(boolean isSecret, String name, Optional<String> key) {
                     .map(encoded -> new String(Base64.getDecoder().decode(encoded), UTF_8))
                     .toList();
         }
-        ConfigMap found =
-                objects.client().configMaps().inNamespace(objects.namespace()).withName(name).get();
+        ConfigMap found = objects.client().configMaps().inNamespace(objects.namespace()).withName(name).get();
         return found == null ? List.of() : select(found.getData()).toList();
     }
 
     private Stream<String> select(Map<String, String> data) {
-        return key.map(one -> Stream.ofNullable(data.get(one)))
-                .orElseGet(() -> data.values().stream());
+        return key.map(one -> Stream.ofNullable(data.get(one))).orElseGet(() -> data.values().stream());
     }
 }

@@ -26,11 +26,8 @@ class AppliedFieldsTest {
     @Test
     void aHoldIsApplied() {
         TimeNetwork network =
-                TimeNetworkCodec.parse(
-                        TestNetworks.YAML
-                                + "  rollout: {canary: 1, soak: 30m, promotion: Manual}\n");
+                TimeNetworkCodec.parse(TestNetworks.YAML + "  rollout: {canary: 1, soak: 30m, promotion: Manual}\n");
 
-        assertThat(TimeNetworkCodec.fromTree(KubernetesPlatform.toApply(network)))
-                .isEqualTo(network);
+        assertThat(TimeNetworkCodec.fromTree(KubernetesPlatform.toApply(network))).isEqualTo(network);
     }
 }

@@ -14,8 +14,7 @@ class ClusterFailuresTest {
     void aServerThatDoesNotAnswerIsToldWithTheReason() {
         CommandException told =
                 ClusterFailures.explain(
-                        new KubernetesClientException(
-                                "list failed", new ConnectException("connection refused")));
+                        new KubernetesClientException("list failed", new ConnectException("connection refused")));
 
         assertThat(told.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(told).hasMessageContaining("does not answer (connection refused)");
@@ -37,7 +36,6 @@ class ClusterFailuresTest {
     }
 
     private static KubernetesClientException answered(int code, String message) {
-        return new KubernetesClientException(
-                new StatusBuilder().withCode(code).withMessage(message).build());
+        return new KubernetesClientException(new StatusBuilder().withCode(code).withMessage(message).build());
     }
 }

@@ -18,8 +18,7 @@ class ClusterImagesTest {
         Node late = node("node.kubernetes.io/not-ready", "other:1");
 
         assertThat(ClusterImages.isOnEveryNode(List.of(controlPlane), IMAGE)).isFalse();
-        assertThat(ClusterImages.isOnEveryNode(List.of(controlPlane, loaded, late), IMAGE))
-                .isFalse();
+        assertThat(ClusterImages.isOnEveryNode(List.of(controlPlane, loaded, late), IMAGE)).isFalse();
         assertThat(ClusterImages.isOnEveryNode(List.of(controlPlane, loaded), IMAGE)).isTrue();
     }
 

@@ -56,13 +56,7 @@ class ClusterNetworkTest {
                         .build();
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         CliContext context = CliContext.ofProcess().with(new Terminal(nowhere, nowhere, false));
-        network =
-                new ClusterNetwork(
-                        context,
-                        new CurrentCluster(false, Optional.empty()),
-                        client,
-                        "ns",
-                        "testnet");
+        network = new ClusterNetwork(context, new CurrentCluster(false, Optional.empty()), client, "ns", "testnet");
     }
 
     @AfterEach
@@ -96,11 +90,7 @@ class ClusterNetworkTest {
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
             boolean isPod = exchange.getRequestURI().getPath().contains("/pods");
             byte[] answer =
-                    (isPod
-                                    ? POD
-                                    : TimeNetworkCodec.toJson(
-                                            TestNetworks.withImage("time-node:1.0.0")))
-                            .getBytes(UTF_8);
+                    (isPod ? POD : TimeNetworkCodec.toJson(TestNetworks.withImage("time-node:1.0.0"))).getBytes(UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);
         }

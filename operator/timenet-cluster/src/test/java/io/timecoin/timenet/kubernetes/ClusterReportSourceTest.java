@@ -104,8 +104,7 @@ class ClusterReportSourceTest {
                 .containsEntry("nodes/gold-0/previous.log", "before [redacted]")
                 .containsEntry("jobs/net-backup-1-a/upload.log", "denied [redacted]")
                 .doesNotContainKey("jobs/net-backup-1-a/fetch.log");
-        assertThat(entries.get("spec.json"))
-                .contains("https://[redacted]@store.example", "PLAIN", "sidecar");
+        assertThat(entries.get("spec.json")).contains("https://[redacted]@store.example", "PLAIN", "sidecar");
         assertThat(entries.get("status.json")).contains("refused [redacted]");
         assertThat(entries.get("pods.json")).contains("INJECTED", "bad [redacted]");
         assertThat(entries.get("claims.json")).contains("Pending");
@@ -116,21 +115,17 @@ class ClusterReportSourceTest {
         assertThat(report.notes())
                 .extracting(Note::part)
                 .containsExactly("nodes/gold-0/status.json", "nodes/gold-0/metrics.txt");
-        assertThat(report.notes())
-                .allSatisfy(note -> assertThat(note.message()).contains("pods/portforward"));
+        assertThat(report.notes()).allSatisfy(note -> assertThat(note.message()).contains("pods/portforward"));
     }
 
     @Test
     void missingPermissionsBecomeNotes() throws Exception {
-        Report report =
-                collect(path -> !path.matches(".*/(log|jobs|events|secrets/.*|time-system/pods)"));
+        Report report = collect(path -> !path.matches(".*/(log|jobs|events|secrets/.*|time-system/pods)"));
 
         assertThat(report.entries()).containsKeys("spec.json", "pods.json", "claims.json");
         assertThat(report.notes())
-                .filteredOn(note ->
-                        note.message()
-                                .equals(
-                                        "forbidden; the user of the kubeconfig lacks that permission"))
+                .filteredOn(
+                        note -> note.message().equals("forbidden; the user of the kubeconfig lacks that permission"))
                 .extracting(Note::part)
                 .containsExactlyInAnyOrder(
                         "jobs.json",
@@ -141,11 +136,9 @@ class ClusterReportSourceTest {
                         Contents.VALUES_TO_MASK);
     }
 
-    private static Report collect(Predicate<String> permitted)
-            throws IOException, InterruptedException {
+    private static Report collect(Predicate<String> permitted) throws IOException, InterruptedException {
         JsonNode answers = new YAMLMapper().readTree(ANSWERS);
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> answer(exchange, answers, permitted));
         server.start();
         Config config =
@@ -155,18 +148,15 @@ class ClusterReportSourceTest {
                         .withRequestTimeout(120_000)
                         .build();
         Table none = new Table(List.of(), List.of());
-        NetworkReport health =
-                new NetworkReport("net", "Pending", TimeNetworkStatus.builder().build(), none);
+        NetworkReport health = new NetworkReport("net", "Pending", TimeNetworkStatus.builder().build(), none);
         try (KubernetesClient client =
                         new KubernetesClientBuilder()
                                 .withKubernetesSerialization(TolerantJson.serialization())
                                 .withConfig(config)
                                 .build();
                 Tasks tasks = new Tasks(Duration.ofMinutes(1), Duration.ofMinutes(2))) {
-            ClusterReportSource source =
-                    new ClusterReportSource(new NetworkObjects(client, "ns", "net"));
-            return Report.collect(
-                    new Report.Subject("title", () -> health, () -> none, source), tasks);
+            ClusterReportSource source = new ClusterReportSource(new NetworkObjects(client, "ns", "net"));
+            return Report.collect(new Report.Subject("title", () -> health, () -> none, source), tasks);
         } finally {
             server.stop(0);
         }
@@ -178,18 +168,14 @@ class ClusterReportSourceTest {
         String path = exchange.getRequestURI().getPath();
         String query = String.valueOf(exchange.getRequestURI().getQuery());
         int code = 403;
-        String body =
-                "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": 403, \"message\": \"forbidden\"}";
+        String body = "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": 403, \"message\": \"forbidden\"}";
         for (Map.Entry<String, JsonNode> answer : answers.properties()) {
             List<String> words = List.of(answer.getKey().split(" "));
             if (permitted.test(path)
                     && path.endsWith(words.getFirst())
                     && words.stream().skip(1).allMatch(query::contains)) {
                 code = 200;
-                body =
-                        answer.getValue().isTextual()
-                                ? answer.getValue().asText()
-                                : answer.getValue().toString();
+                body = answer.getValue().isTextual() ? answer.getValue().asText() : answer.getValue().toString();
             }
         }
         try (exchange) {

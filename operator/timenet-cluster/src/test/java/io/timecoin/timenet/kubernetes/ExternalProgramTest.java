@@ -26,8 +26,7 @@ class ExternalProgramTest {
 
     @Test
     void aMissingProgramIsToldWithWhatToDo() {
-        ExternalProgram missing =
-                ExternalProgram.of("no-such-program-here", "install it and put it in PATH");
+        ExternalProgram missing = ExternalProgram.of("no-such-program-here", "install it and put it in PATH");
 
         assertThatThrownBy(missing::run)
                 .isInstanceOf(CommandException.class)

@@ -55,24 +55,18 @@ class KubeconfigsTest {
                     server: 'http://me:MARKED^@127.0.0.1:1' | token: own | 127.0.0.1:1
                     server: 'http://127.0.0.1:1', proxy-url: 'http://me:MARKED^@127.0.0.1:1' | token: own | 127.0.0.1:1
                     """)
-    void aMalformedSecretIsRefusedWithoutQuotingIt(String cluster, String user, String cause)
-            throws IOException {
+    void aMalformedSecretIsRefusedWithoutQuotingIt(String cluster, String user, String cause) throws IOException {
         Files.writeString(file, KUBECONFIG.formatted(cluster, user));
 
         Throwable failure =
                 catchThrowable(() -> {
                     try (KubernetesClient client =
-                            new KubernetesClientBuilder()
-                                    .withConfig(Kubeconfigs.read(file))
-                                    .build()) {
+                            new KubernetesClientBuilder().withConfig(Kubeconfigs.read(file)).build()) {
                         client.namespaces().list();
                     }
                 });
 
-        assertThat(
-                        failure instanceof KubernetesClientException refused
-                                ? ClusterFailures.explain(refused)
-                                : failure)
+        assertThat(failure instanceof KubernetesClientException refused ? ClusterFailures.explain(refused) : failure)
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining(cause)
                 .hasMessageNotContaining("MARKED");

@@ -43,18 +43,15 @@ class OperatorInstallerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whetherTheClusterKnowsNetworksIsSeenWithoutRightsOfTheCluster(boolean installed)
-            throws IOException {
+    void whetherTheClusterKnowsNetworksIsSeenWithoutRightsOfTheCluster(boolean installed) throws IOException {
         ask(
                 exchange -> answer(exchange, installed),
-                client ->
-                        assertThat(OperatorInstaller.isCrdInstalled(client)).isEqualTo(installed));
+                client -> assertThat(OperatorInstaller.isCrdInstalled(client)).isEqualTo(installed));
     }
 
     @ParameterizedTest
     @CsvSource({"1, 29, false", "1, 30, true", "1, 34+, true"})
-    void anOldClusterIsToldBeforeAnythingIsMade(String major, String minor, boolean isNewEnough)
-            throws IOException {
+    void anOldClusterIsToldBeforeAnythingIsMade(String major, String minor, boolean isNewEnough) throws IOException {
         String version =
                 """
                 {"major": "%s", "minor": "%s", "gitVersion": "v%s.%s.3"}
@@ -64,8 +61,7 @@ class OperatorInstallerTest {
                 exchange -> send(exchange, 200, version),
                 client -> {
                     if (isNewEnough) {
-                        assertThatCode(() -> OperatorInstaller.requireVersion(client))
-                                .doesNotThrowAnyException();
+                        assertThatCode(() -> OperatorInstaller.requireVersion(client)).doesNotThrowAnyException();
                     } else {
                         assertThatThrownBy(() -> OperatorInstaller.requireVersion(client))
                                 .hasMessage(
@@ -84,10 +80,7 @@ class OperatorInstallerTest {
         "other:1.0.0, , , "
     })
     void anImageThatTheClusterCannotPullIsToldBeforeAnythingIsMade(
-            String onNodes,
-            @Nullable String registry,
-            @Nullable String installed,
-            @Nullable String expected)
+            String onNodes, @Nullable String registry, @Nullable String installed, @Nullable String expected)
             throws IOException {
         String nodes =
                 """
@@ -100,9 +93,7 @@ class OperatorInstallerTest {
                 exchange -> send(exchange, 200, nodes),
                 client -> {
                     ThrowingCallable choice =
-                            () ->
-                                    assertThat(source(cluster, client, installed).repository())
-                                            .isEqualTo(expected);
+                            () -> assertThat(source(cluster, client, installed).repository()).isEqualTo(expected);
                     if (expected == null) {
                         assertThatThrownBy(choice)
                                 .isInstanceOf(CommandException.class)
@@ -114,15 +105,8 @@ class OperatorInstallerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "2, 2, 1, true",
-        "2, 2, 0, false",
-        "3, 1, 2, false",
-        "3, 2, 1, false",
-        "0, 0, 0, false"
-    })
-    void theOperatorHasStartedOnlyOnceAReadyReplicaIsNoOldOne(
-            int replicas, int updated, int ready, boolean started) {
+    @CsvSource({"2, 2, 1, true", "2, 2, 0, false", "3, 1, 2, false", "3, 2, 1, false", "0, 0, 0, false"})
+    void theOperatorHasStartedOnlyOnceAReadyReplicaIsNoOldOne(int replicas, int updated, int ready, boolean started) {
         Deployment deployment =
                 new DeploymentBuilder()
                         .withNewMetadata()
@@ -146,8 +130,7 @@ class OperatorInstallerTest {
             CliContext context = CliContext.ofProcess();
             Cluster kind = new KindCluster(context, KindCluster.DEFAULT_NAME, false);
 
-            assertThat(source(kind, client, "r.example/mine/operator:0.9.0").repository())
-                    .isEqualTo("time-operator");
+            assertThat(source(kind, client, "r.example/mine/operator:0.9.0").repository()).isEqualTo("time-operator");
         }
     }
 
@@ -161,16 +144,12 @@ class OperatorInstallerTest {
         Path base = Path.of(written.at("/resources/0").asText());
         assertThat(base).isRelative();
         assertThat(folder.toRealPath().resolve(base)).isDirectoryContaining("glob:**/rbac.yaml");
-        assertThat(written.at("/images/0/newName").asText())
-                .isEqualTo("r.example/time/time-operator");
+        assertThat(written.at("/images/0/newName").asText()).isEqualTo("r.example/time/time-operator");
     }
 
-    private static OperatorSource source(
-            Cluster cluster, KubernetesClient client, @Nullable String installed) {
+    private static OperatorSource source(Cluster cluster, KubernetesClient client, @Nullable String installed) {
         return OperatorSource.of(
-                cluster,
-                client,
-                Optional.ofNullable(installed).map(OperatorInstallerTest::deployment));
+                cluster, client, Optional.ofNullable(installed).map(OperatorInstallerTest::deployment));
     }
 
     private static Deployment deployment(String image) {
@@ -188,10 +167,8 @@ class OperatorInstallerTest {
     }
 
     /** Queries a stub API server with this handler. */
-    private static void ask(HttpHandler answers, Consumer<KubernetesClient> question)
-            throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private static void ask(HttpHandler answers, Consumer<KubernetesClient> question) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", answers);
         server.start();
         Config config =
@@ -209,13 +186,9 @@ class OperatorInstallerTest {
 
     /** Cluster-scoped objects are forbidden, but API discovery is open to everyone. */
     private static void answer(HttpExchange exchange, boolean installed) throws IOException {
-        boolean discovery =
-                exchange.getRequestURI().getPath().equals("/apis/time-coin.io/v1alpha1");
+        boolean discovery = exchange.getRequestURI().getPath().equals("/apis/time-coin.io/v1alpha1");
         int missing = discovery ? 404 : 403;
-        send(
-                exchange,
-                discovery && installed ? 200 : missing,
-                discovery && installed ? KINDS : "{}");
+        send(exchange, discovery && installed ? 200 : missing, discovery && installed ? KINDS : "{}");
     }
 
     private static void send(HttpExchange exchange, int code, String json) throws IOException {

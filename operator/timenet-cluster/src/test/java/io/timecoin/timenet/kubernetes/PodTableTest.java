@@ -57,17 +57,10 @@ class PodTableTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "SYNCING, syncing",
-        "HALTED, halted",
-        "CHAIN_HALTED, chain halted",
-        "READY, not ready"
-    })
+    @CsvSource({"SYNCING, syncing", "HALTED, halted", "CHAIN_HALTED, chain halted", "READY, not ready"})
     void aPodThatRunsAndIsNotReadyIsShownAsTheOperatorSawIt(MemberState state, String shown) {
         MemberStatus seen =
-                new MemberStatus(
-                        "gold-0", "gold", null, null, "1.0.0", null, false, 7, 1, "3/3", 6, state,
-                        null, null);
+                new MemberStatus("gold-0", "gold", null, null, "1.0.0", null, false, 7, 1, "3/3", 6, state, null, null);
         Pod running =
                 pod("gold-0")
                         .editOrNewStatus()
@@ -83,8 +76,7 @@ class PodTableTest {
 
     @Test
     void aMasternodeWithoutAPodIsShownToo() {
-        assertThat(lines(ready("gold-0")))
-                .anySatisfy(line -> assertThat(line).startsWith("free-0").contains("no Pod"));
+        assertThat(lines(ready("gold-0"))).anySatisfy(line -> assertThat(line).startsWith("free-0").contains("no Pod"));
     }
 
     private static List<String> lines(Pod pod) {

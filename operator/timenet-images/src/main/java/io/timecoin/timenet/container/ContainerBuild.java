@@ -98,13 +98,11 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
      * @param settings environment variables to bake in
      * @param base the Java base image to use if this machine does not run Linux
      */
-    public void archive(ImageReference name, Map<String, String> settings, String base, Path file)
-            throws IOException {
+    public void archive(ImageReference name, Map<String, String> settings, String base, Path file) throws IOException {
         if (!Architecture.current().isThisMachine()) {
             say.accept("this machine does not run Linux, so the image is based on " + base);
             ContainerWriter writer = writer(new BaseImage.Jre(base), Architecture.current());
-            buildOnBase(
-                    name, settings, writer, Optional.empty(), image -> writer.archive(image, file));
+            buildOnBase(name, settings, writer, Optional.empty(), image -> writer.archive(image, file));
             return;
         }
         JavaRuntime runtime = runtime();
@@ -117,8 +115,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
      *
      * @param base the Java base image
      */
-    public void push(ImageReference name, Map<String, String> settings, String base)
-            throws IOException {
+    public void push(ImageReference name, Map<String, String> settings, String base) throws IOException {
         ContainerWriter writer = writer(new BaseImage.Jre(base), Architecture.current());
         buildOnBase(name, settings, writer, Optional.empty(), image -> writer.push(image, name));
     }
@@ -140,8 +137,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
      * @param base the Java base image
      * @param archive the file to write; if empty, the image is pushed
      */
-    public void release(
-            ImageIndex index, Architecture architecture, String base, Optional<Path> archive)
+    public void release(ImageIndex index, Architecture architecture, String base, Optional<Path> archive)
             throws IOException {
         ContainerWriter writer = writer(new BaseImage.Jre(base), architecture);
         Destination destination =
@@ -151,7 +147,9 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
         buildOnBase(index.name(), Map.of(), writer, Optional.of(clock.instant()), destination);
     }
 
-    /** Only the node has a cache here: those of the other programs come from training runs, which are not reproducible. */
+    /**
+     * Only the node has a cache here: those of the other programs come from training runs, which are not reproducible.
+     */
     private void buildOnBase(
             ImageReference name,
             Map<String, String> settings,
@@ -171,13 +169,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                         Distribution.ofCheckout(checkout)
                                 .with(architecture.natives(checkout))
                                 .shipped(new NativeCode(architecture, folder), folder, fileTime);
-                image =
-                        withNode(
-                                name,
-                                settings,
-                                node,
-                                baseJava(name, writer, folder),
-                                Optional.empty());
+                image = withNode(name, settings, node, baseJava(name, writer, folder), Optional.empty());
             }
             destination.accept(fileTime.map(image::dated).orElse(image));
         } finally {
@@ -186,8 +178,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     }
 
     /** Returns the Java of the base image, if this machine can run it. */
-    private Optional<ImageJava> baseJava(ImageReference name, ContainerWriter writer, Path folder)
-            throws IOException {
+    private Optional<ImageJava> baseJava(ImageReference name, ContainerWriter writer, Path folder) throws IOException {
         if (!writer.architecture().isThisMachine()) {
             return Optional.empty();
         }
@@ -197,8 +188,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
         } catch (CommandException e) {
             throw ContainerWriter.notWritten(name, e);
         }
-        Optional<ImageJava> java =
-                base.isPresent() ? ImageJava.ofBase(base.get(), work) : Optional.empty();
+        Optional<ImageJava> java = base.isPresent() ? ImageJava.ofBase(base.get(), work) : Optional.empty();
         if (java.isEmpty()) {
             say.accept(
                     "the node works without a startup cache, but starts slower: the base image's PATH does not name the bin folder of its Java");
@@ -206,8 +196,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
         return java;
     }
 
-    private ContainerImage fromScratch(
-            ImageReference name, Map<String, String> settings, JavaRuntime runtime)
+    private ContainerImage fromScratch(ImageReference name, Map<String, String> settings, JavaRuntime runtime)
             throws IOException {
         if (isOperator(name)) {
             OperatorProgram program = OperatorProgram.ofCheckout(checkout, Architecture.current());
@@ -219,9 +208,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                 settings,
                 Distribution.ofCheckout(checkout),
                 Optional.of(ImageJava.linked(runtime)),
-                isTestnet(name)
-                        ? new TestnetTraining(runtime, say).cacheOf(checkout)
-                        : Optional.empty());
+                isTestnet(name) ? new TestnetTraining(runtime, say).cacheOf(checkout) : Optional.empty());
     }
 
     /**
@@ -250,16 +237,12 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     }
 
     private TrainedCaches caches(ImageJava java) {
-        return new TrainedCaches(
-                java.runtime().caches(), new StartupCache(java.runtime().java(), say));
+        return new TrainedCaches(java.runtime().caches(), new StartupCache(java.runtime().java(), say));
     }
 
     /** A testnet's settings are for its container, not for its nodes. */
     private Image localImage(
-            ImageReference name,
-            Map<String, String> settings,
-            Distribution source,
-            Training training) {
+            ImageReference name, Map<String, String> settings, Distribution source, Training training) {
         return new ImageBuild(new ImageStore(work.resolve("nodes")), source, training, clock)
                 .build(name, isTestnet(name) ? Map.of() : settings);
     }

@@ -48,7 +48,10 @@ record ContainerImage(
         healthCheck = List.copyOf(healthCheck);
     }
 
-    /** Returns the same image with one modification time for all files, so that it does not depend on when they were built. */
+    /**
+     * Returns the same image with one modification time for all files, so that it does not depend on when they were
+     * built.
+     */
     ContainerImage dated(Instant time) {
         return new ContainerImage(
                 name,

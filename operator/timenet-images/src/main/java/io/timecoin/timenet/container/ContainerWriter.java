@@ -47,11 +47,9 @@ import java.util.regex.Pattern;
  */
 record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Clock clock) {
     /** Archives are world-readable, because another user may load them. */
-    private static final Set<PosixFilePermission> READABLE =
-            PosixFilePermissions.fromString("rw-r--r--");
+    private static final Set<PosixFilePermission> READABLE = PosixFilePermissions.fromString("rw-r--r--");
 
-    private static final Pattern LOOPBACK =
-            Pattern.compile("(localhost|127\\.\\d+\\.\\d+\\.\\d+)(:\\d+)?");
+    private static final Pattern LOOPBACK = Pattern.compile("(localhost|127\\.\\d+\\.\\d+\\.\\d+)(:\\d+)?");
 
     /** The name of a base image in its archive. */
     private static final String PULLED = "base:pulled";
@@ -64,15 +62,14 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
     }
 
     /**
-     * The OCI specification lets manifests have more fields, such as {@code artifactType} in an index. Jib fails on them
-     * before 0.28.2, and has no setting for its JSON mapper.
+     * The OCI specification lets manifests have more fields, such as {@code artifactType} in an index. Jib fails on
+     * them before 0.28.2, and has no setting for its JSON mapper.
      */
     private static void ignoreUnknownManifestFields() {
         try {
             Field mapper = JsonTemplateMapper.class.getDeclaredField("objectMapper");
             mapper.setAccessible(true);
-            ((ObjectMapper) mapper.get(null))
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+            ((ObjectMapper) mapper.get(null)).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("this version of Jib keeps its JSON mapper elsewhere", e);
         }
@@ -97,8 +94,7 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
      * registry may use plain HTTP or an untrusted certificate, but only if the base image is local too: a remote one
      * could otherwise be tampered with in transit.
      */
-    void push(ContainerImage image, io.timecoin.crds.v1alpha1.ImageReference under)
-            throws IOException {
+    void push(ContainerImage image, io.timecoin.crds.v1alpha1.ImageReference under) throws IOException {
         ImageReference name = jibName(under.toString());
         boolean here = isOnThisMachine(name) && isBaseOnThisMachine();
         write(image, Containerizer.to(inRegistry(name)).setAllowInsecureRegistries(here));
@@ -114,8 +110,7 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
     Optional<SavedImage> pullBase(Path file) throws IOException {
         if (base instanceof BaseImage.Jre(String name) && !jibName(name).isScratch()) {
             pull(jibName(name), file);
-            return Optional.of(
-                    SavedImage.in(file, io.timecoin.crds.v1alpha1.ImageReference.parse(PULLED)));
+            return Optional.of(SavedImage.in(file, io.timecoin.crds.v1alpha1.ImageReference.parse(PULLED)));
         }
         return Optional.empty();
     }
@@ -149,8 +144,7 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
     }
 
     private Containerizer toArchive(Path file, ImageReference name) {
-        return Containerizer.to(TarImage.at(file).named(name))
-                .setAllowInsecureRegistries(isBaseOnThisMachine());
+        return Containerizer.to(TarImage.at(file).named(name)).setAllowInsecureRegistries(isBaseOnThisMachine());
     }
 
     private boolean isBaseOnThisMachine() {
@@ -197,8 +191,7 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
             builder.containerize(cached(target));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw CommandException.failed(
-                    "image " + image.name() + " was not written: interrupted");
+            throw CommandException.failed("image " + image.name() + " was not written: interrupted");
         } catch (ExecutionException | RegistryException | CacheDirectoryCreationException e) {
             throw notWritten(image.name(), e);
         } finally {
@@ -213,10 +206,8 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
                 .setToolName("timenet");
     }
 
-    static CommandException notWritten(
-            io.timecoin.crds.v1alpha1.ImageReference image, Throwable cause) {
-        return CommandException.failed(
-                "image " + image + " was not written: " + RegistryFailures.describe(cause));
+    static CommandException notWritten(io.timecoin.crds.v1alpha1.ImageReference image, Throwable cause) {
+        return CommandException.failed("image " + image + " was not written: " + RegistryFailures.describe(cause));
     }
 
     private JibContainerBuilder builder(ContainerImage image, Path folder) throws IOException {
@@ -235,10 +226,7 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
         NativeCode nativeCode = new NativeCode(architecture, folder.resolve("jars"));
         for (FileEntriesLayer layer : image.layers()) {
             // A scratch image targets this machine, and its AOT cache requires unmodified jars.
-            layers.add(
-                    base instanceof BaseImage.Scratch
-                            ? layer
-                            : Layers.shippable(layer, nativeCode));
+            layers.add(base instanceof BaseImage.Scratch ? layer : Layers.shippable(layer, nativeCode));
         }
         image.data().ifPresent(data -> builder.addVolume(AbsoluteUnixPath.fromPath(data)));
         image.ports().forEach(port -> builder.addExposedPort(Port.tcp(port)));

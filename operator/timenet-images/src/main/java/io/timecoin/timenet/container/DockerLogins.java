@@ -18,9 +18,7 @@ final class DockerLogins {
         String folder = System.getenv().getOrDefault("DOCKER_CONFIG", "");
         return List.of(
                 checked(
-                        folder.isEmpty()
-                                ? known.dockerConfig()
-                                : known.dockerConfig(Path.of(folder, "config.json")),
+                        folder.isEmpty() ? known.dockerConfig() : known.dockerConfig(Path.of(folder, "config.json")),
                         name),
                 checked(known.wellKnownCredentialHelpers(), name));
     }
@@ -32,8 +30,7 @@ final class DockerLogins {
                 return source.retrieve();
             } catch (RuntimeException _) {
                 throw CommandException.badInput(
-                        "Docker's login for %1$s is malformed; run docker login %1$s"
-                                .formatted(name.getRegistry()));
+                        "Docker's login for %1$s is malformed; run docker login %1$s".formatted(name.getRegistry()));
             }
         };
     }

@@ -53,8 +53,7 @@ final class ExtractedFiles implements SavedImage.EntryReader {
         } else if (name.startsWith(WHITEOUT)) {
             delete(parent.resolve(name.substring(WHITEOUT.length())));
         } else if (entry.isSymbolicLink() || entry.isLink()) {
-            if (folders.contains(parent)
-                    || folders.stream().anyMatch(folder -> folder.startsWith(inImage))) {
+            if (folders.contains(parent) || folders.stream().anyMatch(folder -> folder.startsWith(inImage))) {
                 throw unusable("has a link at " + inImage);
             }
         } else if (entry.isFile() && folders.contains(parent)) {
@@ -70,9 +69,7 @@ final class ExtractedFiles implements SavedImage.EntryReader {
             if (folder.startsWith(inImage)) {
                 StateFiles.deleteTree(copyOf(folder));
             } else if (folder.equals(inImage.getParent())) {
-                in(folder).stream()
-                        .filter(file -> file.endsWith(inImage.getFileName()))
-                        .forEach(StateFiles::delete);
+                in(folder).stream().filter(file -> file.endsWith(inImage.getFileName())).forEach(StateFiles::delete);
             }
         }
     }
@@ -80,9 +77,7 @@ final class ExtractedFiles implements SavedImage.EntryReader {
     private void count(long size) {
         files++;
         if (files > MAX_FILES || size > MAX_BYTES - bytes) {
-            throw unusable(
-                    "has more than %d files or %d MiB in %s"
-                            .formatted(MAX_FILES, MAX_BYTES >> 20, folders));
+            throw unusable("has more than %d files or %d MiB in %s".formatted(MAX_FILES, MAX_BYTES >> 20, folders));
         }
         bytes += size;
     }
@@ -99,7 +94,6 @@ final class ExtractedFiles implements SavedImage.EntryReader {
     /** Returns the error for an image that must run in a container. */
     static CommandException unusable(String why) {
         return CommandException.badInput(
-                "the image %s, so it cannot run as a process on this machine; use --on kind"
-                        .formatted(why));
+                "the image %s, so it cannot run as a process on this machine; use --on kind".formatted(why));
     }
 }

@@ -39,18 +39,13 @@ final class HealthCheck {
      * @param archive the image that Jib wrote; a patched copy is written next to it
      * @param arguments JVM arguments of a probe that exits with 0 while the container is healthy
      */
-    static JibContainerBuilder addedTo(Path archive, String java, List<String> arguments)
-            throws IOException {
+    static JibContainerBuilder addedTo(Path archive, String java, List<String> arguments) throws IOException {
         Path patched = archive.resolveSibling("checked-" + archive.getFileName());
         try (TarArchiveInputStream in =
-                        new TarArchiveInputStream(
-                                new BufferedInputStream(Files.newInputStream(archive)));
+                        new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(archive)));
                 TarArchiveOutputStream out =
-                        new TarArchiveOutputStream(
-                                new BufferedOutputStream(Files.newOutputStream(patched)))) {
-            for (TarArchiveEntry entry = in.getNextEntry();
-                    entry != null;
-                    entry = in.getNextEntry()) {
+                        new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(patched)))) {
+            for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 if (entry.getName().equals(CONFIG)) {
                     byte[] config = withCheck(in.readAllBytes(), java, arguments);
                     TarArchiveEntry longer = new TarArchiveEntry(CONFIG);
@@ -67,8 +62,7 @@ final class HealthCheck {
         return Jib.from(TarImage.at(patched));
     }
 
-    private static byte[] withCheck(byte[] config, String java, List<String> arguments)
-            throws IOException {
+    private static byte[] withCheck(byte[] config, String java, List<String> arguments) throws IOException {
         JsonNode image = JSON.readTree(config);
         ObjectNode check =
                 image.withObject("/config/Healthcheck")

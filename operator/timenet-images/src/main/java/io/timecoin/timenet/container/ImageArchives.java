@@ -23,9 +23,7 @@ public record ImageArchives(CliContext context) {
     public Path require(ImageReference image) {
         Path archive = archivePath(image);
         if (Files.exists(archive)) {
-            return isOutdated(image)
-                    ? build(image, origin(image).map(Origin::settings).orElse(Map.of()))
-                    : archive;
+            return isOutdated(image) ? build(image, origin(image).map(Origin::settings).orElse(Map.of())) : archive;
         }
         if (!ContainerBuild.isOperator(image) && !image.name().equals(Distribution.REPOSITORY)) {
             throw CommandException.notFound(

@@ -60,20 +60,15 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         }
     }
 
-    private static String explain(
-            Exception failure, com.google.cloud.tools.jib.api.ImageReference index) {
+    private static String explain(Exception failure, com.google.cloud.tools.jib.api.ImageReference index) {
         return switch (failure) {
             case RegistryUnauthorizedException refusal ->
                     "the registry refuses the login, or does not let it push to %s%s; run docker login %s"
-                            .formatted(
-                                    index.getRepository(),
-                                    RegistryFailures.answer(refusal),
-                                    index.getRegistry());
+                            .formatted(index.getRepository(), RegistryFailures.answer(refusal), index.getRegistry());
             case RegistryException missing
                     when missing.getCause() instanceof ResponseException response
                             && response.getStatusCode() == HttpURLConnection.HTTP_NOT_FOUND ->
-                    "the registry has no repository %s; create it first"
-                            .formatted(index.getRepository());
+                    "the registry has no repository %s; create it first".formatted(index.getRepository());
             default -> RegistryFailures.describe(failure);
         };
     }
@@ -86,10 +81,7 @@ public record ImageIndex(ImageReference name, List<String> processors) {
             RegistryClient registry = logIn(index, DockerLogins.of(index), http);
             V22ManifestListTemplate list = new V22ManifestListTemplate();
             for (String processor : processors) {
-                list.addManifest(
-                        entry(
-                                processor,
-                                registry.pullManifest(imageFor(processor).tag()).getManifest()));
+                list.addManifest(entry(processor, registry.pullManifest(imageFor(processor).tag()).getManifest()));
             }
             registry.pushManifest(list, name.tag());
         } catch (RegistryException | CredentialRetrievalException e) {
@@ -105,8 +97,7 @@ public record ImageIndex(ImageReference name, List<String> processors) {
             FailoverHttpClient http)
             throws IOException, RegistryException, CredentialRetrievalException {
         RegistryClient.Factory factory =
-                RegistryClient.factory(
-                        EventHandlers.NONE, index.getRegistry(), index.getRepository(), http);
+                RegistryClient.factory(EventHandlers.NONE, index.getRegistry(), index.getRepository(), http);
         Optional<Credential> credential = credential(logins);
         credential.ifPresent(factory::setCredential);
         RegistryClient registry = factory.newRegistryClient();
@@ -116,8 +107,8 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         return registry;
     }
 
-    private static V22ManifestListTemplate.ManifestDescriptorTemplate entry(
-            String processor, ManifestTemplate image) throws IOException {
+    private static V22ManifestListTemplate.ManifestDescriptorTemplate entry(String processor, ManifestTemplate image)
+            throws IOException {
         BlobDescriptor stored = Digests.computeDigest(image);
         var entry = new V22ManifestListTemplate.ManifestDescriptorTemplate();
         entry.setMediaType(image.getManifestMediaType());

@@ -77,8 +77,7 @@ record ImageJava(JavaRuntime runtime, Path home) {
     }
 
     /** Links are left out, so nothing is written outside the copy. */
-    private static void extract(TarArchiveEntry entry, InputStream content, Path home, Path copy)
-            throws IOException {
+    private static void extract(TarArchiveEntry entry, InputStream content, Path home, Path copy) throws IOException {
         Path inImage = pathOf(entry);
         if (isRegular(entry) && inImage.startsWith(home)) {
             Path file = copy.resolve(home.relativize(inImage));

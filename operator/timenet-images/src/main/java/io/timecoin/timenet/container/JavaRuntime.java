@@ -47,23 +47,16 @@ public record JavaRuntime(Path home, Path work) {
                     "jdk.zipfs");
 
     /** The module image of the running JDK. */
-    private static final Path MODULES_FILE =
-            Path.of(System.getProperty("java.home"), "lib", "modules");
+    private static final Path MODULES_FILE = Path.of(System.getProperty("java.home"), "lib", "modules");
 
     private static final List<String> RECIPE =
-            List.of(
-                    "--add-modules",
-                    MODULES,
-                    "--strip-java-debug-attributes",
-                    "--no-man-pages",
-                    "--no-header-files");
+            List.of("--add-modules", MODULES, "--strip-java-debug-attributes", "--no-man-pages", "--no-header-files");
 
     private static final Path SECURITY = Path.of("conf", "security", "java.security");
 
     /** Matches the security providers outside java.base, which a JDK lists last. */
     private static final Pattern OTHER_PROVIDER =
-            Pattern.compile(
-                    "security\\.provider\\.\\d+=(?!(SUN|SunRsaSign|SunEC|SunJSSE|SunJCE)$).*");
+            Pattern.compile("security\\.provider\\.\\d+=(?!(SUN|SunRsaSign|SunEC|SunJSSE|SunJCE)$).*");
 
     /**
      * Matches the libraries of java.desktop and java.smartcardio, which only a whole JRE has. No image loads them, and
@@ -159,15 +152,11 @@ public record JavaRuntime(Path home, Path work) {
      *
      * @return empty if training fails
      */
-    Optional<Path> cache(String program, String fingerprint, Consumer<String> say, Trainer trainer)
-            throws IOException {
+    Optional<Path> cache(String program, String fingerprint, Consumer<String> say, Trainer trainer) throws IOException {
         Path folder = work.resolve(home.getFileName() + "-" + program);
         Path kept = folder.resolve(fingerprint).resolve(program + ".aot");
         if (!Files.exists(kept)) {
-            say.accept(
-                    "training the "
-                            + program
-                            + "'s start, once for this build (about ten seconds)");
+            say.accept("training the " + program + "'s start, once for this build (about ten seconds)");
             StateFiles.deleteTree(folder);
             Files.createDirectories(kept.getParent());
             trainer.train(kept);

@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * Creates image layers. Files keep their modification time, to the second, because a startup cache is valid only for jars
- * with the same timestamps. They do not keep their permissions: an image runs as another user than its builder.
+ * Creates image layers. Files keep their modification time, to the second, because a startup cache is valid only for
+ * jars with the same timestamps. They do not keep their permissions: an image runs as another user than its builder.
  */
 final class Layers {
     /** The owner of read-only files. */
@@ -67,8 +67,7 @@ final class Layers {
     }
 
     /** The same layer without native code of other platforms. */
-    static FileEntriesLayer shippable(FileEntriesLayer layer, NativeCode nativeCode)
-            throws IOException {
+    static FileEntriesLayer shippable(FileEntriesLayer layer, NativeCode nativeCode) throws IOException {
         FileEntriesLayer.Builder shipped = FileEntriesLayer.builder().setName(layer.getName());
         for (FileEntry entry : layer.getEntries()) {
             shipped.addEntry(
@@ -101,13 +100,12 @@ final class Layers {
     }
 
     private static FileEntry readOnly(Path file, Path inImage) throws IOException {
-        boolean executable =
-                Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE);
+        boolean executable = Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE);
         return entry(file, inImage, executable ? EXECUTABLE : READABLE, ROOT);
     }
 
-    private static FileEntry entry(
-            Path file, Path inImage, FilePermissions permissions, String owner) throws IOException {
+    private static FileEntry entry(Path file, Path inImage, FilePermissions permissions, String owner)
+            throws IOException {
         return new FileEntry(
                 file,
                 AbsoluteUnixPath.fromPath(inImage),

@@ -24,9 +24,7 @@ final class NodeImage {
     private static final Path DATA = Path.of("/var/lib/time");
 
     private static final List<Integer> PORTS =
-            Stream.of(NetworkType.values())
-                    .flatMap(type -> Stream.of(type.p2pPort(), type.rpcPort()))
-                    .toList();
+            Stream.of(NetworkType.values()).flatMap(type -> Stream.of(type.p2pPort(), type.rpcPort())).toList();
 
     private static final List<String> RUN = List.of("run", "--config", "/etc/time/node.yaml");
 
@@ -40,8 +38,7 @@ final class NodeImage {
      * @param source what the image was built from
      * @param cache the layer with its startup cache, if it has one
      */
-    static ContainerImage of(
-            ImageReference name, Image image, Distribution source, Optional<FileEntriesLayer> cache)
+    static ContainerImage of(ImageReference name, Image image, Distribution source, Optional<FileEntriesLayer> cache)
             throws IOException {
         return ContainerImage.builder(name, "TIME Coin masternode", image.manifest().commit())
                 .environment(image.environment())
@@ -55,8 +52,8 @@ final class NodeImage {
     }
 
     /** Orders the layers from least to most frequently changed. */
-    private static List<FileEntriesLayer> layers(
-            Distribution source, Optional<FileEntriesLayer> cache) throws IOException {
+    private static List<FileEntriesLayer> layers(Distribution source, Optional<FileEntriesLayer> cache)
+            throws IOException {
         List<FileEntriesLayer> layers = new ArrayList<>();
         layers.add(Layers.files("native libraries", source.natives(), NATIVES));
         layers.add(Layers.files("dependencies", jars(source, false), LIBRARIES));
@@ -66,8 +63,6 @@ final class NodeImage {
     }
 
     private static List<Path> jars(Distribution source, boolean own) {
-        return source.jars().stream()
-                .filter(jar -> jar.getFileName().toString().startsWith("time-") == own)
-                .toList();
+        return source.jars().stream().filter(jar -> jar.getFileName().toString().startsWith("time-") == own).toList();
     }
 }

@@ -28,11 +28,7 @@ final class OperatorImage {
      * @param cache its AOT cache, if any
      */
     static ContainerImage of(
-            ImageReference name,
-            Map<String, String> settings,
-            Path root,
-            OperatorProgram program,
-            Optional<Path> cache)
+            ImageReference name, Map<String, String> settings, Path root, OperatorProgram program, Optional<Path> cache)
             throws IOException {
         List<String> flags = new ArrayList<>(NativeCode.flags(NATIVES));
         cache.map(file -> ContainerImage.FOLDER.resolve(file.getFileName()))
@@ -48,8 +44,7 @@ final class OperatorImage {
     }
 
     /** Orders the layers from least to most frequently changed. */
-    private static List<FileEntriesLayer> layers(OperatorProgram program, Optional<Path> cache)
-            throws IOException {
+    private static List<FileEntriesLayer> layers(OperatorProgram program, Optional<Path> cache) throws IOException {
         List<FileEntriesLayer> layers = new ArrayList<>();
         layers.add(Layers.files("native libraries", List.of(program.cryptoLibrary()), NATIVES));
         layers.add(Layers.files("dependencies", program.libraries(), LIBRARIES));

@@ -36,8 +36,7 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
         Path module = root.resolve("operator/controller");
         Path target = module.resolve("target");
         if (!Files.isReadable(target.resolve(RUNNER))) {
-            throw CommandException.failed(
-                    "there is no built operator in " + target + "; run mvn package in " + root);
+            throw CommandException.failed("there is no built operator in " + target + "; run mvn package in " + root);
         }
         return new OperatorProgram(
                 target.toAbsolutePath(),

@@ -50,8 +50,7 @@ record OperatorTraining(JavaRuntime runtime, Clock clock, Consumer<String> say) 
                                     .redirectErrorStream(true)
                                     .redirectOutput(log.toFile()));
             try {
-                if (!Poller.until(
-                                RUN_LIMIT, () -> !process.isAlive() || isStarted(client, operator))
+                if (!Poller.until(RUN_LIMIT, () -> !process.isAlive() || isStarted(client, operator))
                         || !process.isAlive()) {
                     warnNoCache("it did not start: " + lastLine(log));
                     return;

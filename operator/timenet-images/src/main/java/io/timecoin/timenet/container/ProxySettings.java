@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets pulls and pushes follow {@code HTTPS_PROXY} and {@code NO_PROXY}, as Docker does. Jib reads only Java's properties. */
+/**
+ * Lets pulls and pushes follow {@code HTTPS_PROXY} and {@code NO_PROXY}, as Docker does. Jib reads only Java's
+ * properties.
+ */
 final class ProxySettings {
     private static final Logger LOG = LoggerFactory.getLogger(ProxySettings.class);
 
@@ -26,8 +29,7 @@ final class ProxySettings {
     private static final List<String> LOOPBACK = List.of("localhost", "127.*", "[::1]");
 
     private static final Pattern URL =
-            Pattern.compile(
-                    "(?:https?://)?(?:([^:@/]*):([^@/]*)@)?([\\w.-]+|\\[.+])(?::(\\d+))?/?");
+            Pattern.compile("(?:https?://)?(?:([^:@/]*):([^@/]*)@)?([\\w.-]+|\\[.+])(?::(\\d+))?/?");
 
     private ProxySettings() {}
 
@@ -67,8 +69,7 @@ final class ProxySettings {
 
     private static String decode(String text) {
         return URLDecoder.decode(
-                text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
-                StandardCharsets.UTF_8);
+                text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     /** A domain also stands for its subdomains. */
@@ -83,9 +84,7 @@ final class ProxySettings {
 
     /** Java knows only wildcards, so a range such as 172.16.0.0/12 becomes one for each value of its last byte. */
     private static Stream<String> patterns(String host) {
-        Matcher range =
-                Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3})/([1-9]|[12]\\d|3[0-2])")
-                        .matcher(host);
+        Matcher range = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3})/([1-9]|[12]\\d|3[0-2])").matcher(host);
         if (!range.matches()) {
             return Stream.of(host, "*." + host);
         }
@@ -94,8 +93,7 @@ final class ProxySettings {
         int last = (bits - 1) / Byte.SIZE;
         int count = 1 << ((last + 1) * Byte.SIZE - bits);
         int first = Integer.parseInt(bytes.get(last)) / count * count;
-        String before =
-                bytes.stream().limit(last).map(part -> part + ".").collect(Collectors.joining());
+        String before = bytes.stream().limit(last).map(part -> part + ".").collect(Collectors.joining());
         String after = last + 1 < bytes.size() ? ".*" : "";
         return IntStream.range(first, first + count).mapToObj(value -> before + value + after);
     }

@@ -33,8 +33,7 @@ final class Registries {
         // A registry on this machine may speak plain HTTP.
         return connect(registry.getHost(), HTTPS_PORT)
                 .filter(_ ->
-                        !ContainerWriter.isOnThisMachine(image)
-                                || connect(registry.getHost(), HTTP_PORT).isPresent());
+                        !ContainerWriter.isOnThisMachine(image) || connect(registry.getHost(), HTTP_PORT).isPresent());
     }
 
     private static Optional<String> connect(String host, int port) {

@@ -12,7 +12,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Describes Jib's failures. Their messages can quote a token, so they are never shown, or kept as a cause, in any other way. */
+/**
+ * Describes Jib's failures. Their messages can quote a token, so they are never shown, or kept as a cause, in any other
+ * way.
+ */
 final class RegistryFailures {
     /** Jib lists the parameters of a failed token request, the last of which is the identity token. */
     private static final Pattern PARAMETERS = Pattern.compile("; parameters: .*", Pattern.DOTALL);
@@ -55,8 +58,7 @@ final class RegistryFailures {
                         .strip();
         return words.isEmpty()
                 ? ""
-                : " (it answers: %s)"
-                        .formatted(words.substring(0, Math.min(words.length(), MAX_ANSWER)));
+                : " (it answers: %s)".formatted(words.substring(0, Math.min(words.length(), MAX_ANSWER)));
     }
 
     /** Reads the error format of the OCI distribution specification. A proxy may send a web page instead. */

@@ -23,8 +23,7 @@ import java.util.regex.Pattern;
 /** Pulls an image into an archive with Docker's credentials, without a container daemon. */
 public final class RegistryPull {
     /** Jib rewrites the configuration, and tells the digest that it pulled only in its log. */
-    private static final Pattern PULLED =
-            Pattern.compile("Using base image with digest: (sha256:\\p{XDigit}+)");
+    private static final Pattern PULLED = Pattern.compile("Using base image with digest: (sha256:\\p{XDigit}+)");
 
     private RegistryPull() {}
 
@@ -35,8 +34,7 @@ public final class RegistryPull {
      * @param name the image's name in the archive
      * @throws CommandException if it cannot be pulled
      */
-    public static Optional<String> toArchive(
-            String image, io.timecoin.crds.v1alpha1.ImageReference name, Path archive)
+    public static Optional<String> toArchive(String image, io.timecoin.crds.v1alpha1.ImageReference name, Path archive)
             throws IOException, InterruptedException {
         ImageReference source = ContainerWriter.jibName(image);
         Optional<String> unreachable = Registries.unreachable(source);
@@ -48,9 +46,7 @@ public final class RegistryPull {
         Queue<String> digests = new ConcurrentLinkedQueue<>(source.getDigest().stream().toList());
         Path cache = archive.resolveSibling("layers");
         Containerizer target =
-                Containerizer.to(
-                                TarImage.at(archive)
-                                        .named(ContainerWriter.jibName(name.toString())))
+                Containerizer.to(TarImage.at(archive).named(ContainerWriter.jibName(name.toString())))
                         .setAllowInsecureRegistries(ContainerWriter.isOnThisMachine(source))
                         .setBaseImageLayersCache(cache)
                         .setApplicationLayersCache(cache)

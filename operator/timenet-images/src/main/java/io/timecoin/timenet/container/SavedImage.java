@@ -35,8 +35,7 @@ public record SavedImage(Path archive, String config, List<String> layers, Strin
     private static final String MANIFEST = "manifest.json";
 
     /** Docker adds an OCI index, whose names containerd would prefer to those of the manifest. */
-    private static final Set<String> NAMING_ENTRIES =
-            Set.of(MANIFEST, "index.json", "oci-layout", "repositories");
+    private static final Set<String> NAMING_ENTRIES = Set.of(MANIFEST, "index.json", "oci-layout", "repositories");
 
     /** Bytes of a manifest or a configuration; registries accept no more. */
     private static final int MAX_JSON_BYTES = 4 << 20;
@@ -84,25 +83,19 @@ public record SavedImage(Path archive, String config, List<String> layers, Strin
             return images.path(0);
         }
         return spellings(name).stream()
-                .flatMap(written ->
-                        images.valueStream()
-                                .filter(image -> names(image).anyMatch(written::equals)))
+                .flatMap(written -> images.valueStream().filter(image -> names(image).anyMatch(written::equals)))
                 .findFirst()
                 .orElseThrow(() ->
-                        CommandException.badInput(
-                                "%s does not hold %s; it holds %s".formatted(archive, name, all)));
+                        CommandException.badInput("%s does not hold %s; it holds %s".formatted(archive, name, all)));
     }
 
     /** Returns a name as it is, and then as the tools write it that add Podman's registry, or the default one. */
     public static List<String> spellings(ImageReference name) {
-        String standard =
-                com.google.cloud.tools.jib.api.ImageReference.of(null, "any", null).getRegistry();
+        String standard = com.google.cloud.tools.jib.api.ImageReference.of(null, "any", null).getRegistry();
         Stream<String> registries =
                 RegistryAliasGroup.getAliasesGroup(standard).stream()
                         .flatMap(host -> Stream.of(host + "/", host + "/library/"));
-        return Stream.concat(Stream.of("", "localhost/"), registries)
-                .map(prefix -> prefix + name)
-                .toList();
+        return Stream.concat(Stream.of("", "localhost/"), registries).map(prefix -> prefix + name).toList();
     }
 
     private static Stream<String> names(JsonNode image) {
@@ -118,8 +111,7 @@ public record SavedImage(Path archive, String config, List<String> layers, Strin
         byte[] text = JSON.writeValueAsBytes(manifest);
         try (TarFile in = new TarFile(archive);
                 TarArchiveOutputStream out =
-                        new TarArchiveOutputStream(
-                                new BufferedOutputStream(Files.newOutputStream(file)))) {
+                        new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
             out.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             for (TarArchiveEntry entry : in.getEntries()) {
                 if (!NAMING_ENTRIES.contains(entry.getName())) {
@@ -146,11 +138,8 @@ public record SavedImage(Path archive, String config, List<String> layers, Strin
     void readLayers(EntryReader reader) throws IOException {
         try (TarFile tar = new TarFile(archive)) {
             for (String layer : layers) {
-                try (TarArchiveInputStream in =
-                        new TarArchiveInputStream(decompressed(open(tar, layer)))) {
-                    for (TarArchiveEntry entry = in.getNextEntry();
-                            entry != null;
-                            entry = in.getNextEntry()) {
+                try (TarArchiveInputStream in = new TarArchiveInputStream(decompressed(open(tar, layer)))) {
+                    for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                         reader.read(entry, in);
                     }
                 }

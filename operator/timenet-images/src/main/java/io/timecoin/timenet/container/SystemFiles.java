@@ -20,8 +20,7 @@ final class SystemFiles {
     private SystemFiles() {}
 
     /** Creates the layer of C libraries that the runtime and these native libraries load. */
-    static FileEntriesLayer libraries(JavaRuntime runtime, Collection<Path> nativeLibraries)
-            throws IOException {
+    static FileEntriesLayer libraries(JavaRuntime runtime, Collection<Path> nativeLibraries) throws IOException {
         List<Path> binaries = new ArrayList<>(nativeLibraries);
         binaries.addAll(runtime.binaries());
         return Layers.mapped("c libraries", SystemLibraries.of(binaries, runtime.home()));

@@ -19,20 +19,18 @@ import java.util.stream.Stream;
  * Finds the shared libraries that an image's binaries load on this machine, and their places in a scratch image.
  *
  * <p>The image has neither this machine's symbolic links nor its {@code ld.so.cache} or {@code LD_LIBRARY_PATH}. So the
- * dynamic loader goes to the path that programs ask for, and each library beside the C library, where the loader
- * always searches.
+ * dynamic loader goes to the path that programs ask for, and each library beside the C library, where the loader always
+ * searches.
  */
 final class SystemLibraries {
     /** {@code NAME => FILE (0x…)}, {@code FILE (0x…)} or {@code NAME => not found}. The loader's name is a path. */
     private static final Pattern LINE =
-            Pattern.compile(
-                    "\\s*(?:(?<name>\\S+) => )?(?:not found|(?<file>/.+) \\(0x\\p{XDigit}+\\))");
+            Pattern.compile("\\s*(?:(?<name>\\S+) => )?(?:not found|(?<file>/.+) \\(0x\\p{XDigit}+\\))");
 
     private static final String C_LIBRARY = "libc.so.6";
 
     /** Loaded dynamically for host name lookups; newer C libraries have them built in. */
-    private static final List<String> NAME_SERVICES =
-            List.of("libnss_dns.so.2", "libnss_files.so.2", "libresolv.so.2");
+    private static final List<String> NAME_SERVICES = List.of("libnss_dns.so.2", "libnss_files.so.2", "libresolv.so.2");
 
     private SystemLibraries() {}
 
@@ -51,8 +49,7 @@ final class SystemLibraries {
     }
 
     private static String runLdd(Path binary) throws IOException {
-        Process ldd =
-                new ProcessBuilder("ldd", binary.toString()).redirectErrorStream(true).start();
+        Process ldd = new ProcessBuilder("ldd", binary.toString()).redirectErrorStream(true).start();
         return new String(ldd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
@@ -64,8 +61,7 @@ final class SystemLibraries {
             String file = line.group("file");
             if (file == null) {
                 if (!containsLibrary(own, name)) {
-                    throw CommandException.failed(
-                            binary + " needs " + name + ", which is missing on this machine");
+                    throw CommandException.failed(binary + " needs " + name + ", which is missing on this machine");
                 }
             } else if (!Path.of(file).startsWith(own)) {
                 needed.put(name == null ? file : name, Path.of(file));
@@ -74,7 +70,9 @@ final class SystemLibraries {
         return needed;
     }
 
-    /** Gives each file its path in the image, and adds the name services. Without glibc, libraries keep their folders. */
+    /**
+     * Gives each file its path in the image, and adds the name services. Without glibc, libraries keep their folders.
+     */
     static SortedMap<Path, Path> placed(Map<String, Path> needed) {
         Optional<Path> cLibrary = Optional.ofNullable(needed.get(C_LIBRARY));
         SortedMap<Path, Path> files = new TreeMap<>();

@@ -49,11 +49,7 @@ final class TestnetImage {
      * @param cache the CLI's AOT cache, if any
      */
     static ContainerImage of(
-            ImageReference name,
-            Map<String, String> settings,
-            Image node,
-            Path checkout,
-            Optional<Path> cache)
+            ImageReference name, Map<String, String> settings, Image node, Path checkout, Optional<Path> cache)
             throws IOException {
         Directories directories = new Directories(TestnetLayout.STATE, TestnetLayout.DATA);
         ImageReference bundled = ImageReference.parse(TestnetLayout.NODE_IMAGE);
@@ -76,10 +72,7 @@ final class TestnetImage {
         javaArguments.addAll(List.of("-cp", classPath, TestnetMain.class.getName()));
         List<String> healthCheck = new ArrayList<>(JVM_FLAGS);
         healthCheck.addAll(
-                List.of(
-                        "-cp",
-                        LIBRARIES + "/timenet-testnet-" + Version.NUMBER + ".jar",
-                        HealthProbe.class.getName()));
+                List.of("-cp", LIBRARIES + "/timenet-testnet-" + Version.NUMBER + ".jar", HealthProbe.class.getName()));
 
         List<FileEntriesLayer> layers = new ArrayList<>();
         layers.add(Layers.files("native libraries", node.nativeLibraries(), natives));
@@ -89,18 +82,13 @@ final class TestnetImage {
         }
         layers.add(Layers.files("timenet", jars, LIBRARIES));
         if (cache.isPresent()) {
-            layers.add(
-                    Layers.files("cache of timenet", List.of(cache.get()), ContainerImage.FOLDER));
+            layers.add(Layers.files("cache of timenet", List.of(cache.get()), ContainerImage.FOLDER));
         }
         layers.add(manifest(node, place));
         return ContainerImage.builder(name, "TIME Coin testnet", node.manifest().commit())
                 .environment(environment)
                 .javaArguments(javaArguments)
-                .ports(
-                        List.of(
-                                TestnetLayout.CONSOLE_PORT,
-                                TestnetLayout.RPC_PORT,
-                                TestnetLayout.CONTROL_PORT))
+                .ports(List.of(TestnetLayout.CONSOLE_PORT, TestnetLayout.RPC_PORT, TestnetLayout.CONTROL_PORT))
                 .data(TestnetLayout.STATE)
                 .nativeLibraries(node.nativeLibraries())
                 .layers(layers)

@@ -49,14 +49,10 @@ record TestnetTraining(JavaRuntime runtime, Consumer<String> say) {
                         COMMAND_LINE));
         Path log = cache.resolveSibling("training.log");
         Process process =
-                ChildProcess.start(
-                        new ProcessBuilder(command)
-                                .redirectErrorStream(true)
-                                .redirectOutput(log.toFile()));
+                ChildProcess.start(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()));
         try {
             if (!Poller.until(RUN_LIMIT, () -> !process.isAlive()) || !Files.exists(cache)) {
-                say.accept(
-                        "the testnet's image has no trained cache and starts slower; see " + log);
+                say.accept("the testnet's image has no trained cache and starts slower; see " + log);
             }
         } finally {
             process.destroyForcibly();

@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns a masternode's container image into a local image, which runs on this machine's Java. The reverse of {@link NodeImage}. */
+/**
+ * Turns a masternode's container image into a local image, which runs on this machine's Java. The reverse of {@link
+ * NodeImage}.
+ */
 public final class UnpackedNode {
     private static final Path LIBRARIES = ContainerImage.FOLDER.resolve("lib");
     private static final Path NATIVES = ContainerImage.FOLDER.resolve("native");
@@ -33,8 +36,7 @@ public final class UnpackedNode {
                             + "|-XX:(Flags|VMOptionsFile)=|-Djava\\.library\\.path=(?!/app/native$)");
 
     /** Variables from which Java takes more flags. */
-    private static final Pattern FLAGS_VARIABLE =
-            Pattern.compile("(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS=.");
+    private static final Pattern FLAGS_VARIABLE = Pattern.compile("(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS=.");
 
     /** The arguments that end an entry point: {@code -cp}, the class path and the main class. */
     private static final int LAST_ARGUMENTS = 3;
@@ -47,19 +49,15 @@ public final class UnpackedNode {
      * @param work an empty folder
      * @throws CommandException if the image cannot run outside a container on this machine
      */
-    public static Image add(SavedImage saved, ImageReference name, ImageStore store, Path work)
-            throws IOException {
+    public static Image add(SavedImage saved, ImageReference name, ImageStore store, Path work) throws IOException {
         JsonNode configuration = saved.configuration();
         String architecture = configuration.path("architecture").asText();
-        if (!Architecture.current().isThisMachine()
-                || !architecture.equals(Architecture.current().label())) {
+        if (!Architecture.current().isThisMachine() || !architecture.equals(Architecture.current().label())) {
             throw unusable("is for linux/" + architecture);
         }
         List<String> entrypoint = texts(configuration.at("/config/Entrypoint")).toList();
         int classPath = entrypoint.size() - LAST_ARGUMENTS;
-        if (classPath < 1
-                || !entrypoint.getFirst().endsWith("java")
-                || !entrypoint.get(classPath).equals("-cp")) {
+        if (classPath < 1 || !entrypoint.getFirst().endsWith("java") || !entrypoint.get(classPath).equals("-cp")) {
             throw unusable("does not start with java FLAGS -cp JARS CLASS");
         }
         List<String> flags = entrypoint.subList(1, classPath);
@@ -67,10 +65,7 @@ public final class UnpackedNode {
         refuse(FLAGS_VARIABLE, texts(configuration.at("/config/Env")));
         ExtractedFiles files = new ExtractedFiles(List.of(LIBRARIES, NATIVES), work);
         saved.readLayers(files);
-        List<Path> jars =
-                files.in(LIBRARIES).stream()
-                        .filter(file -> file.toString().endsWith(".jar"))
-                        .toList();
+        List<Path> jars = files.in(LIBRARIES).stream().filter(file -> file.toString().endsWith(".jar")).toList();
         requireClassPath(entrypoint.get(classPath + 1), jars);
         SortedMap<String, String> settings = settings(configuration);
         ImageManifest manifest =
@@ -81,9 +76,7 @@ public final class UnpackedNode {
                         Runtime.version().toString(),
                         settings,
                         entrypoint.getLast(),
-                        flags.stream()
-                                .filter(flag -> !flag.contains(ContainerImage.FOLDER + "/"))
-                                .toList(),
+                        flags.stream().filter(flag -> !flag.contains(ContainerImage.FOLDER + "/")).toList(),
                         false,
                         null);
         return store.add(manifest, jars, files.in(NATIVES), Training.NONE);
@@ -96,7 +89,10 @@ public final class UnpackedNode {
         }
     }
 
-    /** A local image runs all its jars in the order of their names. With another class path, the container runs other code. */
+    /**
+     * A local image runs all its jars in the order of their names. With another class path, the container runs other
+     * code.
+     */
     private static void requireClassPath(String classPath, List<Path> jars) {
         String local =
                 jars.stream()
@@ -104,8 +100,7 @@ public final class UnpackedNode {
                         .collect(Collectors.joining(":"));
         if (jars.isEmpty() || !(classPath.equals(local) || classPath.equals(LIBRARIES + "/*"))) {
             throw unusable(
-                    "has another class path than all jars in %s, in the order of their names"
-                            .formatted(LIBRARIES));
+                    "has another class path than all jars in %s, in the order of their names".formatted(LIBRARIES));
         }
     }
 

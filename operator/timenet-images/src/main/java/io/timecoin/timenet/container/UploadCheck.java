@@ -27,7 +27,9 @@ final class UploadCheck extends FailoverHttpClient {
         private static final long serialVersionUID = 1L;
     }
 
-    /** @param isInsecure whether plain HTTP and untrusted certificates are allowed */
+    /**
+     * @param isInsecure whether plain HTTP and untrusted certificates are allowed
+     */
     UploadCheck(boolean isInsecure) {
         super(isInsecure, false, _ -> {});
     }
@@ -36,8 +38,7 @@ final class UploadCheck extends FailoverHttpClient {
     void run(RegistryClient registry) throws IOException, RegistryException {
         Blob empty = Blobs.from("");
         try {
-            registry.pushBlob(
-                    Digests.computeDigest(empty::writeTo).getDigest(), empty, null, _ -> {});
+            registry.pushBlob(Digests.computeDigest(empty::writeTo).getDigest(), empty, null, _ -> {});
         } catch (Accepted _) {
             // The check has passed.
         }
@@ -57,8 +58,7 @@ final class UploadCheck extends FailoverHttpClient {
 
     private void cancel(URL uploads, String location, Request request) throws IOException {
         try {
-            super.call("DELETE", uploads.toURI().resolve(new URI(location)).toURL(), request)
-                    .close();
+            super.call("DELETE", uploads.toURI().resolve(new URI(location)).toURL(), request).close();
         } catch (ResponseException | URISyntaxException _) {
             // Not every registry can cancel an upload. It then discards the empty one later.
         }

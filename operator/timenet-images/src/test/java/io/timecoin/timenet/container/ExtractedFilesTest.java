@@ -58,8 +58,7 @@ class ExtractedFilesTest {
 
         assertThatThrownBy(() -> link("app/lib/a.jar", TarConstants.LF_LINK))
                 .hasMessageContaining("link at /app/lib/a.jar");
-        assertThatThrownBy(() -> link("app", TarConstants.LF_SYMLINK))
-                .hasMessageContaining("link at /app");
+        assertThatThrownBy(() -> link("app", TarConstants.LF_SYMLINK)).hasMessageContaining("link at /app");
     }
 
     @Test

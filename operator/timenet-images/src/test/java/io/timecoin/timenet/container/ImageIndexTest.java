@@ -51,8 +51,7 @@ class ImageIndexTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        registry =
-                HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        registry = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         registry.setHttpsConfigurator(new HttpsConfigurator(SelfSigned.in(folder).tls()));
         registry.createContext("/v2/", this::serveApi);
         registry.createContext("/token", this::serveToken);
@@ -120,8 +119,7 @@ class ImageIndexTest {
     @ValueSource(strings = {"Basic", "Bearer"})
     void theRegistrysReasonForARefusalIsQuoted(String authentication) {
         scheme = authentication;
-        refusal =
-                "{\"errors\": [{\"code\": \"UNAUTHORIZED\", \"message\": \"no such\\nproject\"}]}";
+        refusal = "{\"errors\": [{\"code\": \"UNAUTHORIZED\", \"message\": \"no such\\nproject\"}]}";
 
         assertThatThrownBy(() -> check("time-node", "writer", "wrong"))
                 .hasMessageContaining("push to time/time-node (it answers: no such project); run");
@@ -136,8 +134,7 @@ class ImageIndexTest {
         assertThatThrownBy(() -> check("time-node", Credential.OAUTH2_TOKEN_USER_NAME, SECRET))
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining("token")
-                .satisfies(failure ->
-                        assertThat(Throwables.getStackTrace(failure)).doesNotContain(SECRET));
+                .satisfies(failure -> assertThat(Throwables.getStackTrace(failure)).doesNotContain(SECRET));
     }
 
     /** Docker's folder and the credential helpers come from the environment, so this takes a process. */
@@ -153,8 +150,7 @@ class ImageIndexTest {
                 "{'credHelpers': {'REGISTRY': 'cut'}}",
                 "{'credsStore': 'failing'}"
             })
-    void aMalformedLoginIsRefusedWithoutQuotingIt(String config, @TempDir Path folder)
-            throws Exception {
+    void aMalformedLoginIsRefusedWithoutQuotingIt(String config, @TempDir Path folder) throws Exception {
         String encoded = Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8));
         Files.writeString(
                 folder.resolve("config.json"),
@@ -163,10 +159,7 @@ class ImageIndexTest {
                         .replace("SECRET", SECRET)
                         .replace("ENCODED", encoded));
         helper(folder, "text", "echo " + SECRET);
-        helper(
-                folder,
-                "cut",
-                "echo '{\"Username\": \"writer\", \"Secret\": \"%s'".formatted(SECRET));
+        helper(folder, "cut", "echo '{\"Username\": \"writer\", \"Secret\": \"%s'".formatted(SECRET));
         helper(folder, "failing", "echo %s >&2; exit 1".formatted(SECRET));
         ProcessBuilder builder =
                 new ProcessBuilder(
@@ -184,9 +177,7 @@ class ImageIndexTest {
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
 
         assertThat(process.waitFor()).isEqualTo(1);
-        assertThat(output)
-                .contains("run docker login " + address())
-                .doesNotContain(SECRET, encoded);
+        assertThat(output).contains("run docker login " + address()).doesNotContain(SECRET, encoded);
     }
 
     /** Ends with the stack trace of a refusal, which shows all its causes. */
@@ -194,8 +185,7 @@ class ImageIndexTest {
         private Check() {}
 
         static void main(String[] arguments) {
-            new ImageIndex(new ImageReference(arguments[0], "1.0.0"), List.of("amd64"))
-                    .requireRegistry();
+            new ImageIndex(new ImageReference(arguments[0], "1.0.0"), List.of("amd64")).requireRegistry();
         }
     }
 
@@ -206,11 +196,8 @@ class ImageIndexTest {
     }
 
     private void check(String repository, String user, String password) {
-        CredentialRetriever login =
-                () -> Optional.of(Credential.from(user, password)).filter(_ -> !user.isEmpty());
-        new ImageIndex(
-                        new ImageReference(address() + "/time/" + repository, "1.0.0"),
-                        List.of("amd64"))
+        CredentialRetriever login = () -> Optional.of(Credential.from(user, password)).filter(_ -> !user.isEmpty());
+        new ImageIndex(new ImageReference(address() + "/time/" + repository, "1.0.0"), List.of("amd64"))
                 .requireRegistry(List.of(login));
     }
 
@@ -223,9 +210,7 @@ class ImageIndexTest {
         String login = new String(Base64.getDecoder().decode(secret(exchange)), UTF_8);
         if (!login.endsWith(":right")) {
             exchange.getResponseHeaders()
-                    .set(
-                            "WWW-Authenticate",
-                            "%s realm=\"https://%s/token\"".formatted(scheme, address()));
+                    .set("WWW-Authenticate", "%s realm=\"https://%s/token\"".formatted(scheme, address()));
             send(exchange, 401, refusal);
         } else if (!login.startsWith("writer:")) {
             send(exchange, 403, "{}");
@@ -245,9 +230,7 @@ class ImageIndexTest {
 
     private static String secret(HttpExchange exchange) {
         String nobody = "Basic " + Base64.getEncoder().encodeToString("nobody".getBytes(UTF_8));
-        String header =
-                Objects.requireNonNullElse(
-                        exchange.getRequestHeaders().getFirst("Authorization"), nobody);
+        String header = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), nobody);
         return header.substring(header.indexOf(' ') + 1);
     }
 

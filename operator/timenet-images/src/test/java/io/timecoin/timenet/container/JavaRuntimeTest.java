@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JavaRuntimeTest {
-    private static final Path SECURITY =
-            Path.of(System.getProperty("java.home"), "conf", "security", "java.security");
+    private static final Path SECURITY = Path.of(System.getProperty("java.home"), "conf", "security", "java.security");
 
     @Test
     void theJavaOfAnImageListsNoSecurityProviderOfAModuleThatItLacks() throws Exception {
@@ -27,15 +26,11 @@ class JavaRuntimeTest {
                         "security.provider.3=SunEC",
                         "security.provider.4=SunJSSE",
                         "security.provider.5=SunJCE");
-        assertThat(image)
-                .as("all else")
-                .hasSize(jdk.size() - 7)
-                .contains("securerandom.drbg.config=");
+        assertThat(image).as("all else").hasSize(jdk.size() - 7).contains("securerandom.drbg.config=");
     }
 
     @Test
-    void theDesktopLibrariesOfAWholeJreAreNeitherShippedNorChecked(@TempDir Path home)
-            throws Exception {
+    void theDesktopLibrariesOfAWholeJreAreNeitherShippedNorChecked(@TempDir Path home) throws Exception {
         for (String file : List.of("libawt_xawt.so", "libjsound.so", "libnet.so", "modules")) {
             Files.createFile(home.resolve(file));
         }

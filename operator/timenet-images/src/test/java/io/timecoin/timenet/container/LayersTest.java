@@ -21,8 +21,7 @@ class LayersTest {
 
     @ParameterizedTest
     @CsvSource({"rwxr-x---, 755", "rwxrwxrwx, 755", "rw-------, 644", "rw-rw-r--, 644"})
-    void aFileKeepsItsTimeAndIsReadOnlyForEveryoneWhateverTheUmask(String onHost, String inImage)
-            throws IOException {
+    void aFileKeepsItsTimeAndIsReadOnlyForEveryoneWhateverTheUmask(String onHost, String inImage) throws IOException {
         Path program = Files.createFile(folder.resolve("program"));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString(onHost));
         Files.setLastModifiedTime(program, FileTime.from(TIME));

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Building the same code under another tag reuses the layers that Jib has cached. */
 class NodeImageTest {
     @Test
-    void allTagsOfABuildHaveTheSameLayerSourcesAndSoShareCachedLayers(@TempDir Path folder)
-            throws IOException {
+    void allTagsOfABuildHaveTheSameLayerSourcesAndSoShareCachedLayers(@TempDir Path folder) throws IOException {
         Distribution source =
                 new Distribution(
                         List.of(Files.createFile(folder.resolve("time-node.jar"))),
@@ -38,34 +37,22 @@ class NodeImageTest {
                             StateFiles.writeText(image.cache(), "trained");
                             return true;
                         });
-        ImageBuild build =
-                new ImageBuild(
-                        new ImageStore(folder.resolve("images")),
-                        source,
-                        caches,
-                        Clock.systemUTC());
+        ImageBuild build = new ImageBuild(new ImageStore(folder.resolve("images")), source, caches, Clock.systemUTC());
 
         List<FileEntry> first = entries(build, caches, "1.2.0");
 
         assertThat(first)
                 .extracting(entry -> entry.getExtractionPath().toString())
                 .containsExactly(
-                        "/app/native/library.so",
-                        "/app/lib/time-node.jar",
-                        "/opt/java/lib/server/classes_coh.jsa");
+                        "/app/native/library.so", "/app/lib/time-node.jar", "/opt/java/lib/server/classes_coh.jsa");
         assertThat(entries(build, caches, "1.2.1")).isEqualTo(first);
     }
 
-    private static List<FileEntry> entries(ImageBuild build, TrainedCaches caches, String tag)
-            throws IOException {
+    private static List<FileEntry> entries(ImageBuild build, TrainedCaches caches, String tag) throws IOException {
         ImageReference name = new ImageReference("time-node", tag);
         Image image = build.build(name, Map.of());
         ImageJava java = ImageJava.linked(new JavaRuntime(caches.folder(), caches.folder()));
-        return NodeImage.of(
-                        name,
-                        image,
-                        build.distribution(),
-                        Optional.of(java.layerOf(caches.fileFor(image))))
+        return NodeImage.of(name, image, build.distribution(), Optional.of(java.layerOf(caches.fileFor(image))))
                 .layers()
                 .stream()
                 .flatMap(layer -> layer.getEntries().stream())

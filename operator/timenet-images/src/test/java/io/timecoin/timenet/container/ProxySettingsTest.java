@@ -9,12 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ProxySettingsTest {
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "socks5://me:secret@proxy.example:1080",
-                "socks5h://proxy.example",
-                "http://"
-            })
+    @ValueSource(strings = {"socks5://me:secret@proxy.example:1080", "socks5h://proxy.example", "http://"})
     void aProxyThatCannotBeUsedIsIgnoredWithAWarningThatQuotesNoPassword(String proxy) {
         Map<String, String> environment = Map.of("HTTPS_PROXY", proxy);
 
@@ -63,7 +58,6 @@ class ProxySettingsTest {
                                         "proxy",
                                         "no_proxy",
                                         "10.0.0.0/8,172.16.0.0/15")))
-                .containsEntry(
-                        "http.nonProxyHosts", "localhost|127.*|[::1]|10.*|172.16.*|172.17.*");
+                .containsEntry("http.nonProxyHosts", "localhost|127.*|[::1]|10.*|172.16.*|172.17.*");
     }
 }

@@ -53,8 +53,7 @@ class SavedImageTest {
         return archive(architecture, "PATH=/bin", "-XX:AOTCache=/app/node.aot", "/app/lib/a.jar");
     }
 
-    private Path archive(String architecture, String variable, String flag, String classPath)
-            throws IOException {
+    private Path archive(String architecture, String variable, String flag, String classPath) throws IOException {
         String config =
                 """
                 {"architecture": "%s", "config": {"Env": ["%s", "TIME_COMMIT=abc"],
@@ -94,21 +93,15 @@ class SavedImageTest {
         Bytes all =
                 tar(
                         Map.of(
-                                "manifest.json",
-                                        Bytes.utf8(
-                                                "[{\"Config\": \"config\", \"Layers\": [\"layer\"]}]"),
-                                "config",
-                                        Bytes.utf8(
-                                                "{\"config\": {\"Env\": [\"PATH=" + path + "\"]}}"),
+                                "manifest.json", Bytes.utf8("[{\"Config\": \"config\", \"Layers\": [\"layer\"]}]"),
+                                "config", Bytes.utf8("{\"config\": {\"Env\": [\"PATH=" + path + "\"]}}"),
                                 "layer", layer));
         return SavedImage.in(Files.write(folder.resolve("base.tar"), all.toArray()), NAME);
     }
 
     @Test
     void theJavaInThePathOfABaseImageIsCopiedOut() throws IOException {
-        ImageJava java =
-                ImageJava.ofBase(base("/usr/bin:/opt/jre/bin"), folder.resolve("work"))
-                        .orElseThrow();
+        ImageJava java = ImageJava.ofBase(base("/usr/bin:/opt/jre/bin"), folder.resolve("work")).orElseThrow();
 
         assertThat(java.home()).isEqualTo(Path.of("/opt/jre"));
         assertThat(java.runtime().java()).isExecutable().hasContent("launcher");
@@ -134,8 +127,7 @@ class SavedImageTest {
     void theExactNameComesFirstAndAnotherOwnersNeverCounts() throws IOException {
         Path archive = archive("amd64");
 
-        assertThat(SavedImage.in(archive, ImageReference.parse("node:2")).config())
-                .isEqualTo("blobs/config");
+        assertThat(SavedImage.in(archive, ImageReference.parse("node:2")).config()).isEqualTo("blobs/config");
         assertThatThrownBy(() -> SavedImage.in(archive, ImageReference.parse("node:pr-17")))
                 .hasMessageContaining("does not hold");
     }
@@ -170,9 +162,7 @@ class SavedImageTest {
     void theUnpackedNodeHasTheUppermostJarsAndNoPathOfTheContainer() throws IOException {
         Image image = unpack(archive(Architecture.current().label()));
 
-        assertThat(image.jars())
-                .singleElement()
-                .satisfies(jar -> assertThat(jar).hasContent("new"));
+        assertThat(image.jars()).singleElement().satisfies(jar -> assertThat(jar).hasContent("new"));
         assertThat(image.manifest().jvmFlags()).containsExactly("-Xmx9m");
         assertThat(image.manifest().environment()).containsOnlyKeys("TIME_COMMIT");
         assertThat(image.manifest().mainClass()).isEqualTo("Main");
@@ -180,15 +170,11 @@ class SavedImageTest {
 
     @Test
     void anImageForAnotherArchitectureIsNotUnpacked() {
-        assertThatThrownBy(() -> unpack(archive("s390x")))
-                .hasMessageContainingAll("linux/s390x", "--on kind");
+        assertThatThrownBy(() -> unpack(archive("s390x"))).hasMessageContainingAll("linux/s390x", "--on kind");
     }
 
     private Image unpack(Path archive) throws IOException {
         return UnpackedNode.add(
-                SavedImage.in(archive, NAME),
-                ALIAS,
-                new ImageStore(folder.resolve("images")),
-                folder.resolve("work"));
+                SavedImage.in(archive, NAME), ALIAS, new ImageStore(folder.resolve("images")), folder.resolve("work"));
     }
 }

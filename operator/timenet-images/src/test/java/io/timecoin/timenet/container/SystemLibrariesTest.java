@@ -40,8 +40,7 @@ class SystemLibrariesTest {
                 \t/lib64/ld-linux-x86-64.so.2 => /usr/lib64/ld-linux-x86-64.so.2 (0x00007f3a8f6f0000)
                 """;
 
-        assertThat(placed(listed))
-                .contains("/lib64/ld-linux-x86-64.so.2 from /usr/lib64/ld-linux-x86-64.so.2");
+        assertThat(placed(listed)).contains("/lib64/ld-linux-x86-64.so.2 from /usr/lib64/ld-linux-x86-64.so.2");
     }
 
     @Test
@@ -52,8 +51,7 @@ class SystemLibrariesTest {
                 \tlibc.so.6 => /lib64/libc.so.6 (0x00007f3a8f400000)
                 """;
 
-        assertThat(placed(listed))
-                .contains("/lib64/libstdc++.so.6 from /opt/gcc 14/lib/libstdc++.so.6");
+        assertThat(placed(listed)).contains("/lib64/libstdc++.so.6 from /opt/gcc 14/lib/libstdc++.so.6");
     }
 
     @Test

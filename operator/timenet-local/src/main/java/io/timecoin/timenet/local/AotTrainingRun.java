@@ -33,8 +33,7 @@ public final class AotTrainingRun {
     private AotTrainingRun() {}
 
     /** Runs the training; {@code program} executes one command line in the given context. */
-    public static void run(CliContext user, BiConsumer<CliContext, String[]> program)
-            throws IOException {
+    public static void run(CliContext user, BiConsumer<CliContext, String[]> program) throws IOException {
         Path folder = Files.createTempDirectory("timenet-rehearsal-");
         try (PortClaim ports = PortClaim.any(PortBlock.SLOTS)) {
             CliContext context = user.in(folder);
@@ -49,9 +48,7 @@ public final class AotTrainingRun {
     private static NetworkFolder create(CliContext context, PortBlock ports) throws IOException {
         ManifestLoader manifests = new ManifestLoader();
         TimeNetwork read =
-                manifests.read(
-                        context.requireCheckout().resolve("manifests/networks/testnet.yaml"),
-                        _ -> {});
+                manifests.read(context.requireCheckout().resolve("manifests/networks/testnet.yaml"), _ -> {});
         TimeNetwork wanted = manifests.withImage(read, read.getSpec().image());
         NetworkFolder network = Networks.of(context).network(wanted.getMetadata().getName());
         new NetworkFiles(context, network).create(wanted, ports);

@@ -39,9 +39,7 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
     public TimeNetwork resource() {
         NetworkHints hints =
                 new NetworkHints(
-                        Optional.of(network.name())
-                                .filter(Networks.of(network.context())::needsName),
-                        List.of());
+                        Optional.of(network.name()).filter(Networks.of(network.context())::needsName), List.of());
         TimeNetwork resource = network.resource();
         resource.setStatus(StatusLines.withMessages(resource.getStatus(), hints::complete));
         return resource;
@@ -111,9 +109,7 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
         RollbackDecision.Accepted rollback = Rollbacks.decide(network, network.status());
         TimeNetwork annotated =
                 rollback.abort()
-                        .map(value ->
-                                manifests.withAnnotation(
-                                        desired, AbortAnnotation.ANNOTATION, value))
+                        .map(value -> manifests.withAnnotation(desired, AbortAnnotation.ANNOTATION, value))
                         .orElse(desired);
         return rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE
                 ? manifests.withImage(annotated, rollback.image())

@@ -26,9 +26,7 @@ public final class ForegroundNetwork {
         this.network = network;
         this.driver = network.platform();
         this.supervisor =
-                new Thread(
-                        new Supervisor(network.folder(), driver, network.context().clock())::run,
-                        "supervisor");
+                new Thread(new Supervisor(network.folder(), driver, network.context().clock())::run, "supervisor");
     }
 
     /**
@@ -37,8 +35,7 @@ public final class ForegroundNetwork {
      * @param source the manifest's origin, for error messages
      * @throws CommandException if the stored network cannot be changed to this one
      */
-    public static ForegroundNetwork prepare(
-            CliContext context, TimeNetwork wanted, PortBlock ports, String source)
+    public static ForegroundNetwork prepare(CliContext context, TimeNetwork wanted, PortBlock ports, String source)
             throws IOException {
         LocalPlatform.requireSupported(wanted, source);
         NetworkFolder folder = Networks.of(context).network(wanted.getMetadata().getName());

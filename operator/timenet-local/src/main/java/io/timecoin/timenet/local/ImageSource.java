@@ -38,9 +38,7 @@ public record ImageSource(CliContext context) {
         Image image = usable(name, checkout).orElseGet(() -> provide(name, checkout));
         checkout.flatMap(build ->
                         build.noticeAbout(
-                                name,
-                                image.manifest().recordedBuild(),
-                                "timenet upgrade --image " + nameFor(build)))
+                                name, image.manifest().recordedBuild(), "timenet upgrade --image " + nameFor(build)))
                 .ifPresent(context.terminal()::printErr);
         return image;
     }
@@ -65,8 +63,7 @@ public record ImageSource(CliContext context) {
     private Optional<Image> usable(ImageReference name, Optional<Build> checkout) {
         return ImageStore.of(context)
                 .find(name)
-                .filter(image ->
-                        checkout.filter(build -> isReplaceable(image, name, build)).isEmpty());
+                .filter(image -> checkout.filter(build -> isReplaceable(image, name, build)).isEmpty());
     }
 
     private boolean isReplaceable(Image image, ImageReference name, Build checkout) {
@@ -92,11 +89,7 @@ public record ImageSource(CliContext context) {
     }
 
     private Image rebuild(ImageReference name, Image outdated) {
-        context.terminal()
-                .printErr(
-                        "image "
-                                + name
-                                + " holds another build and no network uses it: replacing it");
+        context.terminal().printErr("image " + name + " holds another build and no network uses it: replacing it");
         return build(name, ImageBuild.settingsOf(outdated.manifest()));
     }
 
@@ -118,9 +111,7 @@ public record ImageSource(CliContext context) {
                                     .formatted(name)));
         }
         boolean isThere = ImageStore.of(context).find(name).isPresent();
-        return isThere
-                        || (name.name().equals(Distribution.REPOSITORY)
-                                && context.checkout().isPresent())
+        return isThere || (name.name().equals(Distribution.REPOSITORY) && context.checkout().isPresent())
                 ? Optional.empty()
                 : Optional.of(
                         CommandException.notFound(
@@ -138,11 +129,7 @@ public record ImageSource(CliContext context) {
                 new TrainedCaches(
                         ImageStore.of(context).root().resolve(".caches"),
                         new StartupCache(context.java(), context.terminal()::printErr));
-        return new ImageBuild(
-                        ImageStore.of(context),
-                        Distribution.ofCheckout(checkout),
-                        training,
-                        context.clock())
+        return new ImageBuild(ImageStore.of(context), Distribution.ofCheckout(checkout), training, context.clock())
                 .build(name, settings);
     }
 

@@ -30,9 +30,7 @@ final class LocalAccess {
                 nodes.stream().min(Comparator.comparing(NetworkAccess.Endpoint::rpcUrl));
         return new NetworkAccess(
                 network.name(),
-                StateFiles.readText(folder.genesis())
-                        .map(text -> Genesis.parse(text).hash().toHex())
-                        .orElse(null),
+                StateFiles.readText(folder.genesis()).map(text -> Genesis.parse(text).hash().toHex()).orElse(null),
                 first.map(NetworkAccess.Endpoint::rpcUrl).orElse(null),
                 first.map(NetworkAccess.Endpoint::token).orElse(null),
                 ServedConsole.addressWithKey(folder).orElse(null),

@@ -73,9 +73,7 @@ final class LocalFaults implements Faults, Faults.Freezer {
         String command = "kill -s %s %d".formatted(name, process.pid());
         try {
             Process shell =
-                    new ProcessBuilder("/bin/sh", "-c", command)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+                    new ProcessBuilder("/bin/sh", "-c", command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
             if (shell.onExit().join().exitValue() != 0 && process.isAlive()) {
                 throw new IOException(command + " failed");
             }

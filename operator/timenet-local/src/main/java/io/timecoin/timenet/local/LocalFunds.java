@@ -20,8 +20,7 @@ public record LocalFunds(CliContext context, NetworkFolder network) implements F
     public List<URI> nodes() {
         List<URI> running = new LocalNodes(context).running(network.path());
         if (running.isEmpty()) {
-            throw CommandException.notFound(
-                    "no masternode of " + network.name() + " runs; timenet up brings it up");
+            throw CommandException.notFound("no masternode of " + network.name() + " runs; timenet up brings it up");
         }
         return running;
     }

@@ -74,8 +74,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
 
     @Override
     public TimeNetwork desired() {
-        return folder.desired()
-                .orElseThrow(() -> CommandException.notFound("network " + name() + " was removed"));
+        return folder.desired().orElseThrow(() -> CommandException.notFound("network " + name() + " was removed"));
     }
 
     /** Wakes an idle supervisor first, so that the health was just measured. */
@@ -100,15 +99,12 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     @Override
     public TimeNetworkStatus effectiveStatus() {
         TimeNetworkStatus stored = NetworkClient.super.effectiveStatus();
-        return staleStatus()
-                .map(stale -> StatusLines.unobserved(stored, stale.message()))
-                .orElse(stored);
+        return staleStatus().map(stale -> StatusLines.unobserved(stored, stale.message())).orElse(stored);
     }
 
     /** Call this after {@link #status}, which wakes an idle supervisor. */
     private Optional<StaleStatus> staleStatus() {
-        return StaleStatus.of(folder, folder.isDiskFull(), context.clock().instant())
-                .filter(_ -> isSupervised());
+        return StaleStatus.of(folder, folder.isDiskFull(), context.clock().instant()).filter(_ -> isSupervised());
     }
 
     @Override
@@ -128,8 +124,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
         }
         return Optional.of(
                 started() == 0
-                        ? "network %s is down; timenet up%s brings it up"
-                                .formatted(name(), arguments())
+                        ? "network %s is down; timenet up%s brings it up".formatted(name(), arguments())
                         : "network %s has no supervisor and is not being managed; timenet up%s starts one, its log is %s"
                                 .formatted(name(), arguments(), folder.supervisorLog()));
     }
@@ -191,10 +186,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
 
     @Override
     public String hint() {
-        String console =
-                ServedConsole.address(folder)
-                        .map(address -> "in a browser: " + address + "\n")
-                        .orElse("");
+        String console = ServedConsole.address(folder).map(address -> "in a browser: " + address + "\n").orElse("");
         return console
                 + "inspect with: timenet status --watch, timenet logs NODE -f, curl <RPC>/consensus_info,"
                 + " <RPC>/status, <RPC>/metrics";
@@ -237,8 +229,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     private void store(Supplier<TimeNetwork> change) throws IOException {
         try (StateLock _ = folder.acquireCommandLock()) {
             if (!isSupervised()) {
-                throw CommandException.notFound(
-                        "network " + name() + " is down; timenet up brings it up");
+                throw CommandException.notFound("network " + name() + " is down; timenet up brings it up");
             }
             new SupervisorProcess(folder).ensure(context);
             TimeNetwork wanted = change.get();
@@ -257,8 +248,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     }
 
     @Override
-    public void showLog(String masternode, boolean follow, OptionalInt tail)
-            throws IOException, InterruptedException {
+    public void showLog(String masternode, boolean follow, OptionalInt tail) throws IOException, InterruptedException {
         NodeFolder node = masternode(masternode);
         Path log = node.currentLog();
         if (!Files.exists(log)) {
@@ -302,8 +292,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     public boolean start(String masternode) {
         if (!isSupervised()) {
             throw CommandException.notFound(
-                    "network %s is down; timenet up brings it up, %s included"
-                            .formatted(name(), masternode));
+                    "network %s is down; timenet up brings it up, %s included".formatted(name(), masternode));
         }
         if (Hibernation.isHibernated(status(), masternode)) {
             throw CommandException.failed(
@@ -318,8 +307,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
         Optional<String> before = node.process().map(ProcessRecord::instance);
         node.setStopped(false);
         try (NodeClient client = new NodeClient(context.clock())) {
-            BooleanSupplier answers =
-                    () -> client.health(ports().rpcUri(slot), "") instanceof Health.Answered;
+            BooleanSupplier answers = () -> client.health(ports().rpcUri(slot), "") instanceof Health.Answered;
             Poller.until(START_LIMIT, () -> hasExited(node, before) || answers.getAsBoolean());
             if (hasExited(node, before)) {
                 throw CommandException.failed(
@@ -340,8 +328,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
 
     /** Returns the ports of the masternodes and the console. */
     public PortBlock ports() {
-        return StateFiles.read(folder.ports(), PortBlock.class)
-                .orElse(new PortBlock(PortBlock.FIRST_BASE));
+        return StateFiles.read(folder.ports(), PortBlock.class).orElse(new PortBlock(PortBlock.FIRST_BASE));
     }
 
     @Override
@@ -376,15 +363,12 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
                         "keys that may own coins are kept in %s; time-cli wallet import %s adds them to a wallet"
                                 .formatted(kept, PrintedCommand.quote(kept.toString())))
                 .ifPresent(context.terminal()::printErr);
-        return data
-                ? name() + " is down and removed"
-                : name() + " is down; timenet up brings it up again";
+        return data ? name() + " is down and removed" : name() + " is down; timenet up brings it up again";
     }
 
     private boolean isShared() {
         try {
-            return new SharedChain(desired().getSpec(), Optional.ofNullable(status().chain()))
-                    .isShared();
+            return new SharedChain(desired().getSpec(), Optional.ofNullable(status().chain())).isShared();
         } catch (CommandException damaged) {
             // The keys are kept, because they may own coins.
             return true;
@@ -394,14 +378,11 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     /** Signals all nodes before waiting for any, so that they stop in parallel. */
     void stopNodes(List<NodeFolder> nodes) {
         Instant now = context.clock().instant();
-        nodes.stream()
-                .filter(node -> node.running().isEmpty())
-                .forEach(node -> NodeProcesses.adopt(node, 0));
+        nodes.stream().filter(node -> node.running().isEmpty()).forEach(node -> NodeProcesses.adopt(node, 0));
         nodes.forEach(node -> NodeProcesses.terminateNow(node, now));
         for (NodeFolder node : nodes) {
             if (!NodeProcesses.stopAndWait(node, now)) {
-                throw CommandException.failed(
-                        node.name() + " is still running after SIGKILL; nothing was removed");
+                throw CommandException.failed(node.name() + " is still running after SIGKILL; nothing was removed");
             }
         }
     }

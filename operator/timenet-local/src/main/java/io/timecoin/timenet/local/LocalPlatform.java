@@ -39,8 +39,7 @@ import java.util.stream.Stream;
  * @param portBase the first port of a new network, if the user chose one
  * @param advertised this machine's public host name or address, if the user gave one
  */
-public record LocalPlatform(
-        CliContext context, Optional<Integer> portBase, Optional<String> advertised)
+public record LocalPlatform(CliContext context, Optional<Integer> portBase, Optional<String> advertised)
         implements Platform {
     @Override
     public String description() {
@@ -69,15 +68,13 @@ public record LocalPlatform(
                             : start(folder, applied, source, portBase);
         }
         if (wasUp && !changed) {
-            context.terminal()
-                    .printErr("network " + folder.name() + " already matches the manifest");
+            context.terminal().printErr("network " + folder.name() + " already matches the manifest");
         }
         return new LocalNetwork(context, folder);
     }
 
     /** Holds the port claim until the supervisor binds the console port, which then reserves the block. */
-    private boolean startOnFreePorts(NetworkFolder folder, TimeNetwork applied, String source)
-            throws IOException {
+    private boolean startOnFreePorts(NetworkFolder folder, TimeNetwork applied, String source) throws IOException {
         try (PortClaim ports = new NetworkFiles(context, folder).claimPorts(applied)) {
             boolean changed = start(folder, applied, source, Optional.of(ports.block().base()));
             Poller.until(ProcessStep.GRACE, () -> ServedConsole.address(folder).isPresent());
@@ -85,8 +82,7 @@ public record LocalPlatform(
         }
     }
 
-    private boolean start(
-            NetworkFolder folder, TimeNetwork applied, String source, Optional<Integer> base)
+    private boolean start(NetworkFolder folder, TimeNetwork applied, String source, Optional<Integer> base)
             throws IOException {
         boolean changed = prepare(folder, applied, source, base);
         new SupervisorProcess(folder).ensure(context);
@@ -123,8 +119,7 @@ public record LocalPlatform(
                         .map(known -> preserveCommandChanges(manifests, folder, applied, known))
                         .orElse(applied);
         Optional<CommandException> noImage =
-                new ImageSource(context)
-                        .unavailability(ImageReference.parse(wanted.getSpec().image()));
+                new ImageSource(context).unavailability(ImageReference.parse(wanted.getSpec().image()));
         if (!reasons.isEmpty()) {
             noImage.ifPresent(why -> reasons.addAll(why.reasons()));
             throw CommandException.refused(source, reasons);
@@ -168,8 +163,7 @@ public record LocalPlatform(
     }
 
     /** Validates, creates what is missing, and stores the spec last: the network is unchanged until then. */
-    private boolean prepare(
-            NetworkFolder folder, TimeNetwork applied, String source, Optional<Integer> base)
+    private boolean prepare(NetworkFolder folder, TimeNetwork applied, String source, Optional<Integer> base)
             throws IOException {
         Optional<TimeNetwork> old = folder.desired();
         TimeNetwork wanted = applied;
@@ -197,38 +191,27 @@ public record LocalPlatform(
     }
 
     private static TimeNetwork preserveRecovery(NetworkFolder folder, TimeNetwork file) {
-        return folder.desired()
-                .map(running -> ManifestLoader.preserveRecovery(running, file))
-                .orElse(file);
+        return folder.desired().map(running -> ManifestLoader.preserveRecovery(running, file)).orElse(file);
     }
 
     private void advertise(NetworkFolder folder) {
-        advertised
-                .flatMap(host -> new AdvertisedHost(folder).set(host))
-                .ifPresent(context.terminal()::printErr);
+        advertised.flatMap(host -> new AdvertisedHost(folder).set(host)).ifPresent(context.terminal()::printErr);
     }
 
     /** Keeps fields that commands have set unless the manifest changes them, like server-side apply. */
     private TimeNetwork preserveCommandChanges(
-            ManifestLoader manifests,
-            NetworkFolder folder,
-            TimeNetwork applied,
-            TimeNetwork known) {
+            ManifestLoader manifests, NetworkFolder folder, TimeNetwork applied, TimeNetwork known) {
         boolean fileEndorses =
                 Stream.concat(Stream.of(applied), folder.applied().stream())
                         .anyMatch(file -> !file.getSpec().endorse().isEmpty());
         Optional<String> before = folder.applied().map(file -> file.getSpec().image());
         Optional<String> kept = ImageOverride.of(before, known, folder.status(), applied);
-        kept.ifPresent(
-                image -> context.terminal().printErr(ImageOverride.notice(folder.name(), image)));
+        kept.ifPresent(image -> context.terminal().printErr(ImageOverride.notice(folder.name(), image)));
         PauseNotice.of(known, applied).ifPresent(context.terminal()::printErr);
-        TimeNetwork withImage =
-                kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+        TimeNetwork withImage = kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
         TimeNetwork wanted =
                 pendingAbort(known, folder.status())
-                        .map(value ->
-                                manifests.withAnnotation(
-                                        withImage, AbortAnnotation.ANNOTATION, value))
+                        .map(value -> manifests.withAnnotation(withImage, AbortAnnotation.ANNOTATION, value))
                         .orElse(withImage);
         return fileEndorses || known.getSpec().endorse().isEmpty()
                 ? wanted
@@ -246,8 +229,7 @@ public record LocalPlatform(
     @Override
     public void killLeftovers(Optional<String> name) {
         if (find(name).isEmpty()) {
-            NetworkFolder gone =
-                    Networks.of(context).network(name.orElse(NetworkSelector.DEFAULT_NAME));
+            NetworkFolder gone = Networks.of(context).network(name.orElse(NetworkSelector.DEFAULT_NAME));
             new NetworkFiles(context, gone).killLeftovers();
         }
     }

@@ -26,20 +26,13 @@ record LocalReportSource(LocalNetwork network) implements ReportSource {
     private static final ObjectMapper YAML = new YAMLMapper();
 
     @Override
-    public void collect(Contents contents, Tasks tasks, NodePages pages)
-            throws InterruptedException {
+    public void collect(Contents contents, Tasks tasks, NodePages pages) throws InterruptedException {
         NetworkFolder folder = network.folder();
         // Untyped, so that a document which the supervisor refuses is still included.
-        tasks.start(
-                        "spec.json",
-                        () ->
-                                YAML.readValue(
-                                        Files.readString(folder.desiredFile()), ObjectNode.class))
+        tasks.start("spec.json", () -> YAML.readValue(Files.readString(folder.desiredFile()), ObjectNode.class))
                 .await()
                 .ifPresent(contents::addSpec);
-        tasks.start("status.json", () -> read(folder.statusFile()))
-                .await()
-                .ifPresent(contents::addStatus);
+        tasks.start("status.json", () -> read(folder.statusFile())).await().ifPresent(contents::addStatus);
         contents.add("events.txt", limit -> Excerpt.tail(folder.events(), limit));
         contents.add("supervisor.log", limit -> Excerpt.tail(folder.supervisorLog(), limit));
 
@@ -57,8 +50,7 @@ record LocalReportSource(LocalNetwork network) implements ReportSource {
                             if (node.running().isEmpty()) {
                                 throw new IOException("the node is not running");
                             }
-                            return pages.get(
-                                    network.ports().rpcUri(node.slot()).resolve(path), limit);
+                            return pages.get(network.ports().rpcUri(node.slot()).resolve(path), limit);
                         });
             }
         }
@@ -82,35 +74,24 @@ record LocalReportSource(LocalNetwork network) implements ReportSource {
     }
 
     /** Logs and events can quote the variables of any revision, including one that was rolled back. */
-    private void maskSecrets(Contents contents, Tasks tasks, List<NodeFolder> nodes)
-            throws InterruptedException {
+    private void maskSecrets(Contents contents, Tasks tasks, List<NodeFolder> nodes) throws InterruptedException {
         NetworkFolder folder = network.folder();
         List<Callable<List<String>>> sources = new ArrayList<>();
         for (String name :
-                tasks.start("revisions", () -> StateFiles.names(folder.revisions()))
-                        .await()
-                        .orElse(List.of())) {
+                tasks.start("revisions", () -> StateFiles.names(folder.revisions())).await().orElse(List.of())) {
             sources.add(() -> variables(read(folder.revisions().resolve(name))));
         }
         if (Files.exists(folder.console())) {
             sources.add(() -> read(folder.console()).findValuesAsText("key"));
         }
-        nodes.forEach(
-                node -> sources.add(() -> StateFiles.readText(node.cookie()).stream().toList()));
+        nodes.forEach(node -> sources.add(() -> StateFiles.readText(node.cookie()).stream().toList()));
         for (Callable<List<String>> source : sources) {
-            tasks.start(Contents.VALUES_TO_MASK, source)
-                    .await()
-                    .orElse(List.of())
-                    .forEach(contents::mask);
+            tasks.start(Contents.VALUES_TO_MASK, source).await().orElse(List.of()).forEach(contents::mask);
         }
     }
 
     private static List<String> variables(JsonNode revision) {
-        return revision.path("environment")
-                .valueStream()
-                .flatMap(JsonNode::valueStream)
-                .map(JsonNode::asText)
-                .toList();
+        return revision.path("environment").valueStream().flatMap(JsonNode::valueStream).map(JsonNode::asText).toList();
     }
 
     private static JsonNode read(Path file) throws IOException {

@@ -19,12 +19,9 @@ import java.util.function.Function;
  *
  * @param supervised whether a supervisor will restart masternodes that are down
  */
-record MasternodeTable(
-        Observation observed, boolean supervised, Function<String, String> rpcAddress) {
+record MasternodeTable(Observation observed, boolean supervised, Function<String, String> rpcAddress) {
     private static final List<String> HEADER =
-            List.of(
-                    "NODE", "TIER", "VERSION", "PID", "STATE", "HEIGHT", "HEAD", "PEERS", "RPC",
-                    "COMMIT");
+            List.of("NODE", "TIER", "VERSION", "PID", "STATE", "HEIGHT", "HEAD", "PEERS", "RPC", "COMMIT");
 
     Table table() {
         return new Table(
@@ -57,11 +54,9 @@ record MasternodeTable(
     private String state(Masternode node) {
         Optional<String> waitsToStop = node.status().flatMap(NodeStatus::waitsToStop);
         return switch (node.container()) {
-            case ContainerState.Running _ when waitsToStop.isPresent() ->
-                    "waits to stop " + waitsToStop.get();
+            case ContainerState.Running _ when waitsToStop.isPresent() -> "waits to stop " + waitsToStop.get();
             case ContainerState.Running _ when node.ready() -> "ready";
-            case ContainerState.Running _
-                    when node.health() instanceof Health.Starting(String progress) ->
+            case ContainerState.Running _ when node.health() instanceof Health.Starting(String progress) ->
                     "starting: " + progress;
             case ContainerState.Running _ when node.health().isSlow() -> "not responding";
             case ContainerState.Running _ ->

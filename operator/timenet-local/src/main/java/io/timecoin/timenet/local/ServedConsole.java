@@ -34,8 +34,7 @@ public final class ServedConsole implements AutoCloseable {
         String key = record(network).map(ConsoleRecord::key).orElseGet(Console::newKey);
         try {
             Console console = start(view, key, context);
-            StateFiles.write(
-                    network.console(), new ConsoleRecord(console.address().getPort(), key));
+            StateFiles.write(network.console(), new ConsoleRecord(console.address().getPort(), key));
             LOG.info("the console of network {} is at {}", network.name(), console.address());
             return new ServedConsole(Optional.of(console));
         } catch (IOException e) {
@@ -45,8 +44,7 @@ public final class ServedConsole implements AutoCloseable {
         }
     }
 
-    private static Console start(ConsoleView view, String key, CliContext context)
-            throws IOException {
+    private static Console start(ConsoleView view, String key, CliContext context) throws IOException {
         try {
             return Console.start(view, view.network().ports().console(), key, context.clock());
         } catch (IOException taken) {

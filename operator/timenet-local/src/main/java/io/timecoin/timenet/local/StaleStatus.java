@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A status that its supervisor, although it runs, no longer updates. The reader has to detect this, because a supervisor
- * that hangs or has no disk space cannot report it.
+ * A status that its supervisor, although it runs, no longer updates. The reader has to detect this, because a
+ * supervisor that hangs or has no disk space cannot report it.
  *
  * @param advice the cause, if it is known, and what to do
  */
@@ -26,8 +26,7 @@ record StaleStatus(Duration age, String advice) {
                 isDiskFull
                         ? "the disk of %s is full. Free some space; the network then resumes automatically"
                                 .formatted(network.path())
-                        : "the supervisor runs but does not update it. Its log is "
-                                + network.supervisorLog();
+                        : "the supervisor runs but does not update it. Its log is " + network.supervisorLog();
         return network.statusUpdatedAt()
                 .map(updated -> Duration.between(updated, now))
                 .filter(age -> age.compareTo(limit) > 0)

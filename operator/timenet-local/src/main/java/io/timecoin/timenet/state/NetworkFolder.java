@@ -70,10 +70,8 @@ public record NetworkFolder(Path path) {
                     Optional.ofNullable(TimeNetworkCodec.parse(yaml))
                             .orElseThrow(() -> new IllegalArgumentException("no value")));
         } catch (UncheckedIOException | IllegalArgumentException e) {
-            String problem =
-                    text.orElseThrow().isBlank() ? "it is empty" : "it is not a TimeNetwork";
-            throw new CommandException(
-                    ExitCode.FAILED, "%s is damaged (%s); %s".formatted(file, problem, remedy), e);
+            String problem = text.orElseThrow().isBlank() ? "it is empty" : "it is not a TimeNetwork";
+            throw new CommandException(ExitCode.FAILED, "%s is damaged (%s); %s".formatted(file, problem, remedy), e);
         }
     }
 
@@ -117,8 +115,7 @@ public record NetworkFolder(Path path) {
     /** Reads a file that is not synced. After a power cut it can end anywhere, or in zeros. */
     private static Optional<String> readLeniently(Path file) {
         try {
-            return Optional.of(
-                    new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\0", ""));
+            return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\0", ""));
         } catch (NoSuchFileException absent) {
             return Optional.empty();
         } catch (IOException e) {
@@ -128,10 +125,7 @@ public record NetworkFolder(Path path) {
 
     /** Returns when the supervisor last stored or confirmed the status; empty before the first time. */
     public Optional<Instant> statusUpdatedAt() {
-        long millis =
-                Math.max(
-                        statusFile().toFile().lastModified(),
-                        lastReconcile().toFile().lastModified());
+        long millis = Math.max(statusFile().toFile().lastModified(), lastReconcile().toFile().lastModified());
         return millis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
     }
 
@@ -257,17 +251,14 @@ public record NetworkFolder(Path path) {
                 .orElse("")
                 .lines()
                 .filter(line ->
-                        line.contains(" ")
-                                && Timestamps.parse(line.substring(0, line.indexOf(' ')))
-                                        .isPresent())
+                        line.contains(" ") && Timestamps.parse(line.substring(0, line.indexOf(' '))).isPresent())
                 .toList();
     }
 
     /** Adds one line to the events that {@code timenet} shows; on a full disk, all of it or nothing. */
     public void appendEvent(String line) {
         ByteBuffer left = StandardCharsets.UTF_8.encode(line + System.lineSeparator());
-        try (FileChannel log =
-                FileChannel.open(events(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (FileChannel log = FileChannel.open(events(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             long before = log.size();
             try {
                 while (left.hasRemaining()) {

@@ -20,10 +20,7 @@ public record Networks(Path root) {
     }
 
     public List<NetworkFolder> all() {
-        return StateFiles.entries(root).stream()
-                .map(NetworkFolder::new)
-                .filter(NetworkFolder::exists)
-                .toList();
+        return StateFiles.entries(root).stream().map(NetworkFolder::new).filter(NetworkFolder::exists).toList();
     }
 
     /**
@@ -38,15 +35,12 @@ public record Networks(Path root) {
 
     /** Returns the selector among these networks. */
     public NetworkSelector selector() {
-        return new NetworkSelector(
-                all().stream().map(NetworkFolder::name).toList(), "this machine");
+        return new NetworkSelector(all().stream().map(NetworkFolder::name).toList(), "this machine");
     }
 
     /** Whether a command needs {@code -n} to select this network, or ought to have it because there are others. */
     public boolean needsName(String name) {
         List<String> known = selector().known();
-        return known.isEmpty()
-                ? !name.equals(NetworkSelector.DEFAULT_NAME)
-                : !known.equals(List.of(name));
+        return known.isEmpty() ? !name.equals(NetworkSelector.DEFAULT_NAME) : !known.equals(List.of(name));
     }
 }

@@ -71,8 +71,8 @@ public record NodeFolder(Path path) {
     }
 
     /**
-     * The file that the masternode writes to. That is {@link #log()}, unless a log rotator has moved it: the process then keeps
-     * writing to the moved file, which Linux shows as its standard output.
+     * The file that the masternode writes to. That is {@link #log()}, unless a log rotator has moved it: the process
+     * then keeps writing to the moved file, which Linux shows as its standard output.
      */
     public Path currentLog() {
         return running()
@@ -125,8 +125,7 @@ public record NodeFolder(Path path) {
 
     /** Its RPC address, with the cookie of its last start. */
     public NodeAccess access(PortBlock ports) {
-        return new NodeAccess(
-                ports.rpcUri(slot()), StateFiles.readText(cookie()).map(String::strip));
+        return new NodeAccess(ports.rpcUri(slot()), StateFiles.readText(cookie()).map(String::strip));
     }
 
     public void assign(Assignment assignment) {
@@ -155,8 +154,7 @@ public record NodeFolder(Path path) {
     }
 
     public void recordProcess(ProcessRecord process) {
-        StateFiles.writeTransient(
-                path.resolve(StateLayout.PROCESS), StateFiles.toJson(process) + "\n");
+        StateFiles.writeTransient(path.resolve(StateLayout.PROCESS), StateFiles.toJson(process) + "\n");
     }
 
     /** Whether the user has stopped the masternode. */

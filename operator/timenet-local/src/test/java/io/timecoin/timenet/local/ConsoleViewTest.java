@@ -62,20 +62,15 @@ class ConsoleViewTest {
         TimeNetwork changed = TestNetworks.withVariable("TIME_LOG_LEVEL", "warn");
         String revision = Revision.of(changed.getSpec()).id();
         String stable = Revision.of(TestNetworks.withImage(OLD).getSpec()).id();
-        RolloutStatus rollout =
-                RolloutStatus.builder(revision, OLD, RolloutStep.UPGRADING, Instant.EPOCH).build();
+        RolloutStatus rollout = RolloutStatus.builder(revision, OLD, RolloutStep.UPGRADING, Instant.EPOCH).build();
         folder.setDesired(changed);
         folder.setStatus(
-                TimeNetworkStatus.builder()
-                        .stable(new StableRevision(stable, OLD, Map.of()))
-                        .rollout(rollout)
-                        .build());
+                TimeNetworkStatus.builder().stable(new StableRevision(stable, OLD, Map.of())).rollout(rollout).build());
 
         TimeNetwork wanted = view.wanted(NetworkChange.ROLL_BACK);
 
         assertThat(wanted.getSpec()).isEqualTo(changed.getSpec());
-        assertThat(AbortAnnotation.isPending(rollout, wanted.getMetadata().getAnnotations()))
-                .isTrue();
+        assertThat(AbortAnnotation.isPending(rollout, wanted.getMetadata().getAnnotations())).isTrue();
         assertThat(new DesiredState(context, folder).store(wanted)).isTrue();
     }
 
@@ -95,21 +90,8 @@ class ConsoleViewTest {
     private static TimeNetworkStatus underRuleSet(int inForce) {
         ChainStatus chain = ChainStatus.ofHead(1, null, null, null, 4, 3, null, 0);
         return TimeNetworkStatus.builder()
-                .chain(
-                        chain.withMasternodes(
-                                4, 0, List.of(), new RulesStatus(inForce, null, List.of())))
-                .history(
-                        List.of(
-                                new RolloutRecord(
-                                        "a",
-                                        OLD,
-                                        RolloutOutcome.COMPLETE,
-                                        null,
-                                        null,
-                                        null,
-                                        1,
-                                        0,
-                                        2)))
+                .chain(chain.withMasternodes(4, 0, List.of(), new RulesStatus(inForce, null, List.of())))
+                .history(List.of(new RolloutRecord("a", OLD, RolloutOutcome.COMPLETE, null, null, null, 1, 0, 2)))
                 .build();
     }
 }

@@ -22,8 +22,7 @@ public final class FakeImages {
     private FakeImages() {}
 
     /** Adds an image to a store. */
-    public static void add(
-            ImageStore store, String name, Map<String, String> settings, Path scratch)
+    public static void add(ImageStore store, String name, Map<String, String> settings, Path scratch)
             throws IOException {
         Path jar = scratch.resolve("fake-node.jar");
         try (OutputStream file = Files.newOutputStream(jar);

@@ -14,12 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A stub node that reads its configuration and serves HTTP. Commands other than {@code run} print their arguments. {@code FAKE_EXIT} makes
- * it exit immediately. {@code FAKE_ERROR} makes it refuse its settings, and {@code FAKE_HANG} makes their check hang.
+ * A stub node that reads its configuration and serves HTTP. Commands other than {@code run} print their arguments.
+ * {@code FAKE_EXIT} makes it exit immediately. {@code FAKE_ERROR} makes it refuse its settings, and {@code FAKE_HANG}
+ * makes their check hang.
  */
 public final class FakeNode {
-    private static final Pattern RPC_PORT =
-            Pattern.compile("rpc:\\s+listen: \"127\\.0\\.0\\.1:(\\d+)\"");
+    private static final Pattern RPC_PORT = Pattern.compile("rpc:\\s+listen: \"127\\.0\\.0\\.1:(\\d+)\"");
     private static final Pattern NAME = Pattern.compile("name: \"(.*)\"");
 
     private FakeNode() {}
@@ -49,8 +49,7 @@ public final class FakeNode {
         HttpServer server =
                 HttpServer.create(
                         new InetSocketAddress(
-                                InetAddress.getLoopbackAddress(),
-                                Integer.parseInt(find(RPC_PORT, configuration))),
+                                InetAddress.getLoopbackAddress(), Integer.parseInt(find(RPC_PORT, configuration))),
                         0);
         String status =
                 "{\"version\":\"%s\",\"nodeId\":\"00\",\"name\":\"%s\",\"network\":\"%s\",\"synced\":true,\"unknown\":1}"

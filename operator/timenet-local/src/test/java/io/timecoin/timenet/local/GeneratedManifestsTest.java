@@ -122,8 +122,7 @@ class GeneratedManifestsTest {
         vary(YAML.readTree(BASE), JsonPointer.empty(), schema);
 
         assertThat(crashes).isEmpty();
-        assertThat(fields)
-                .contains("/spec/chain/allocations/0/amount", "/spec/masternodes/0/labels/a");
+        assertThat(fields).contains("/spec/chain/allocations/0/amount", "/spec/masternodes/0/labels/a");
         assertThat(accepted)
                 .as("manifests that were planned")
                 .anyMatch(json -> json.contains("\"initContainers\""))
@@ -135,19 +134,14 @@ class GeneratedManifestsTest {
     private void vary(JsonNode manifest, JsonPointer place, JsonNode schema) throws IOException {
         fields.add(place.toString());
         List<String> values =
-                schema.has("type")
-                        ? ODD_VALUES
-                        : Stream.concat(ODD_VALUES.stream(), ODD_CONTENTS.stream()).toList();
+                schema.has("type") ? ODD_VALUES : Stream.concat(ODD_VALUES.stream(), ODD_CONTENTS.stream()).toList();
         for (String value : values) {
             load(with(manifest, place, JSON.rawValueNode(new RawValue(value))).toString());
         }
         if (isDeepEnough(place.toString())) {
             return;
         }
-        JsonNode parent =
-                manifest.at(place).isMissingNode()
-                        ? with(manifest, place, example(schema))
-                        : manifest;
+        JsonNode parent = manifest.at(place).isMissingNode() ? with(manifest, place, example(schema)) : manifest;
         for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
             vary(parent, place.appendProperty(field.getKey()), field.getValue());
         }
@@ -180,8 +174,7 @@ class GeneratedManifestsTest {
             case "string" ->
                     JSON.textNode(
                             TEXTS.stream()
-                                    .filter(text ->
-                                            text.matches(schema.path("pattern").asText(".*")))
+                                    .filter(text -> text.matches(schema.path("pattern").asText(".*")))
                                     .findFirst()
                                     .orElse("a"));
             default -> {
@@ -215,13 +208,11 @@ class GeneratedManifestsTest {
                 planAndPrepare(network);
             }
         } catch (CommandException refusal) {
-            if (String.valueOf(refusal.getMessage())
-                    .matches("(?s).*(Exception|java\\.|: null$).*")) {
+            if (String.valueOf(refusal.getMessage()).matches("(?s).*(Exception|java\\.|: null$).*")) {
                 crashes.putIfAbsent(String.valueOf(refusal.getMessage()), manifest);
             }
         } catch (RuntimeException crash) {
-            crashes.putIfAbsent(
-                    crash + " at " + List.of(crash.getStackTrace()).getFirst(), manifest);
+            crashes.putIfAbsent(crash + " at " + List.of(crash.getStackTrace()).getFirst(), manifest);
         }
     }
 
@@ -230,8 +221,7 @@ class GeneratedManifestsTest {
         network.setMetadata(network.getMetadata().edit().addToAnnotations("b", "1").build());
         CliContext context = CliContext.ofProcess().in(folder);
         LocalNetwork local = new LocalNetwork(context, Networks.of(context).network("testnet"));
-        ProposedChange.of(
-                Optional.of(TimeNetworkCodec.parse(BASE)), network, local.forecast(network));
+        ProposedChange.of(Optional.of(TimeNetworkCodec.parse(BASE)), network, local.forecast(network));
 
         RevisionTemplate.of(network.getSpec());
         PeerList.render(List.of(), network.getSpec().peers());
@@ -239,8 +229,7 @@ class GeneratedManifestsTest {
                 Masternodes.of(network.getSpec()).stream()
                         .map(one -> new KeyedMasternode(one, key(one.name())))
                         .toList();
-        CommandException.validate(
-                "genesis: ", () -> GenesisFile.render(network, masternodes, Instant.EPOCH));
+        CommandException.validate("genesis: ", () -> GenesisFile.render(network, masternodes, Instant.EPOCH));
         TimeNetwork stored = TimeNetworkCodec.parse(TimeNetworkCodec.toYaml(network));
         loader.checkChange(stored, network, "the same manifest again");
     }

@@ -70,9 +70,7 @@ class ImageSourceTest {
         Image image = images.require(OWN);
 
         assertThat(image.libraries().resolve("time-node.jar")).hasContent("second");
-        assertThat(image.environment())
-                .containsEntry("TIME_LOG_FORMAT", "ecs")
-                .containsEntry("TIME_COMMIT", "second");
+        assertThat(image.environment()).containsEntry("TIME_LOG_FORMAT", "ecs").containsEntry("TIME_COMMIT", "second");
     }
 
     @Test
@@ -85,8 +83,7 @@ class ImageSourceTest {
         ImageReference next = images.ofCheckout().orElseThrow();
 
         assertThat(image.libraries().resolve("time-node.jar")).hasContent("first");
-        assertThat(output())
-                .contains("(commit first, ", "(commit second, ", "timenet upgrade --image " + next);
+        assertThat(output()).contains("(commit first, ", "(commit second, ", "timenet upgrade --image " + next);
         said.reset();
         assertThat(images.require(next).libraries().resolve("time-node.jar")).hasContent("second");
         assertThat(output()).doesNotContain("upgrade");
@@ -96,8 +93,7 @@ class ImageSourceTest {
     void anotherTagOfThisBuildIsCalledARehearsal() {
         images.require(new ImageReference("time-node", "9.0.1"));
 
-        assertThat(output())
-                .contains("time-node:9.0.1 is the same build as this timenet", "not release 9.0.1");
+        assertThat(output()).contains("time-node:9.0.1 is the same build as this timenet", "not release 9.0.1");
     }
 
     @Test
@@ -115,8 +111,7 @@ class ImageSourceTest {
     void twoCommandsAtOnceBuildAMissingImageOnce() {
         List<CompletableFuture<Image>> commands =
                 Stream.generate(() ->
-                                CompletableFuture.supplyAsync(
-                                        () -> images.require(OWN), Thread::startVirtualThread))
+                                CompletableFuture.supplyAsync(() -> images.require(OWN), Thread::startVirtualThread))
                         .limit(2)
                         .toList();
 

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LocalFundsTest {
     @Test
-    void aCommandWaitsWhileAnotherSpendsTheCoins(@TempDir Path folder)
-            throws InterruptedException, ExecutionException {
+    void aCommandWaitsWhileAnotherSpendsTheCoins(@TempDir Path folder) throws InterruptedException, ExecutionException {
         CliContext context =
                 new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
@@ -32,9 +31,7 @@ class LocalFundsTest {
 
         try (Funds.Hold _ = funds.lock()) {
             Thread command = Thread.ofPlatform().start(second);
-            Poller.until(
-                    Funds.LOCK_TIMEOUT,
-                    () -> second.isDone() || command.getState() == Thread.State.TIMED_WAITING);
+            Poller.until(Funds.LOCK_TIMEOUT, () -> second.isDone() || command.getState() == Thread.State.TIMED_WAITING);
 
             assertThat(second).isNotDone();
         }

@@ -88,10 +88,7 @@ class LocalNetworkTest {
         NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(context), context.java());
         try (LocalDriver driver = new LocalDriver(folder, processes, ports, Clock.systemUTC())) {
             driver.persistRevision(WANTED);
-            gold.assign(
-                    gold.assignment()
-                            .orElseThrow()
-                            .withRevision(RevisionTemplate.of(WANTED.getSpec()).id()));
+            gold.assign(gold.assignment().orElseThrow().withRevision(RevisionTemplate.of(WANTED.getSpec()).id()));
             processes.converge(gold, Instant.now());
         }
     }
@@ -105,8 +102,7 @@ class LocalNetworkTest {
     @EnabledOnOs(OS.LINUX)
     void aFrozenMasternodeIsResumedWhenTheFaultsAreClosed() {
         Path status = Path.of("/proc/%d/status".formatted(gold.running().orElseThrow().pid()));
-        BooleanSupplier isFrozen =
-                () -> StateFiles.readText(status).orElseThrow().contains("T (stopped)");
+        BooleanSupplier isFrozen = () -> StateFiles.readText(status).orElseThrow().contains("T (stopped)");
 
         try (Faults faults = network.faults()) {
             faults.freezer().orElseThrow().freeze("gold-0");
@@ -139,21 +135,16 @@ class LocalNetworkTest {
     @Test
     void keysOutliveTheNetworkOnlyIfItsChainDoes() throws IOException {
         String key = Files.readString(gold.key());
-        ChainMemberStatus other =
-                new ChainMemberStatus("ab", "theirs", false, true, null, false, null);
+        ChainMemberStatus other = new ChainMemberStatus("ab", "theirs", false, true, null, false, null);
         ChainStatus chain = ChainStatus.ofHead(1, null, null, null, 1, 1, null, 0);
-        folder.setStatus(
-                TimeNetworkStatus.builder()
-                        .chain(chain.withMasternodes(1, 0, List.of(other), null))
-                        .build());
+        folder.setStatus(TimeNetworkStatus.builder().chain(chain.withMasternodes(1, 0, List.of(other), null)).build());
 
         network.shutDown(true);
 
         Path keys = context.directories().retainedKeys();
         Path kept = keys.resolve(StateFiles.names(keys).getFirst()).resolve("gold-0.pem");
         assertThat(kept).hasContent(key);
-        assertThat(Files.getPosixFilePermissions(kept))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(kept)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(folder.path()).doesNotExist();
     }
 
@@ -169,8 +160,7 @@ class LocalNetworkTest {
         NodeProcesses.stopAndWait(gold, Instant.now());
         Files.delete(gold.log());
         assertThatThrownBy(() -> network.showLog("gold-0", false, OptionalInt.empty()))
-                .hasMessageEndingWith(
-                        "was moved or deleted; gold-0 begins a new one at its next start");
+                .hasMessageEndingWith("was moved or deleted; gold-0 begins a new one at its next start");
     }
 
     @Test
@@ -222,8 +212,7 @@ class LocalNetworkTest {
         folder.setStatus(TimeNetworkStatus.builder().phase(Phase.RUNNING).build());
         assertThat(network.displayState()).isEqualTo("Running");
 
-        Files.setLastModifiedTime(
-                folder.statusFile(), FileTime.from(Instant.now().minus(Duration.ofHours(3))));
+        Files.setLastModifiedTime(folder.statusFile(), FileTime.from(Instant.now().minus(Duration.ofHours(3))));
 
         assertThat(network.displayState()).isEqualTo("stale (3 h old)");
         assertThat(StatusLines.unhealthyConditions(network.effectiveStatus()))
@@ -244,8 +233,7 @@ class LocalNetworkTest {
 
     @Test
     void toolsOfANodeRunOnItsDataWithItsImage() throws Exception {
-        assertThat(tool("backup", "a copy"))
-                .isEqualTo("1.0.0 backup a copy --config " + gold.configuration());
+        assertThat(tool("backup", "a copy")).isEqualTo("1.0.0 backup a copy --config " + gold.configuration());
         assertThat(tool("inspect")).isEqualTo("1.0.0 inspect " + gold.data());
         assertThat(tool("inspect", "a copy")).isEqualTo("1.0.0 inspect a copy");
     }

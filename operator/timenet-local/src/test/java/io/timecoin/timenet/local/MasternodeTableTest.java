@@ -21,20 +21,17 @@ class MasternodeTableTest {
 
     @Test
     void aProcessThatRebuildsSaysHowFarItIs() {
-        assertThat(row(new Health.Starting("35 % of the rebuild")))
-                .contains("starting: 35 % of the rebuild");
+        assertThat(row(new Health.Starting("35 % of the rebuild"))).contains("starting: 35 % of the rebuild");
     }
 
     @Test
     void aProcessThatListensAndTimesOutIsNotResponding() {
-        assertThat(row(new Health.Unreachable("no answer within 1 s", true)))
-                .contains("not responding");
+        assertThat(row(new Health.Unreachable("no answer within 1 s", true))).contains("not responding");
     }
 
     @Test
     void theCommitComesAfterTheColumnsThatScriptsRead() {
-        String answer =
-                "{\"nodeId\": \"01\", \"commit\": \"cc40e74d\", \"chain\": {\"height\": 1}}";
+        String answer = "{\"nodeId\": \"01\", \"commit\": \"cc40e74d\", \"chain\": {\"height\": 1}}";
 
         List<String> row = row(Health.fromResponse(answer, Instant.EPOCH, "7@0"));
 
@@ -55,9 +52,6 @@ class MasternodeTableTest {
                         Optional.empty(),
                         health);
         Observation observed = new Observation(List.of(running), Instant.EPOCH);
-        return new MasternodeTable(observed, true, _ -> "http://127.0.0.1:24101")
-                .table()
-                .rows()
-                .getFirst();
+        return new MasternodeTable(observed, true, _ -> "http://127.0.0.1:24101").table().rows().getFirst();
     }
 }

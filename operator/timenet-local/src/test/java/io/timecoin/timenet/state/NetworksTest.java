@@ -38,8 +38,7 @@ class NetworksTest {
 
         assertThatThrownBy(() -> networks().existing(Optional.of("two")))
                 .isInstanceOfSatisfying(
-                        CommandException.class,
-                        refused -> assertThat(refused.exitCode()).isEqualTo(ExitCode.NOT_FOUND))
+                        CommandException.class, refused -> assertThat(refused.exitCode()).isEqualTo(ExitCode.NOT_FOUND))
                 .hasMessageContainingAll("two", "one");
     }
 

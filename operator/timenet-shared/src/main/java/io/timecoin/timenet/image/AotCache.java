@@ -13,16 +13,17 @@ public final class AotCache {
         return portable("-XX:AOTCacheOutput=" + file);
     }
 
-    /** Flags that start from a cache. Compiling all that the training run compiled would add a tenth to a start's CPU time. */
+    /**
+     * Flags that start from a cache. Compiling all that the training run compiled would add a tenth to a start's CPU
+     * time.
+     */
     public static List<String> reading(Path file) {
         return portable("-XX:-AOTReplayTraining", "-XX:AOTCache=" + file);
     }
 
     /** Disables adapter caching: adapters are machine code for the training CPU and cause SIGILL on older ones. */
     private static List<String> portable(String... flags) {
-        return Stream.concat(
-                        Stream.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"),
-                        Stream.of(flags))
+        return Stream.concat(Stream.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"), Stream.of(flags))
                 .toList();
     }
 }

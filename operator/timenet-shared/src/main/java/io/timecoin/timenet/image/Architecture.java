@@ -49,8 +49,7 @@ public enum Architecture {
                 .findFirst()
                 .orElseThrow(() ->
                         CommandException.badInput(
-                                "--platform \"%s\" is not linux/amd64 or linux/arm64"
-                                        .formatted(platform)));
+                                "--platform \"%s\" is not linux/amd64 or linux/arm64".formatted(platform)));
     }
 
     /**
@@ -64,8 +63,7 @@ public enum Architecture {
         Path folder = isThisMachine() ? own : fetched;
         if (!Files.isDirectory(folder)) {
             throw CommandException.failed(
-                    "there are no native libraries in %s; ./timenet release fetches them"
-                            .formatted(folder));
+                    "there are no native libraries in %s; ./timenet release fetches them".formatted(folder));
         }
         return folder;
     }
@@ -74,11 +72,9 @@ public enum Architecture {
     public boolean matchesJavaHome(Path java) {
         try {
             String release = Files.readString(java.resolve("release"));
-            return release.contains("OS_ARCH=\"" + systemName + "\"")
-                    && release.contains("OS_NAME=\"Linux\"");
+            return release.contains("OS_ARCH=\"" + systemName + "\"") && release.contains("OS_NAME=\"Linux\"");
         } catch (IOException e) {
-            throw CommandException.badInput(
-                    "--java " + java + " is not a Java home directory: it has no release file");
+            throw CommandException.badInput("--java " + java + " is not a Java home directory: it has no release file");
         }
     }
 }

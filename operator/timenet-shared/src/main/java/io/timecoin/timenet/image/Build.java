@@ -41,10 +41,7 @@ public record Build(String version, String commit, String id) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Build(
-                Version.NUMBER,
-                commit,
-                Sha256.hash(parts.toArray(Bytes[]::new)).toHex().substring(0, DIGITS));
+        return new Build(Version.NUMBER, commit, Sha256.hash(parts.toArray(Bytes[]::new)).toHex().substring(0, DIGITS));
     }
 
     /** Whether an image contains this build. An image that records no build is older. */
@@ -68,8 +65,7 @@ public record Build(String version, String commit, String id) {
      * @param recorded the build in that image, if known
      * @param upgrade the command that upgrades a network to this build
      */
-    public Optional<String> noticeAbout(
-            ImageReference image, Optional<Build> recorded, String upgrade) {
+    public Optional<String> noticeAbout(ImageReference image, Optional<Build> recorded, String upgrade) {
         if (!isIn(recorded)) {
             return Optional.of(
                     "image %s holds %s, but this timenet is %s. To run this build: %s"

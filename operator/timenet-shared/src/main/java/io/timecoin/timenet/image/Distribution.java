@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  * @param jvmFlags the required JVM flags
  * @param commit the source commit
  */
-public record Distribution(
-        List<Path> jars, List<Path> natives, List<String> jvmFlags, String commit) {
+public record Distribution(List<Path> jars, List<Path> natives, List<String> jvmFlags, String commit) {
     /** The default repository of node images, used when only a tag is given. */
     public static final String REPOSITORY = "time-node";
 
@@ -78,8 +77,7 @@ public record Distribution(
                         .toList();
         Path flags = target.resolve("jvm.options");
         if (jars.isEmpty() || !Files.exists(flags)) {
-            throw CommandException.failed(
-                    "there is no built node in " + target + "; run mvn package in " + root);
+            throw CommandException.failed("there is no built node in " + target + "; run mvn package in " + root);
         }
         List<Path> natives = files(target.resolve("native"), _ -> true).toList();
         return new Distribution(jars, natives, jvmOptions(flags), commit(root));
@@ -118,8 +116,7 @@ public record Distribution(
      * @param folder receives the jars, laid out as in the checkout
      * @param time their modification time; if empty, they keep theirs
      */
-    public Distribution shipped(NativeCode nativeCode, Path folder, Optional<Instant> time)
-            throws IOException {
+    public Distribution shipped(NativeCode nativeCode, Path folder, Optional<Instant> time) throws IOException {
         Path lib = Files.createDirectories(folder.resolve("lib"));
         List<Path> copies = new ArrayList<>();
         for (Path jar : jars) {

@@ -45,8 +45,7 @@ public record Image(ImageManifest manifest, Path folder) {
     /** The command that runs the node with these arguments. */
     public List<String> command(Path java, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(java.toString()));
-        command.addAll(
-                javaArguments(folder, manifest.cached() ? AotCache.reading(cache()) : List.of()));
+        command.addAll(javaArguments(folder, manifest.cached() ? AotCache.reading(cache()) : List.of()));
         command.addAll(arguments);
         return List.copyOf(command);
     }

@@ -7,8 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Builds local node images from a distribution. */
-public record ImageBuild(
-        ImageStore store, Distribution distribution, Training training, Clock clock) {
+public record ImageBuild(ImageStore store, Distribution distribution, Training training, Clock clock) {
     /** The variable with the version that a node reports: the tag, as in a container image. */
     private static final String VERSION = "TIME_VERSION";
 

@@ -33,28 +33,10 @@ public record ImageManifest(
     }
 
     public ImageManifest withName(String other) {
-        return new ImageManifest(
-                other,
-                created,
-                commit,
-                javaVersion,
-                environment,
-                mainClass,
-                jvmFlags,
-                cached,
-                build);
+        return new ImageManifest(other, created, commit, javaVersion, environment, mainClass, jvmFlags, cached, build);
     }
 
     public ImageManifest withCache(boolean present) {
-        return new ImageManifest(
-                name,
-                created,
-                commit,
-                javaVersion,
-                environment,
-                mainClass,
-                jvmFlags,
-                present,
-                build);
+        return new ImageManifest(name, created, commit, javaVersion, environment, mainClass, jvmFlags, present, build);
     }
 }

@@ -57,8 +57,7 @@ public record ImageStore(Path root) {
      * @param natives the native libraries; empty if the jars contain them
      * @return the stored image
      */
-    public Image add(
-            ImageManifest manifest, List<Path> jars, List<Path> natives, Training training) {
+    public Image add(ImageManifest manifest, List<Path> jars, List<Path> natives, Training training) {
         try (StateLock _ = lock(".lock")) {
             // Clean up after builds that were killed.
             try (DirectoryStream<Path> left = Files.newDirectoryStream(root, BUILDING + "*")) {
@@ -85,12 +84,10 @@ public record ImageStore(Path root) {
     private StateLock lock(String name) {
         return StateLock.acquire(root.resolve(name), BUILD_WAIT)
                 .orElseThrow(() ->
-                        CommandException.failed(
-                                "another timenet is building an image; try again when it is done"));
+                        CommandException.failed("another timenet is building an image; try again when it is done"));
     }
 
-    private Image build(ImageManifest manifest, Training training, Path building)
-            throws IOException {
+    private Image build(ImageManifest manifest, Training training, Path building) throws IOException {
         Image untrained = new Image(manifest.withCache(false), building);
         boolean cached = training.train(untrained);
         StateFiles.write(building.resolve(Image.MANIFEST), manifest.withCache(cached));

@@ -42,9 +42,7 @@ public record NativeCode(Architecture target, Path scratch) {
 
     /** The JVM flags that load native libraries from a folder, without unpacking any. */
     public static List<String> flags(Path folder) {
-        return List.of(
-                "-Djava.library.path=" + folder,
-                "-Dcom.amazon.corretto.crypto.provider.useExternalLib=true");
+        return List.of("-Djava.library.path=" + folder, "-Dcom.amazon.corretto.crypto.provider.useExternalLib=true");
     }
 
     /**
@@ -79,9 +77,7 @@ public record NativeCode(Architecture target, Path scratch) {
             if (foreign.isEmpty()) {
                 return jar;
             }
-            Path copy =
-                    Files.createTempDirectory(Files.createDirectories(scratch), "jar-")
-                            .resolve(jar.getFileName());
+            Path copy = Files.createTempDirectory(Files.createDirectories(scratch), "jar-").resolve(jar.getFileName());
             try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(copy)) {
                 zip.copyRawEntries(out, entry -> !foreign.contains(entry.getName()));
             }

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  */
 public record StartupCache(Path java, Consumer<String> say) implements Training {
     /**
-     * Where a JVM with compact object headers looks for a cache, below its home. Containers and packages use this place,
-     * because a flag that names the cache makes the JVM refuse some options, such as {@code -Xshare:off}.
+     * Where a JVM with compact object headers looks for a cache, below its home. Containers and packages use this
+     * place, because a flag that names the cache makes the JVM refuse some options, such as {@code -Xshare:off}.
      */
     public static final String IN_JAVA_HOME = "lib/server/classes_coh.jsa";
 
@@ -71,25 +71,21 @@ public record StartupCache(Path java, Consumer<String> say) implements Training 
             return true;
         } catch (IOException e) {
             StateFiles.delete(cache);
-            say.accept(
-                    "the node works without a startup cache, but starts slower: " + e.getMessage());
+            say.accept("the node works without a startup cache, but starts slower: " + e.getMessage());
             return false;
         } finally {
             StateFiles.delete(folder.resolve(CLASSES));
         }
     }
 
-    private void dump(Path folder, List<Path> jars, List<String> jvmFlags, Path cache)
-            throws IOException {
+    private void dump(Path folder, List<Path> jars, List<String> jvmFlags, Path cache) throws IOException {
         try (InputStream classes = StartupCache.class.getResourceAsStream(CLASSES)) {
             Files.copy(Objects.requireNonNull(classes), folder.resolve(CLASSES));
         }
         // The cache records the class path, so absolute paths would make each build differ.
         // The JVM finds jars in another folder only if the recorded paths have a common prefix.
         String classPath =
-                jars.stream()
-                        .map(jar -> "./" + folder.relativize(jar))
-                        .collect(Collectors.joining(File.pathSeparator));
+                jars.stream().map(jar -> "./" + folder.relativize(jar)).collect(Collectors.joining(File.pathSeparator));
         List<String> command = new ArrayList<>(List.of(java.toString()));
         command.addAll(jvmFlags);
         command.addAll(ROOM);
@@ -101,15 +97,13 @@ public record StartupCache(Path java, Consumer<String> say) implements Training 
                         "-XX:SharedArchiveFile=" + cache.toAbsolutePath(),
                         "-cp",
                         classPath));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().clear();
         Process process = ChildProcess.start(builder);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int exitCode = process.onExit().join().exitValue();
         if (exitCode != 0 || !Files.exists(cache)) {
-            throw new IOException(
-                    "%s exited with code %d: %s".formatted(java, exitCode, output.strip()));
+            throw new IOException("%s exited with code %d: %s".formatted(java, exitCode, output.strip()));
         }
     }
 
@@ -119,10 +113,7 @@ public record StartupCache(Path java, Consumer<String> say) implements Training 
         if (Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
                 .map(variable -> environment.getOrDefault(variable, ""))
                 .anyMatch(options -> CONFLICTING_OPTION.matcher(options).find())) {
-            node.command(
-                    node.command().stream()
-                            .filter(argument -> !argument.startsWith("-XX:AOTCache="))
-                            .toList());
+            node.command(node.command().stream().filter(argument -> !argument.startsWith("-XX:AOTCache=")).toList());
         }
     }
 }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Records what nodes told their clients, and finds the contradictions: two final spends of one coin, and two blocks at one
- * height. It has no clock and does no I/O. Thread-safe.
+ * Records what nodes told their clients, and finds the contradictions: two final spends of one coin, and two blocks at
+ * one height. It has no clock and does no I/O. Thread-safe.
  */
 public final class Ledger {
     /** Coins whose spends are remembered by default: over half an hour of a check's payments, in under 10 MB. */
@@ -47,7 +47,10 @@ public final class Ledger {
 
     private final int maxCoins;
 
-    /** The spends that clients sent, oldest coin first. The lists are immutable, which halves the size of one with one spend. */
+    /**
+     * The spends that clients sent, oldest coin first. The lists are immutable, which halves the size of one with one
+     * spend.
+     */
     private final SequencedMap<OutPoint, List<Hash>> spends = new LinkedHashMap<>();
 
     private final Map<Hash, Sent> payments = new HashMap<>();
@@ -78,13 +81,10 @@ public final class Ledger {
     public synchronized void sent(Hash txid, List<OutPoint> coins) {
         for (OutPoint coin : coins) {
             spends.merge(
-                    coin,
-                    List.of(txid),
-                    (earlier, added) -> Stream.concat(earlier.stream(), added.stream()).toList());
+                    coin, List.of(txid), (earlier, added) -> Stream.concat(earlier.stream(), added.stream()).toList());
         }
         payments.put(txid, new Sent(txid, List.copyOf(coins)));
-        while (spends.size() > maxCoins
-                && Collections.disjoint(spends.firstEntry().getValue(), unconfirmed)) {
+        while (spends.size() > maxCoins && Collections.disjoint(spends.firstEntry().getValue(), unconfirmed)) {
             Map.Entry<OutPoint, List<Hash>> oldest = spends.pollFirstEntry();
             winners.remove(oldest.getKey());
             slots.remove(oldest.getKey());
@@ -128,12 +128,7 @@ public final class Ledger {
         if (first != null && !first.hash().equals(block.hash())) {
             violate(
                     "the nodes have two chains: block %d is %s at %s, and %s at %s"
-                            .formatted(
-                                    block.height(),
-                                    first.hash(),
-                                    first.node(),
-                                    block.hash(),
-                                    node));
+                            .formatted(block.height(), first.hash(), first.node(), block.hash(), node));
         }
         if (chain.size() > MAX_HEIGHTS) {
             chain.pollFirstEntry();
@@ -165,8 +160,7 @@ public final class Ledger {
     }
 
     public synchronized Fate fate(Hash txid) {
-        List<Hash> finalSpends =
-                coinsOf(txid).stream().flatMap(coin -> finalSpend(coin).stream()).toList();
+        List<Hash> finalSpends = coinsOf(txid).stream().flatMap(coin -> finalSpend(coin).stream()).toList();
         if (finalSpends.isEmpty()) {
             return Fate.OPEN;
         }

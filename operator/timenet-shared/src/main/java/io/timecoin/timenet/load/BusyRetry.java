@@ -18,8 +18,7 @@ public final class BusyRetry {
     private BusyRetry() {}
 
     /** Fails at once unless the error is temporary, and with the last error after the timeout. */
-    public static <T> T call(Duration timeout, Attempt<T> attempt)
-            throws RpcException, InterruptedException {
+    public static <T> T call(Duration timeout, Attempt<T> attempt) throws RpcException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {

@@ -27,12 +27,9 @@ public record CoinSupply(GenesisFunds treasury, long value) {
     private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(60);
 
     /** Creates the coins and waits until all are final. */
-    public List<LoadCoin> create(int coins, int owners)
-            throws WalletException, RpcException, InterruptedException {
+    public List<LoadCoin> create(int coins, int owners) throws WalletException, RpcException, InterruptedException {
         List<OwnedKey> keys =
-                Stream.generate(() -> OwnedKey.of(MasternodeKey.generate().seed()))
-                        .limit(owners)
-                        .toList();
+                Stream.generate(() -> OwnedKey.of(MasternodeKey.generate().seed())).limit(owners).toList();
         List<LoadCoin> made = new ArrayList<>();
         while (made.size() < coins) {
             IntStream batch = IntStream.range(made.size(), Math.min(coins, made.size() + BATCH));
@@ -41,16 +38,13 @@ public record CoinSupply(GenesisFunds treasury, long value) {
         return made;
     }
 
-    private List<LoadCoin> pay(List<OwnedKey> owners)
-            throws WalletException, RpcException, InterruptedException {
+    private List<LoadCoin> pay(List<OwnedKey> owners) throws WalletException, RpcException, InterruptedException {
         NetworkType network = treasury.genesis().type();
         List<Address> receivers = owners.stream().map(owner -> owner.address(network)).toList();
         PendingSpend spend = treasury.prepare(receivers, value);
         if (treasury.send(spend, FINALITY_TIMEOUT).isEmpty()) {
             throw CommandException.failed(
-                    "coins for the load were not final after "
-                            + FINALITY_TIMEOUT.toSeconds()
-                            + " s");
+                    "coins for the load were not final after " + FINALITY_TIMEOUT.toSeconds() + " s");
         }
         return IntStream.range(0, owners.size())
                 .mapToObj(i -> new LoadCoin(new OutPoint(spend.txid(), i), value, owners.get(i)))

@@ -41,10 +41,8 @@ public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
     public record Finality(long millis, int approvals, int masternodes) {}
 
     /** Creates an instance for the node's chain by fetching its genesis. */
-    public static GenesisFunds of(OwnedKey key, RpcClient node)
-            throws RpcException, InterruptedException {
-        return new GenesisFunds(
-                key, BusyRetry.call(BusyRetry.TIMEOUT, () -> node.call(Calls.genesis())), node);
+    public static GenesisFunds of(OwnedKey key, RpcClient node) throws RpcException, InterruptedException {
+        return new GenesisFunds(key, BusyRetry.call(BusyRetry.TIMEOUT, () -> node.call(Calls.genesis())), node);
     }
 
     /**
@@ -57,23 +55,18 @@ public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
             throws WalletException, RpcException, InterruptedException {
         Address own = key.address(genesis.type());
         long total = Math.multiplyExact(units, receivers.size());
-        List<Coin> coins =
-                BusyRetry.call(
-                        BusyRetry.TIMEOUT,
-                        () -> new NodeCoins(node).enough(own, 0, total, Set.of()));
+        List<Coin> coins = BusyRetry.call(BusyRetry.TIMEOUT, () -> new NodeCoins(node).enough(own, 0, total, Set.of()));
         Payment payment = CoinSelection.pay(coins, total);
         List<TxOutput> outputs = new ArrayList<>();
         receivers.forEach(receiver -> outputs.add(Spending.output(units, receiver)));
         if (payment.change() > 0) {
             outputs.add(Spending.output(payment.change(), own));
         }
-        return Spending.sign(
-                genesis.hash(), payment.coins(), outputs, _ -> key.signer(), Instant.now());
+        return Spending.sign(genesis.hash(), payment.coins(), outputs, _ -> key.signer(), Instant.now());
     }
 
     /** Submits a payment and waits until it is final; empty on timeout. */
-    public Optional<Finality> send(PendingSpend spend, Duration timeout)
-            throws RpcException, InterruptedException {
+    public Optional<Finality> send(PendingSpend spend, Duration timeout) throws RpcException, InterruptedException {
         return send(spend, timeout, () -> {});
     }
 
@@ -83,9 +76,7 @@ public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
         long start = System.nanoTime();
         BlockingQueue<Finality> notified = new LinkedBlockingQueue<>();
         try (RpcSocket socket =
-                RpcSocket.open(
-                        node.node(),
-                        notice -> notified.add(finality(notice.path("event"), start)))) {
+                RpcSocket.open(node.node(), notice -> notified.add(finality(notice.path("event"), start)))) {
             // Subscribe first: finality may come before the response.
             socket.call(Calls.subscribeToFinality(List.of(spend.txid())));
             BusyRetry.call(BusyRetry.TIMEOUT, () -> node.call(Calls.send(spend.transaction())));

@@ -68,8 +68,7 @@ final class LoadAudit {
             } catch (RpcException e) {
                 // A node may be restarting, removed, or restored without that block; none of these
                 // is a fault.
-                terminal.printErr(
-                        "the chain of %s was not compared: %s".formatted(access, e.getMessage()));
+                terminal.printErr("the chain of %s was not compared: %s".formatted(access, e.getMessage()));
             }
         }
     }
@@ -83,8 +82,7 @@ final class LoadAudit {
      *
      * @param startNanos when the first payment was due
      */
-    LoadReport conclude(
-            SentSpends.Totals totals, SpendCounts counts, long startNanos, int connectionsLost)
+    LoadReport conclude(SentSpends.Totals totals, SpendCounts counts, long startNanos, int connectionsLost)
             throws InterruptedException {
         compareChains();
         List<String> violations = new ArrayList<>();
@@ -96,8 +94,7 @@ final class LoadAudit {
                                     .formatted(next)
                             : "no node served its blocks at the end of the grace period");
         }
-        double seconds =
-                (double) Math.max(1, counts.lastFinalNanos() - startNanos) / NANOS_PER_SECOND;
+        double seconds = (double) Math.max(1, counts.lastFinalNanos() - startNanos) / NANOS_PER_SECOND;
         return new LoadReport(
                 nodes.size(),
                 counts.submittedCount(),

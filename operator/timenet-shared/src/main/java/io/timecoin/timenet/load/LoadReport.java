@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param lost accepted payments that are not final, or not in a block, after the grace period
  * @param doubleSpends the number of conflicting pairs sent
  * @param doubleSpent pairs in which both payments became final; must be 0
- * @param violations the first contradiction between the reports of nodes, such as two blocks at one height, and
- *     whether no node served its blocks at the end; must be empty
+ * @param violations the first contradiction between the reports of nodes, such as two blocks at one height, and whether
+ *     no node served its blocks at the end; must be empty
  */
 public record LoadReport(
         @JsonProperty int nodes,

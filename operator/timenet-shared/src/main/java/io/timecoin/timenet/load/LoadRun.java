@@ -71,8 +71,7 @@ public final class LoadRun implements AutoCloseable {
         this.terminal = terminal;
         // The ledger must forget no coin of the run: blocks are read only after the last payment.
         this.ledger = new Ledger(plan.spends());
-        this.spends =
-                new SentSpends(ledger, nodes.stream().map(node -> node.get().toString()).toList());
+        this.spends = new SentSpends(ledger, nodes.stream().map(node -> node.get().toString()).toList());
         for (int i = 0; i < nodes.size(); i++) {
             int index = i;
             links.add(new NodeLink(nodes.get(i), txid -> onFinalized(txid, index)));
@@ -82,22 +81,16 @@ public final class LoadRun implements AutoCloseable {
     /** Runs the plan, and returns when all payments are in blocks or the grace period ends. */
     public LoadReport run() throws RpcException, WalletException, InterruptedException {
         try (RpcClient first = new RpcClient(nodes.getFirst().get())) {
-            LoadAudit audit =
-                    new LoadAudit(nodes, ledger, first.call(Calls.blockCount()), terminal);
+            LoadAudit audit = new LoadAudit(nodes, ledger, first.call(Calls.blockCount()), terminal);
             prepare(first);
             for (NodeLink link : links) {
                 link.open();
             }
-            terminal.printErr(
-                    "paying " + plan.rate() + " times per second for " + plan.seconds() + " s");
+            terminal.printErr("paying " + plan.rate() + " times per second for " + plan.seconds() + " s");
             long start = System.nanoTime();
             submitAll(start);
             SentSpends.Totals totals = awaitAll(audit);
-            return audit.conclude(
-                    totals,
-                    counts,
-                    start,
-                    links.stream().mapToInt(NodeLink::lostConnections).sum());
+            return audit.conclude(totals, counts, start, links.stream().mapToInt(NodeLink::lostConnections).sum());
         }
     }
 
@@ -106,16 +99,14 @@ public final class LoadRun implements AutoCloseable {
         stopRequested = true;
     }
 
-    private void prepare(RpcClient first)
-            throws RpcException, WalletException, InterruptedException {
+    private void prepare(RpcClient first) throws RpcException, WalletException, InterruptedException {
         GenesisFunds treasury = GenesisFunds.of(funds.key(), first);
         chainId = treasury.genesis().hash();
         network = treasury.genesis().type();
         blockInterval = Duration.ofSeconds(treasury.genesis().blockIntervalSeconds());
         int coins = plan.coins(blockInterval);
         int keys = plan.owners(blockInterval);
-        terminal.printErr(
-                "creating %s for %s".formatted(Plural.of(coins, "coin"), Plural.of(keys, "owner")));
+        terminal.printErr("creating %s for %s".formatted(Plural.of(coins, "coin"), Plural.of(keys, "owner")));
         // The funding lock is held only until the test has its own coins.
         try (Funds.Hold _ = funds.lock()) {
             ready.addAll(new CoinSupply(treasury, COIN).create(coins, keys));
@@ -127,8 +118,7 @@ public final class LoadRun implements AutoCloseable {
         long nextLook = start + POLL_NANOS;
         for (int i = 0; i < plan.spends(); i++) {
             if (stopRequested) {
-                terminal.printErr(
-                        "stopped early, after %d of %d payments".formatted(i, plan.spends()));
+                terminal.printErr("stopped early, after %d of %d payments".formatted(i, plan.spends()));
                 return;
             }
             long due = start + (long) ((double) i / plan.rate() * (double) NANOS_PER_SECOND);
@@ -186,9 +176,7 @@ public final class LoadRun implements AutoCloseable {
         OwnedKey receiver = owners.get((number + 1) % owners.size());
         Transaction transaction = coin.payTo(receiver.address(network), chainId);
         Hash txid = transaction.txid();
-        LoadCoin made =
-                new LoadCoin(
-                        new OutPoint(txid, 0), transaction.outputs().getFirst().value(), receiver);
+        LoadCoin made = new LoadCoin(new OutPoint(txid, 0), transaction.outputs().getFirst().value(), receiver);
         long now = System.nanoTime();
         return new SentSpend(txid, transaction, made, now, node, Optional.empty(), now);
     }
@@ -275,8 +263,7 @@ public final class LoadRun implements AutoCloseable {
             totals = spends.totals();
         } while ((isWaiting || totals.lost() > 0) && System.nanoTime() - end < 0);
         for (SentSpend sent : missing()) {
-            terminal.printErr(
-                    "not final: %s, sent to node %d first".formatted(sent.txid(), sent.node()));
+            terminal.printErr("not final: %s, sent to node %d first".formatted(sent.txid(), sent.node()));
         }
         return totals;
     }

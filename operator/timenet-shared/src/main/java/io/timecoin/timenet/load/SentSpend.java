@@ -32,7 +32,6 @@ record SentSpend(
 
     /** Returns a copy that is paired with a conflicting payment. */
     SentSpend withConflict(Hash other) {
-        return new SentSpend(
-                txid, transaction, output, sentNanos, node, Optional.of(other), triedNanos);
+        return new SentSpend(txid, transaction, output, sentNanos, node, Optional.of(other), triedNanos);
     }
 }

@@ -92,10 +92,7 @@ final class SentSpends {
         timerStarts.keySet().retainAll(pending.keySet());
         List<SentSpend> overdue =
                 pending.values().stream()
-                        .filter(sent ->
-                                timerStarts.getOrDefault(sent.txid(), sent.triedNanos())
-                                                - beforeNanos
-                                        < 0)
+                        .filter(sent -> timerStarts.getOrDefault(sent.txid(), sent.triedNanos()) - beforeNanos < 0)
                         .map(sent -> sent.resentAt(nowNanos))
                         .toList();
         overdue.forEach(sent -> pending.put(sent.txid(), sent));
@@ -131,7 +128,6 @@ final class SentSpends {
             }
         }
         int lost = accepted.size() - confirmed - outdone - frozen;
-        return new Totals(
-                accepted.size(), unconfirmed + confirmed, confirmed, outdone, frozen, lost);
+        return new Totals(accepted.size(), unconfirmed + confirmed, confirmed, outdone, frozen, lost);
     }
 }

@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Decides when a waiting command says that the chain is catching up: at once, with the first estimate, and then rarely. */
+/**
+ * Decides when a waiting command says that the chain is catching up: at once, with the first estimate, and then rarely.
+ */
 public final class CatchUpNotices {
     /** A catch-up can take hours, and its notices must not bury the events. */
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -25,10 +27,7 @@ public final class CatchUpNotices {
                         .filter(ConditionReason.CATCHING_UP::matches)
                         .map(Condition::getMessage);
         boolean isMeasuring =
-                Optional.ofNullable(status.chain())
-                        .flatMap(CatchUp::of)
-                        .filter(CatchUp::isMeasuring)
-                        .isPresent();
+                Optional.ofNullable(status.chain()).flatMap(CatchUp::of).filter(CatchUp::isMeasuring).isPresent();
         boolean isFirstEstimate = wasMeasuring && !isMeasuring;
         if (message.isEmpty() || (now.isBefore(nextAt) && !isFirstEstimate)) {
             return Optional.empty();

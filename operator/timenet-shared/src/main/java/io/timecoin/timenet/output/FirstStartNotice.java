@@ -18,15 +18,11 @@ public final class FirstStartNotice {
     private FirstStartNotice() {}
 
     /** Returns the notice, with the time of the next block; empty unless only blocks are still awaited. */
-    public static Optional<String> usable(
-            TimeNetworkSpec spec, TimeNetworkStatus status, Instant now) {
+    public static Optional<String> usable(TimeNetworkSpec spec, TimeNetworkStatus status, Instant now) {
         ChainStatus chain = status.chain();
         Instant head = chain == null ? null : chain.lastBlockTime();
         boolean isNew = status.stable() == null && spec.chain().join() == null;
-        if (chain == null
-                || head == null
-                || !isNew
-                || !ConditionType.PAYMENTS_FINAL.isTrueIn(status)) {
+        if (chain == null || head == null || !isNew || !ConditionType.PAYMENTS_FINAL.isTrueIn(status)) {
             return Optional.empty();
         }
         Instant due = head.plus(spec.chain().blockInterval().duration());
@@ -39,8 +35,6 @@ public final class FirstStartNotice {
                                         chain.height() == 0 ? "first" : "next",
                                         due,
                                         MessageText.of(wait),
-                                        MessageText.count(
-                                                spec.rollout().gates().blocks().minAdvance(),
-                                                "block")));
+                                        MessageText.count(spec.rollout().gates().blocks().minAdvance(), "block")));
     }
 }

@@ -31,15 +31,11 @@ record MasternodeRows(TimeNetworkStatus status, List<String> stopped) {
         if (unlisted == 0 && all.size() < room) {
             return withMatrix(table(all), columns);
         }
-        List<MemberStatus> ordered =
-                all.stream().sorted(Comparator.comparing(one -> !isNotable(one))).toList();
+        List<MemberStatus> ordered = all.stream().sorted(Comparator.comparing(one -> !isNotable(one))).toList();
         int shown = Math.clamp(room - 2L, 0, all.size());
-        List<String> lines =
-                new ArrayList<>(shown > 0 ? table(ordered.subList(0, shown)) : List.of());
+        List<String> lines = new ArrayList<>(shown > 0 ? table(ordered.subList(0, shown)) : List.of());
         Map<String, Long> others =
-                ordered.stream()
-                        .skip(shown)
-                        .collect(groupingBy(this::state, LinkedHashMap::new, counting()));
+                ordered.stream().skip(shown).collect(groupingBy(this::state, LinkedHashMap::new, counting()));
         if (unlisted > 0) {
             // The status of a large network omits healthy masternodes.
             others.put("healthy", (long) unlisted);
@@ -128,8 +124,7 @@ record MasternodeRows(TimeNetworkStatus status, List<String> stopped) {
         return IntStream.range(0, row)
                 .mapToObj(column -> status.members().get(column).pod())
                 .map(above -> {
-                    if (status.hibernated().contains(above)
-                            || status.hibernated().contains(below)) {
+                    if (status.hibernated().contains(above) || status.hibernated().contains(below)) {
                         return " ";
                     }
                     return missing.contains(above + " with " + below) ? "X" : "·";

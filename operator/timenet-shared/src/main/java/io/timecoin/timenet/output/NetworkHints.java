@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Completes the commands that a message names, so that they act on the network that the message is about when they are pasted.
+ * Completes the commands that a message names, so that they act on the network that the message is about when they are
+ * pasted.
  *
  * @param network the value for {@code -n}; empty if the default is that network
  * @param cluster the options that select its cluster; empty on this machine
@@ -45,27 +46,25 @@ public record NetworkHints(Optional<String> network, List<String> cluster) {
                     "time-cli send",
                     "time-cli finality");
 
-    /** Ends the text before a command that is no advice to this user: another owner runs it, or it is the cause of a state. */
-    private static final Pattern NO_ADVICE =
-            Pattern.compile("((their|other|masternode's) owners?\\b[^;\\n]*| by )\\z");
+    /**
+     * Ends the text before a command that is no advice to this user: another owner runs it, or it is the cause of a
+     * state.
+     */
+    private static final Pattern NO_ADVICE = Pattern.compile("((their|other|masternode's) owners?\\b[^;\\n]*| by )\\z");
 
     /** Returns the message with the missing options added to its commands. */
     public String complete(String message) {
         // A status cannot know the name, and has this placeholder in a command that deletes.
-        String named =
-                network.map(name -> message.replace("-n NAME", "-n " + name)).orElse(message);
+        String named = network.map(name -> message.replace("-n NAME", "-n " + name)).orElse(message);
         return PrintedCommand.addOptions(
                 named,
                 command ->
-                        NO_ADVICE.matcher(named.substring(0, command.start())).find()
-                                ? List.of()
-                                : missingIn(command));
+                        NO_ADVICE.matcher(named.substring(0, command.start())).find() ? List.of() : missingIn(command));
     }
 
     private List<String> missingIn(PrintedCommand command) {
         List<String> options = new ArrayList<>();
-        if (ON_ANY_PLATFORM.contains(command.name())
-                || (cluster.isEmpty() && LOCAL_ONLY.contains(command.name()))) {
+        if (ON_ANY_PLATFORM.contains(command.name()) || (cluster.isEmpty() && LOCAL_ONLY.contains(command.name()))) {
             List<String> selection = new ArrayList<>(cluster);
             network.ifPresent(name -> selection.addAll(0, List.of("-n", name)));
             for (int i = 0; i < selection.size(); i += 2) {

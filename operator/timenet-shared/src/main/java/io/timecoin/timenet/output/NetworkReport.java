@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  * @param displayState the network's state in one word
  * @param masternodes one row per masternode
  */
-public record NetworkReport(
-        String name, String displayState, TimeNetworkStatus status, Table masternodes) {
+public record NetworkReport(String name, String displayState, TimeNetworkStatus status, Table masternodes) {
     /** Prints the report to standard output, fitted to the terminal if it is one. */
     public void print(Terminal terminal) {
         int width = terminal.width();
@@ -47,8 +46,8 @@ public record NetworkReport(
     }
 
     /**
-     * Returns the report without the join string. A script may parse a pipe, so only a terminal, which has a width, gets
-     * explanations within the lines.
+     * Returns the report without the join string. A script may parse a pipe, so only a terminal, which has a width,
+     * gets explanations within the lines.
      */
     public List<String> body(int width) {
         HealthSummary health = new HealthSummary(status);
@@ -69,11 +68,7 @@ public record NetworkReport(
         }
         addSection(lines, StatusLines.warnings(status).stream().map("warning: "::concat).toList());
         addSection(
-                lines,
-                status.collateral().stream()
-                        .map(CollateralStatus::message)
-                        .filter(Objects::nonNull)
-                        .toList());
+                lines, status.collateral().stream().map(CollateralStatus::message).filter(Objects::nonNull).toList());
         return List.copyOf(lines);
     }
 
@@ -81,8 +76,7 @@ public record NetworkReport(
     private List<String> join(int width) {
         HealthSummary health = new HealthSummary(status);
         return health.chain()
-                .filter(_ ->
-                        width == Table.UNLIMITED || health.unhealthy(ConditionType.READY).isEmpty())
+                .filter(_ -> width == Table.UNLIMITED || health.unhealthy(ConditionType.READY).isEmpty())
                 .map(ChainStatus::join)
                 .map(join -> List.of("", "others can join with: timenet join " + join))
                 .orElse(List.of());
@@ -95,9 +89,7 @@ public record NetworkReport(
         }
         RulesStatus rules = chain.rules();
         if (rules != null) {
-            addSection(
-                    lines,
-                    width == Table.UNLIMITED ? List.of(rules(rules)) : adviceOnRules(rules, chain));
+            addSection(lines, width == Table.UNLIMITED ? List.of(rules(rules)) : adviceOnRules(rules, chain));
         }
     }
 
@@ -149,8 +141,7 @@ public record NetworkReport(
                         .toList();
         return others.isEmpty()
                 ? List.of()
-                : new Table(List.of("EXTERNAL", "NODE ID", "VERSION", "STATE"), others)
-                        .lines(width);
+                : new Table(List.of("EXTERNAL", "NODE ID", "VERSION", "STATE"), others).lines(width);
     }
 
     private static String state(ChainMemberStatus masternode) {
@@ -173,13 +164,10 @@ public record NetworkReport(
                 .filter(counts -> counts.expected() > 0 || width == Table.UNLIMITED)
                 .map(ConnectionCounts::summary)
                 .ifPresent(summary -> parts.add("connections " + summary));
-        health.activeRollout()
-                .map(RolloutStatus::summary)
-                .ifPresent(summary -> parts.add("rollout " + summary));
+        health.activeRollout().map(RolloutStatus::summary).ifPresent(summary -> parts.add("rollout " + summary));
         List<String> lines = new ArrayList<>();
         for (String part : parts) {
-            boolean fits =
-                    !lines.isEmpty() && lines.getLast().length() + 2 + part.length() <= width;
+            boolean fits = !lines.isEmpty() && lines.getLast().length() + 2 + part.length() <= width;
             lines.add(fits ? lines.removeLast() + "  " + part : part);
         }
         return lines;

@@ -53,8 +53,7 @@ public record NetworkScreen(
         Page page = new Page(size.columns(), colours, hints, new ArrayList<>());
         page.add(BOLD, name, displayState + versions());
         health.chain().ifPresent(chain -> page.add("", "blocks", of(chain)));
-        Optional.ofNullable(status.connections())
-                .ifPresent(counts -> page.add("", "connected", of(counts)));
+        Optional.ofNullable(status.connections()).ifPresent(counts -> page.add("", "connected", of(counts)));
         health.rollout().ifPresent(rollout -> rollout(rollout, page));
         // A rollout in progress has its own section.
         boolean rolling = health.activeRollout().isPresent();
@@ -86,22 +85,14 @@ public record NetworkScreen(
 
     private String of(ChainStatus chain) {
         String last =
-                Optional.ofNullable(chain.advancedAt())
-                        .map(at -> ", the last %s ago".formatted(span(at)))
-                        .orElse("");
+                Optional.ofNullable(chain.advancedAt()).map(at -> ", the last %s ago".formatted(span(at))).orElse("");
         return "height %d%s, %s, missed slots %d"
-                .formatted(
-                        chain.height(),
-                        last,
-                        StatusLines.quorum(status, chain),
-                        chain.missedSlots());
+                .formatted(chain.height(), last, StatusLines.quorum(status, chain), chain.missedSlots());
     }
 
     private static String of(ConnectionCounts counts) {
         return "%d of %d pairs".formatted(counts.established(), counts.expected())
-                + (counts.missing().isEmpty()
-                        ? ""
-                        : "; not " + MessageText.abbreviate(counts.missing()));
+                + (counts.missing().isEmpty() ? "" : "; not " + MessageText.abbreviate(counts.missing()));
     }
 
     private void rollout(RolloutStatus rollout, Page page) {
@@ -115,34 +106,25 @@ public record NetworkScreen(
             page.add("", "rollout", image + ", " + summary);
             return;
         }
-        String wave =
-                rollout.upgrading().isEmpty()
-                        ? ""
-                        : ": " + MessageText.abbreviate(rollout.upgrading());
+        String wave = rollout.upgrading().isEmpty() ? "" : ": " + MessageText.abbreviate(rollout.upgrading());
         // While paused, its gates are not checked and its time does not run. An abort goes on.
         if (status.phase() == Phase.PAUSED && rollout.abortedAt() == null) {
             page.add(YELLOW, "rollout", "%s, paused at %s%s".formatted(image, summary, wave));
             page.add("", "to resume", PauseText.ADVICE);
             return;
         }
-        page.add(
-                "",
-                "rollout",
-                "%s for %s, %s%s".formatted(image, span(rollout.startedAt()), summary, wave));
+        page.add("", "rollout", "%s for %s, %s%s".formatted(image, span(rollout.startedAt()), summary, wave));
         if (!rollout.gates().isEmpty()) {
             page.add("", "gates", gates(rollout.gates()));
         }
-        Optional.ofNullable(rollout.waitingFor())
-                .ifPresent(what -> page.add("", "waits for", what));
+        Optional.ofNullable(rollout.waitingFor()).ifPresent(what -> page.add("", "waits for", what));
     }
 
     private static String gates(List<GateStatus> all) {
-        List<String> passed =
-                all.stream().filter(GateStatus::passed).map(GateStatus::name).toList();
+        List<String> passed = all.stream().filter(GateStatus::passed).map(GateStatus::name).toList();
         return passed.isEmpty()
                 ? "none of %d passed yet".formatted(all.size())
-                : "%d of %d passed: %s"
-                        .formatted(passed.size(), all.size(), String.join(", ", passed));
+                : "%d of %d passed: %s".formatted(passed.size(), all.size(), String.join(", ", passed));
     }
 
     private String span(Instant since) {
@@ -150,8 +132,7 @@ public record NetworkScreen(
     }
 
     /** Accumulates labelled lines, wrapping their text to the screen width. */
-    private record Page(
-            int columns, boolean colours, UnaryOperator<String> hints, List<String> lines) {
+    private record Page(int columns, boolean colours, UnaryOperator<String> hints, List<String> lines) {
 
         void add(String colour, String label, String content) {
             String line = label + " ".repeat(Math.max(1, INDENT - label.length()));
@@ -171,16 +152,13 @@ public record NetworkScreen(
         private List<String> pieces(String text) {
             List<PrintedCommand> commands =
                     PrintedCommand.in(text).stream()
-                            .filter(one ->
-                                    one.end() - text.lastIndexOf(' ', one.start()) - 1
-                                            <= columns - INDENT)
+                            .filter(one -> one.end() - text.lastIndexOf(' ', one.start()) - 1 <= columns - INDENT)
                             .toList();
             List<String> pieces = new ArrayList<>();
             int start = 0;
             for (String word : text.split(" ", -1)) {
                 int at = start;
-                boolean continues =
-                        commands.stream().anyMatch(one -> one.start() < at && at < one.end());
+                boolean continues = commands.stream().anyMatch(one -> one.start() < at && at < one.end());
                 pieces.add(continues ? pieces.removeLast() + " " + word : word);
                 start += word.length() + 1;
             }

@@ -24,9 +24,7 @@ public final class Progress {
     /** Shows the line if it has changed. */
     public void show(String line) {
         if (terminal.isInterrupted()
-                || (terminal.canRedraw()
-                        ? line.equals(shown)
-                        : withoutTimes(line).equals(withoutTimes(shown)))) {
+                || (terminal.canRedraw() ? line.equals(shown) : withoutTimes(line).equals(withoutTimes(shown)))) {
             return;
         }
         if (shown.isEmpty()) {

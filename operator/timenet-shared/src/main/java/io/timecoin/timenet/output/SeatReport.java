@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param quorum the number of endorsements that a seat needs
  */
 record SeatReport(SeatsStatus seats, int quorum) {
-    private static final List<String> HEADER =
-            List.of("STANDBY", "NODE ID", "OWNER", "STATE", "WAITS FOR");
+    private static final List<String> HEADER = List.of("STANDBY", "NODE ID", "OWNER", "STATE", "WAITS FOR");
 
     /** Returns no lines if every masternode has a seat. */
     List<String> lines(int width) {
@@ -24,8 +23,7 @@ record SeatReport(SeatsStatus seats, int quorum) {
             return List.of();
         }
         List<String> lines = new ArrayList<>(List.of(""));
-        lines.addAll(
-                new Table(HEADER, seats.waiting().stream().map(this::row).toList()).lines(width));
+        lines.addAll(new Table(HEADER, seats.waiting().stream().map(this::row).toList()).lines(width));
         if (seats.standbys() > seats.waiting().size()) {
             lines.add("and " + (seats.standbys() - seats.waiting().size()) + " more");
         }

@@ -36,18 +36,13 @@ public final class StatusLines {
 
     /** Formats the progress line with the wait for the next block. */
     public static String progress(
-            long started,
-            long masternodes,
-            TimeNetworkStatus status,
-            ChainSpec chain,
-            Instant now) {
+            long started, long masternodes, TimeNetworkStatus status, ChainSpec chain, Instant now) {
         String nextBlock =
                 Optional.ofNullable(status.chain())
                         // The spec of a joined chain does not have its block interval.
                         .filter(_ -> chain.join() == null)
                         .map(ChainStatus::lastBlockTime)
-                        .map(head ->
-                                Duration.between(now, head.plus(chain.blockInterval().duration())))
+                        .map(head -> Duration.between(now, head.plus(chain.blockInterval().duration())))
                         .filter(wait -> wait.compareTo(NOTABLE_WAIT) > 0)
                         .map(wait -> Math.ceilDiv(wait.toSeconds(), 60))
                         .map(minutes -> ", next block due in " + minutes + " min")
@@ -55,8 +50,7 @@ public final class StatusLines {
         return progress(started, masternodes, status, nextBlock);
     }
 
-    private static String progress(
-            long started, long masternodes, TimeNetworkStatus status, String nextBlock) {
+    private static String progress(long started, long masternodes, TimeNetworkStatus status, String nextBlock) {
         HealthSummary health = new HealthSummary(status);
         List<String> parts = new ArrayList<>();
         // A terminal cuts the end of the line, so the most useful parts come first.
@@ -65,10 +59,7 @@ public final class StatusLines {
             parts.add("waiting for " + waitingFor);
         }
         parts.add("height " + health.height() + nextBlock);
-        health.rollout()
-                .filter(_ -> status.scaling() == null)
-                .map(RolloutStatus::summary)
-                .ifPresent(parts::add);
+        health.rollout().filter(_ -> status.scaling() == null).map(RolloutStatus::summary).ifPresent(parts::add);
         Optional.ofNullable(status.scaling()).map(StatusLines::scaling).ifPresent(parts::add);
         parts.add("nodes started " + started + "/" + masternodes);
         parts.add("handshakes " + connections(status));
@@ -94,10 +85,7 @@ public final class StatusLines {
                 .or(() -> Optional.ofNullable(status.scaling()).map(ScalingStatus::waitingFor))
                 .or(() -> unhealthyConditions(status).stream().findFirst())
                 .or(() ->
-                        new HealthSummary(status)
-                                .unready().stream()
-                                        .findFirst()
-                                        .map(name -> name + " to become ready"))
+                        new HealthSummary(status).unready().stream().findFirst().map(name -> name + " to become ready"))
                 .orElse("");
     }
 
@@ -107,17 +95,12 @@ public final class StatusLines {
         if (isLiveCountStale(status)) {
             return quorum + " needed";
         }
-        return chain.live() < chain.members()
-                ? quorum + " needed, " + chain.live() + " live"
-                : quorum;
+        return chain.live() < chain.members() ? quorum + " needed, " + chain.live() + " live" : quorum;
     }
 
     /** The chain's figures are the last ones that a node has reported. */
     private static boolean isLiveCountStale(TimeNetworkStatus status) {
-        boolean noneIsLive =
-                Optional.ofNullable(status.masternodes())
-                        .filter(counts -> counts.live() == 0)
-                        .isPresent();
+        boolean noneIsLive = Optional.ofNullable(status.masternodes()).filter(counts -> counts.live() == 0).isPresent();
         return ConditionType.READY
                 .findIn(status)
                 .filter(ready ->
@@ -131,11 +114,7 @@ public final class StatusLines {
     public static String failure(TimeNetworkStatus status) {
         return ConditionType.ROLLOUT_COMPLETE
                 .findIn(status)
-                .map(condition ->
-                        condition.getReason()
-                                + ": "
-                                + condition.getMessage()
-                                + cure(condition, status))
+                .map(condition -> condition.getReason() + ": " + condition.getMessage() + cure(condition, status))
                 .orElse("the rollout failed");
     }
 
@@ -152,15 +131,11 @@ public final class StatusLines {
     }
 
     /** Returns the status with the message of each condition passed through a function. */
-    public static TimeNetworkStatus withMessages(
-            TimeNetworkStatus status, UnaryOperator<String> change) {
+    public static TimeNetworkStatus withMessages(TimeNetworkStatus status, UnaryOperator<String> change) {
         return status.toBuilder()
                 .conditions(
                         status.conditions().stream()
-                                .map(one ->
-                                        one.edit()
-                                                .withMessage(change.apply(one.getMessage()))
-                                                .build())
+                                .map(one -> one.edit().withMessage(change.apply(one.getMessage())).build())
                                 .toList())
                 .build();
     }
@@ -174,7 +149,10 @@ public final class StatusLines {
         return withoutHealth(status, ConditionStatus.FALSE, ConditionReason.DOWN, why);
     }
 
-    /** Like {@link #withoutHealth(TimeNetworkStatus, String)}, for a network that may be healthy although its status is old. */
+    /**
+     * Like {@link #withoutHealth(TimeNetworkStatus, String)}, for a network that may be healthy although its status is
+     * old.
+     */
     public static TimeNetworkStatus unobserved(TimeNetworkStatus status, String why) {
         return withoutHealth(status, ConditionStatus.UNKNOWN, ConditionReason.NOT_OBSERVED, why);
     }
@@ -215,8 +193,7 @@ public final class StatusLines {
 
     /** Formats the unhealthy conditions. */
     public static List<String> unhealthyConditions(TimeNetworkStatus status) {
-        return new HealthSummary(status)
-                .unhealthy().stream().map(one -> describe(one) + cure(one, status)).toList();
+        return new HealthSummary(status).unhealthy().stream().map(one -> describe(one) + cure(one, status)).toList();
     }
 
     /** Formats the conditions that name a risk rather than a fault. */
@@ -233,7 +210,6 @@ public final class StatusLines {
     }
 
     private static String describe(Condition one) {
-        return "%s %s (%s): %s"
-                .formatted(one.getType(), one.getStatus(), one.getReason(), one.getMessage());
+        return "%s %s (%s): %s".formatted(one.getType(), one.getStatus(), one.getReason(), one.getMessage());
     }
 }

@@ -20,14 +20,9 @@ public final class ImageOverride {
      * @param applied the manifest being applied
      */
     public static Optional<String> of(
-            Optional<String> before,
-            TimeNetwork known,
-            TimeNetworkStatus status,
-            TimeNetwork applied) {
+            Optional<String> before, TimeNetwork known, TimeNetworkStatus status, TimeNetwork applied) {
         String inFile = applied.getSpec().image();
-        boolean chosenSince =
-                before.filter(inFile::equals).isPresent()
-                        && !known.getSpec().image().equals(inFile);
+        boolean chosenSince = before.filter(inFile::equals).isPresent() && !known.getSpec().image().equals(inFile);
         return chosenSince
                 ? Optional.of(current(known, status)).filter(image -> !image.equals(inFile))
                 : Optional.empty();
@@ -47,10 +42,6 @@ public final class ImageOverride {
 
     /** Returns the notice that the manifest's image is ignored. */
     public static String notice(String network, String image) {
-        return "network "
-                + network
-                + " stays with "
-                + image
-                + ", to which it was upgraded since the file was applied";
+        return "network " + network + " stays with " + image + ", to which it was upgraded since the file was applied";
     }
 }

@@ -65,9 +65,7 @@ public final class ManifestLoader {
     public TimeNetwork read(InputStream in, String source, Consumer<String> notices) {
         List<JsonNode> objects = objects(in, source);
         List<JsonNode> networks =
-                objects.size() == 1
-                        ? objects
-                        : objects.stream().filter(object -> kind(object).equals(KIND)).toList();
+                objects.size() == 1 ? objects : objects.stream().filter(object -> kind(object).equals(KIND)).toList();
         if (networks.size() != 1) {
             throw CommandException.badInput(
                     source
@@ -88,8 +86,7 @@ public final class ManifestLoader {
                     "spec.chain.blockInterval is %s, but a chain counts whole seconds: an existing one has blocks every %d s, and a new one is refused"
                             .formatted(interval, interval.duration().toSeconds()));
         }
-        List<JsonNode> others =
-                objects.stream().filter(object -> !kind(object).equals(KIND)).toList();
+        List<JsonNode> others = objects.stream().filter(object -> !kind(object).equals(KIND)).toList();
         if (!others.isEmpty()) {
             notices.accept(
                     names(others)
@@ -138,9 +135,7 @@ public final class ManifestLoader {
 
     /** {@code kubectl get -o yaml} writes several objects as one list. */
     private static Stream<JsonNode> members(JsonNode document) {
-        return kind(document).equals("List")
-                ? document.path("items").valueStream()
-                : Stream.of(document);
+        return kind(document).equals("List") ? document.path("items").valueStream() : Stream.of(document);
     }
 
     private static String kind(JsonNode object) {
@@ -162,8 +157,7 @@ public final class ManifestLoader {
     public List<String> problemsOfChange(TimeNetwork old, TimeNetwork changed) {
         return switch (CHECKER.checkUpdate(old, TimeNetworkCodec.toTree(changed))) {
             case CheckResult.Accepted _ -> List.of();
-            case CheckResult.Refused refused ->
-                    refused.problems().stream().map(Problem::toString).toList();
+            case CheckResult.Refused refused -> refused.problems().stream().map(Problem::toString).toList();
         };
     }
 
@@ -174,8 +168,7 @@ public final class ManifestLoader {
 
     /** Returns a copy with another {@code spec.endorse}. */
     public TimeNetwork withEndorsed(TimeNetwork network, List<String> nodeIds) {
-        return withSpec(
-                network, "spec.endorse", spec -> nodeIds.forEach(spec.putArray("endorse")::add));
+        return withSpec(network, "spec.endorse", spec -> nodeIds.forEach(spec.putArray("endorse")::add));
     }
 
     /** Returns a copy with an annotation set. */
@@ -188,9 +181,7 @@ public final class ManifestLoader {
     /** Returns a copy with {@code spec.rollout.paused} set. */
     public TimeNetwork withPaused(TimeNetwork network, boolean paused) {
         return withSpec(
-                network,
-                "spec.rollout.paused",
-                spec -> spec.withObjectProperty("rollout").put("paused", paused));
+                network, "spec.rollout.paused", spec -> spec.withObjectProperty("rollout").put("paused", paused));
     }
 
     /**
@@ -203,9 +194,7 @@ public final class ManifestLoader {
         TimeNetworkSpec spec = network.getSpec();
         for (Masternodes.Desired wanted : Masternodes.of(spec)) {
             if (lost.contains(wanted.name())) {
-                ObjectNode pool =
-                        tree.withObject(
-                                "/spec/masternodes/" + spec.masternodes().indexOf(wanted.pool()));
+                ObjectNode pool = tree.withObject("/spec/masternodes/" + spec.masternodes().indexOf(wanted.pool()));
                 pool.put("replicas", pool.path("replicas").asInt() - 1);
             }
         }
@@ -230,19 +219,16 @@ public final class ManifestLoader {
             return applied;
         }
         JsonNode tree = TimeNetworkCodec.toTree(applied);
-        tree.withObject("/spec")
-                .set("recovery", TimeNetworkCodec.toTree(running).at("/spec/recovery"));
+        tree.withObject("/spec").set("recovery", TimeNetworkCodec.toTree(running).at("/spec/recovery"));
         return TimeNetworkCodec.fromTree(tree);
     }
 
     /** Returns a copy with {@code spec.deregistered} set. */
     public TimeNetwork withDeregistered(TimeNetwork network, boolean deregistered) {
-        return withSpec(
-                network, "spec.deregistered", spec -> spec.put("deregistered", deregistered));
+        return withSpec(network, "spec.deregistered", spec -> spec.put("deregistered", deregistered));
     }
 
-    private static TimeNetwork withSpec(
-            TimeNetwork network, String source, Consumer<ObjectNode> edit) {
+    private static TimeNetwork withSpec(TimeNetwork network, String source, Consumer<ObjectNode> edit) {
         JsonNode tree = TimeNetworkCodec.toTree(network);
         if (tree.path("spec") instanceof ObjectNode spec) {
             edit.accept(spec);
@@ -254,8 +240,7 @@ public final class ManifestLoader {
         try {
             byte[] content = in.readNBytes(MAX_SIZE + 1);
             if (content.length > MAX_SIZE) {
-                throw CommandException.badInput(
-                        source + ": more than the allowed " + MAX_SIZE + " bytes");
+                throw CommandException.badInput(source + ": more than the allowed " + MAX_SIZE + " bytes");
             }
             return TextDecoder.decode(content);
         } catch (IOException e) {
@@ -271,8 +256,7 @@ public final class ManifestLoader {
         return switch (result) {
             case CheckResult.Accepted accepted -> accepted.network();
             case CheckResult.Refused refused ->
-                    throw CommandException.refused(
-                            source, refused.problems().stream().map(Problem::toString).toList());
+                    throw CommandException.refused(source, refused.problems().stream().map(Problem::toString).toList());
         };
     }
 }

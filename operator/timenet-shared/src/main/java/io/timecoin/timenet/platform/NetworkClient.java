@@ -53,18 +53,13 @@ public interface NetworkClient {
         HealthSummary health = new HealthSummary(status());
         // The phase follows a lost quorum only after a grace period.
         boolean lacksQuorum =
-                health.unhealthy(ConditionType.READY)
-                        .filter(ConditionReason.QUORUM_LOST::matches)
-                        .isPresent();
-        return ResourceText.of(
-                health.phase() == Phase.RUNNING && lacksQuorum ? Phase.DEGRADED : health.phase());
+                health.unhealthy(ConditionType.READY).filter(ConditionReason.QUORUM_LOST::matches).isPresent();
+        return ResourceText.of(health.phase() == Phase.RUNNING && lacksQuorum ? Phase.DEGRADED : health.phase());
     }
 
     /** Returns the status, without its stale health data if the network is unmanaged. */
     default TimeNetworkStatus effectiveStatus() {
-        return unmanagedReason()
-                .map(why -> StatusLines.withoutHealth(status(), why))
-                .orElseGet(this::status);
+        return unmanagedReason().map(why -> StatusLines.withoutHealth(status(), why)).orElseGet(this::status);
     }
 
     /** Returns the desired state with its effective status. */
@@ -129,8 +124,7 @@ public interface NetworkClient {
      * @param follow whether to keep printing new lines until the command is interrupted
      * @param tail how many of the last lines to begin with; empty for all
      */
-    void showLog(String masternode, boolean follow, OptionalInt tail)
-            throws IOException, InterruptedException;
+    void showLog(String masternode, boolean follow, OptionalInt tail) throws IOException, InterruptedException;
 
     /** Returns the source of the entries of {@code timenet report}. */
     ReportSource reportSource();

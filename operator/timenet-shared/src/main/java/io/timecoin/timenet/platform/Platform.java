@@ -72,9 +72,6 @@ public interface Platform extends AutoCloseable {
     }
 
     private static NetworkClient named(List<NetworkClient> all, String name) {
-        return all.stream()
-                .filter(network -> network.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+        return all.stream().filter(network -> network.name().equals(name)).findFirst().orElseThrow();
     }
 }

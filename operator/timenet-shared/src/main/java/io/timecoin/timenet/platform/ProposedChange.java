@@ -27,8 +27,7 @@ public record ProposedChange(String network, boolean isNew, List<String> fields,
      *
      * @param known the current desired state; empty for a new network
      */
-    public static ProposedChange of(
-            Optional<TimeNetwork> known, TimeNetwork wanted, ChangePlan plan) {
+    public static ProposedChange of(Optional<TimeNetwork> known, TimeNetwork wanted, ChangePlan plan) {
         List<String> fields = new ArrayList<>();
         known.ifPresent(before -> compare("spec", spec(before), spec(wanted), fields));
         return new ProposedChange(wanted.getMetadata().getName(), known.isEmpty(), fields, plan);
@@ -50,8 +49,7 @@ public record ProposedChange(String network, boolean isNew, List<String> fields,
             TreeSet<String> names = new TreeSet<>();
             old.fieldNames().forEachRemaining(names::add);
             next.fieldNames().forEachRemaining(names::add);
-            names.forEach(
-                    name -> compare(path + "." + name, old.path(name), next.path(name), fields));
+            names.forEach(name -> compare(path + "." + name, old.path(name), next.path(name), fields));
         } else if (old.isArray() && next.isArray()) {
             for (int i = 0; i < Math.max(old.size(), next.size()); i++) {
                 compare(path + "[" + i + "]", old.path(i), next.path(i), fields);

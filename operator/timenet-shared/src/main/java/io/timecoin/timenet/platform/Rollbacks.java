@@ -14,17 +14,13 @@ public final class Rollbacks {
      *
      * @throws CommandException if the rollback is refused, or its image is missing
      */
-    public static RollbackDecision.Accepted decide(
-            NetworkClient network, TimeNetworkStatus status) {
+    public static RollbackDecision.Accepted decide(NetworkClient network, TimeNetworkStatus status) {
         return switch (RollbackDecision.of(network.desired().getSpec(), status)) {
             case RollbackDecision.Refused(String reason, boolean hasTarget) ->
-                    throw hasTarget
-                            ? CommandException.failed(reason)
-                            : CommandException.notFound(reason);
+                    throw hasTarget ? CommandException.failed(reason) : CommandException.notFound(reason);
             case RollbackDecision.Accepted accepted -> {
                 if (network.lacks(ImageReference.parse(accepted.image()))) {
-                    throw CommandException.notFound(
-                            "the image " + accepted.image() + " is no longer on this machine");
+                    throw CommandException.notFound("the image " + accepted.image() + " is no longer on this machine");
                 }
                 yield accepted;
             }

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The fields of an object that a report may show. Every other field keeps its name and loses its value, so a field
- * that Kubernetes or this project adds later is redacted until it is listed here.
+ * The fields of an object that a report may show. Every other field keeps its name and loses its value, so a field that
+ * Kubernetes or this project adds later is redacted until it is listed here.
  */
 public final class AllowList {
     private static final String METADATA =
@@ -20,8 +20,7 @@ public final class AllowList {
     private static final String CONTAINER =
             "name image imagePullPolicy restartPolicy ports resources securityContext volumeMounts envFrom env.name env.valueFrom";
 
-    private static final String VOLUME =
-            "name persistentVolumeClaim configMap secret projected emptyDir";
+    private static final String VOLUME = "name persistentVolumeClaim configMap secret projected emptyDir";
 
     private static final String SCHEDULING =
             "affinity nodeSelector tolerations topologySpreadConstraints priorityClassName serviceAccountName";
@@ -31,18 +30,14 @@ public final class AllowList {
     /** A TimeNetwork without its status. */
     public static final AllowList NETWORK =
             ofObject(
-                    under(
-                            "spec",
-                            "image imagePullPolicy imagePullSecrets chain peers endorse rollout"),
+                    under("spec", "image imagePullPolicy imagePullSecrets chain peers endorse rollout"),
                     under("spec", "backup restore recovery hibernate hibernated deregistered"),
                     under("spec", "console monitoring networkPolicy p2p.tls rpc.tls"),
                     under("spec.inheritedMetadata", "labels"),
                     under("spec.p2p.service", SERVICE),
                     under("spec.rpc.service", SERVICE),
                     under("spec.masternodes", "name tier replicas rewardAddress collateralAddress"),
-                    under(
-                            "spec.masternodes",
-                            "keySecretRef storage resources labels podSecurityContext"),
+                    under("spec.masternodes", "keySecretRef storage resources labels podSecurityContext"),
                     under("spec.masternodes", "envFrom env.name env.valueFrom volumeMounts"),
                     under("spec.masternodes", SCHEDULING),
                     under("spec.masternodes.initContainers", CONTAINER),
@@ -51,9 +46,7 @@ public final class AllowList {
     public static final AllowList POD =
             ofObject(
                     Stream.of("status"),
-                    under(
-                            "spec",
-                            "nodeName restartPolicy securityContext terminationGracePeriodSeconds"),
+                    under("spec", "nodeName restartPolicy securityContext terminationGracePeriodSeconds"),
                     under("spec", SCHEDULING),
                     under("spec.containers", CONTAINER),
                     under("spec.initContainers", CONTAINER),
@@ -61,13 +54,10 @@ public final class AllowList {
 
     public static final AllowList CLAIM =
             ofObject(
-                    Stream.of("status"),
-                    under("spec", "accessModes resources storageClassName volumeMode volumeName"));
+                    Stream.of("status"), under("spec", "accessModes resources storageClassName volumeMode volumeName"));
 
     public static final AllowList JOB =
-            ofObject(
-                    Stream.of("status"),
-                    under("spec", "activeDeadlineSeconds backoffLimit suspend"));
+            ofObject(Stream.of("status"), under("spec", "activeDeadlineSeconds backoffLimit suspend"));
 
     public static final AllowList STATEFUL_SET = ofObject(Stream.of("status", "spec.replicas"));
 
@@ -80,8 +70,7 @@ public final class AllowList {
 
     @SafeVarargs
     private static AllowList ofObject(Stream<String>... groups) {
-        Stream<String> all =
-                Stream.concat(Stream.of("apiVersion", "kind"), under("metadata", METADATA));
+        Stream<String> all = Stream.concat(Stream.of("apiVersion", "kind"), under("metadata", METADATA));
         for (Stream<String> group : groups) {
             all = Stream.concat(all, group);
         }
@@ -114,9 +103,7 @@ public final class AllowList {
     }
 
     private JsonNode field(JsonNode value, String path) {
-        if (paths.contains(path)
-                || value.isNull()
-                || (value.isContainerNode() && value.isEmpty())) {
+        if (paths.contains(path) || value.isNull() || (value.isContainerNode() && value.isEmpty())) {
             return value;
         }
         String prefix = path + ".";

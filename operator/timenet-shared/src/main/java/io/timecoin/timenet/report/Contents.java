@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 /** What a platform puts into a report, before redaction. One thread uses an instance. */
 public final class Contents {
     /** Names a read of secret values in notes. If it fails, a log that quotes such a value may still show it. */
-    public static final String VALUES_TO_MASK =
-            "values to mask (check the logs before you share them)";
+    public static final String VALUES_TO_MASK = "values to mask (check the logs before you share them)";
 
     /** Some thousand lines of a log. */
     private static final int MAX_TEXT_BYTES = 1 << 20;
@@ -77,9 +76,7 @@ public final class Contents {
 
     /** Masks the values of every {@code env} list in a document, wherever they occur in the report. */
     public void maskVariables(JsonNode document) {
-        document.findValues("env").stream()
-                .flatMap(env -> env.findValuesAsText("value").stream())
-                .forEach(this::mask);
+        document.findValues("env").stream().flatMap(env -> env.findValuesAsText("value").stream()).forEach(this::mask);
     }
 
     /** Masks a value wherever it occurs in the report. */
@@ -88,9 +85,7 @@ public final class Contents {
     }
 
     private static Stream<String> strings(JsonNode node) {
-        return node.isValueNode()
-                ? Stream.of(node.asText())
-                : node.valueStream().flatMap(Contents::strings);
+        return node.isValueNode() ? Stream.of(node.asText()) : node.valueStream().flatMap(Contents::strings);
     }
 
     List<String> problems() {
@@ -105,12 +100,10 @@ public final class Contents {
     Entries read(Tasks tasks) throws InterruptedException {
         int limit = Math.min(MAX_TEXT_BYTES, MAX_TOTAL_BYTES / Math.max(1, texts.size()));
         Map<String, Tasks.Pending<Excerpt>> pending = new LinkedHashMap<>();
-        texts.forEach(
-                (entry, text) -> pending.put(entry, tasks.start(entry, () -> text.read(limit))));
+        texts.forEach((entry, text) -> pending.put(entry, tasks.start(entry, () -> text.read(limit))));
         Redactor redactor = redactor();
         SequencedMap<String, String> entries = new LinkedHashMap<>();
-        documents.forEach((entry, json) ->
-                entries.put(entry, StateFiles.toJson(redactor.redact(json)) + "\n"));
+        documents.forEach((entry, json) -> entries.put(entry, StateFiles.toJson(redactor.redact(json)) + "\n"));
         List<Note> truncations = new ArrayList<>();
         for (Map.Entry<String, Tasks.Pending<Excerpt>> text : pending.entrySet()) {
             text.getValue()
@@ -118,10 +111,7 @@ public final class Contents {
                     .ifPresent(excerpt -> {
                         entries.put(text.getKey(), redactor.redact(excerpt.text()));
                         if (excerpt.truncated()) {
-                            truncations.add(
-                                    new Note(
-                                            text.getKey(),
-                                            "truncated: only the last lines are included"));
+                            truncations.add(new Note(text.getKey(), "truncated: only the last lines are included"));
                         }
                     });
         }

@@ -10,8 +10,7 @@ import java.net.http.HttpResponse;
 
 /** Reads the pages of a node that a report includes. They need no token. */
 public final class NodePages implements AutoCloseable {
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** Reads one page of one node, however the platform reaches it. */
     @FunctionalInterface
@@ -35,9 +34,7 @@ public final class NodePages implements AutoCloseable {
     /** Waits for the page until the thread is interrupted. */
     public Excerpt get(URI page, int maxBytes) throws IOException, InterruptedException {
         HttpResponse<InputStream> response =
-                http.send(
-                        HttpRequest.newBuilder(page).build(),
-                        HttpResponse.BodyHandlers.ofInputStream());
+                http.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 throw new IOException("the node answered HTTP " + response.statusCode());

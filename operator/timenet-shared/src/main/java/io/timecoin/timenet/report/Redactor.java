@@ -47,11 +47,7 @@ final class Redactor {
             List.of(
                     Form.of("(://)[^\\s/\"]+(?=@)", "://"),
                     Form.of("(://[^\\s\"?#]{1,2048}[?#])[^\\s\"\\\\]+", "://"),
-                    Form.of(
-                            "(\\b(?:Bearer|Basic) |__cookie__:)[\\w.~+/=-]{8,}",
-                            "bearer ",
-                            "basic ",
-                            "__cookie__"),
+                    Form.of("(\\b(?:Bearer|Basic) |__cookie__:)[\\w.~+/=-]{8,}", "bearer ", "basic ", "__cookie__"),
                     Form.of("(Picked up \\w+_OPTIONS: )[^\\n]+", "picked up "),
                     Form.of(
                             "((?:password|passphrase|token|cookie|(?:api|access|secret|private)[_-]?key)"
@@ -82,18 +78,12 @@ final class Redactor {
     private static Stream<String> spellings(String secret) {
         return Stream.concat(
                         Stream.of(secret.strip()).filter(all -> all.length() >= MIN_VALUE_LENGTH),
-                        ITEM_SEPARATOR
-                                .splitAsStream(secret)
-                                .filter(item -> item.length() >= MIN_ITEM_LENGTH))
-                .flatMap(text ->
-                        Stream.of(
-                                text,
-                                new String(JsonStringEncoder.getInstance().quoteAsString(text))));
+                        ITEM_SEPARATOR.splitAsStream(secret).filter(item -> item.length() >= MIN_ITEM_LENGTH))
+                .flatMap(text -> Stream.of(text, new String(JsonStringEncoder.getInstance().quoteAsString(text))));
     }
 
     String redact(String text) {
-        String masked =
-                text.contains("PRIVATE KEY") ? PRIVATE_KEY.matcher(text).replaceAll(MASK) : text;
+        String masked = text.contains("PRIVATE KEY") ? PRIVATE_KEY.matcher(text).replaceAll(MASK) : text;
         for (String value : values) {
             masked = masked.replace(value, MASK);
         }

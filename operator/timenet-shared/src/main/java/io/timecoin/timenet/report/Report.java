@@ -27,10 +27,7 @@ public record Report(List<String> summary, List<Note> notes, SequencedMap<String
      * @param masternodes reads that table, which can fail independently of the status
      */
     public record Subject(
-            String title,
-            Callable<NetworkReport> health,
-            Callable<Table> masternodes,
-            ReportSource source) {}
+            String title, Callable<NetworkReport> health, Callable<Table> masternodes, ReportSource source) {}
 
     /** Collects a report. A part that fails or times out becomes a note. */
     public static Report collect(Subject subject, Tasks tasks) throws InterruptedException {
@@ -63,11 +60,8 @@ public record Report(List<String> summary, List<Note> notes, SequencedMap<String
 
         SequencedMap<String, String> entries = new LinkedHashMap<>();
         entries.put("summary.txt", text(summary));
-        entries.put(
-                "notes.txt",
-                text(notes.stream().map(note -> note.part() + ": " + note.message()).toList()));
-        health.ifPresent(
-                known -> entries.put("overview.txt", redactor.redact(text(known.lines()))));
+        entries.put("notes.txt", text(notes.stream().map(note -> note.part() + ": " + note.message()).toList()));
+        health.ifPresent(known -> entries.put("overview.txt", redactor.redact(text(known.lines()))));
         entries.putAll(collected.byName());
         return new Report(summary, notes, Collections.unmodifiableSequencedMap(entries));
     }

@@ -42,8 +42,7 @@ public final class ReportFile implements AutoCloseable {
                             target.toAbsolutePath().getParent(),
                             ".timenet-report-",
                             ".partial",
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rw-------")));
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             // An interrupted command does not reach close().
             partial.toFile().deleteOnExit();
             return new ReportFile(target, partial);
@@ -54,8 +53,7 @@ public final class ReportFile implements AutoCloseable {
                         case AccessDeniedException _ -> "permission denied";
                         default -> String.valueOf(e.getReason());
                     };
-            throw CommandException.badInput(
-                    "%s cannot be written (%s); choose another file".formatted(target, reason));
+            throw CommandException.badInput("%s cannot be written (%s); choose another file".formatted(target, reason));
         }
     }
 
@@ -65,8 +63,7 @@ public final class ReportFile implements AutoCloseable {
 
     /** Writes the report and gives the file its name. */
     public void write(Report report) throws IOException {
-        try (ZipOutputStream zip =
-                new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(partial)))) {
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(partial)))) {
             for (Map.Entry<String, String> entry : report.entries().entrySet()) {
                 zip.putNextEntry(new ZipEntry(entry.getKey()));
                 zip.write(entry.getValue().getBytes(UTF_8));

@@ -22,8 +22,7 @@ import java.util.stream.Collectors;
  * @param problems what is unhealthy beyond the status
  * @param failures the parts that are missing
  */
-record Summary(
-        String title, Optional<NetworkReport> health, List<String> problems, List<Note> failures) {
+record Summary(String title, Optional<NetworkReport> health, List<String> problems, List<Note> failures) {
     /** Keeps the sections that can be long within a page. */
     private static final int MAX_SECTION_LINES = 14;
 
@@ -40,13 +39,8 @@ record Summary(
         }
         addSection(lines, "Unhealthy:", unhealthy, "overview.txt");
         Optional<TimeNetworkStatus> status = health.map(NetworkReport::status);
-        addSection(
-                lines,
-                "Warnings:",
-                status.map(StatusLines::warnings).orElse(List.of()),
-                "overview.txt");
-        addSection(
-                lines, "Rollout:", status.map(Summary::rollout).orElse(List.of()), "overview.txt");
+        addSection(lines, "Warnings:", status.map(StatusLines::warnings).orElse(List.of()), "overview.txt");
+        addSection(lines, "Rollout:", status.map(Summary::rollout).orElse(List.of()), "overview.txt");
         addSection(lines, "Masternodes that are not ready:", unready, "overview.txt");
         addSection(lines, "Not collected:", failuresByCause(), "notes.txt");
         return List.copyOf(lines);
@@ -84,8 +78,7 @@ record Summary(
 
     private static List<String> unready(Table masternodes) {
         int state = masternodes.header().indexOf("STATE");
-        List<List<String>> rows =
-                masternodes.rows().stream().filter(row -> !row.get(state).equals("ready")).toList();
+        List<List<String>> rows = masternodes.rows().stream().filter(row -> !row.get(state).equals("ready")).toList();
         return rows.isEmpty() ? List.of() : new Table(masternodes.header(), rows).lines();
     }
 
@@ -97,28 +90,22 @@ record Summary(
                                         Note::message,
                                         LinkedHashMap::new,
                                         Collectors.mapping(Note::part, Collectors.toList())));
-        return parts.entrySet().stream()
-                .map(cause -> abbreviate(cause.getValue()) + ": " + cause.getKey())
-                .toList();
+        return parts.entrySet().stream().map(cause -> abbreviate(cause.getValue()) + ": " + cause.getKey()).toList();
     }
 
     private static String abbreviate(List<String> parts) {
         String named = parts.stream().limit(MAX_PARTS).collect(Collectors.joining(", "));
-        return parts.size() <= MAX_PARTS
-                ? named
-                : "%s and %d more".formatted(named, parts.size() - MAX_PARTS);
+        return parts.size() <= MAX_PARTS ? named : "%s and %d more".formatted(named, parts.size() - MAX_PARTS);
     }
 
-    private static void addSection(
-            List<String> lines, String heading, List<String> section, String fullList) {
+    private static void addSection(List<String> lines, String heading, List<String> section, String fullList) {
         if (section.isEmpty()) {
             return;
         }
         lines.addAll(List.of("", heading));
         section.stream().limit(MAX_SECTION_LINES).forEach(line -> lines.add("  " + line));
         if (section.size() > MAX_SECTION_LINES) {
-            lines.add(
-                    "  and %d more in %s".formatted(section.size() - MAX_SECTION_LINES, fullList));
+            lines.add("  and %d more in %s".formatted(section.size() - MAX_SECTION_LINES, fullList));
         }
     }
 }

@@ -49,8 +49,7 @@ public final class Tasks implements AutoCloseable {
         Future<T> result = threads.submit(read);
         return () -> {
             try {
-                return Optional.of(
-                        result.get(started + allowed - System.nanoTime(), TimeUnit.NANOSECONDS));
+                return Optional.of(result.get(started + allowed - System.nanoTime(), TimeUnit.NANOSECONDS));
             } catch (ExecutionException failed) {
                 failures.add(Note.of(part, failed));
             } catch (TimeoutException late) {

@@ -32,7 +32,6 @@ class DistributionTest {
 
     @Test
     void anUnbuiltCheckoutIsToldWithWhatToDo() {
-        assertThatThrownBy(() -> Distribution.ofCheckout(root))
-                .hasMessageContainingAll("no built node", "mvn package");
+        assertThatThrownBy(() -> Distribution.ofCheckout(root)).hasMessageContainingAll("no built node", "mvn package");
     }
 }

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageStoreTest {
     private static final ImageReference NAME = ImageReference.parse("time-node:1.0.1");
 
-    private static final String EXTERNAL =
-            "-Dcom.amazon.corretto.crypto.provider.useExternalLib=true";
+    private static final String EXTERNAL = "-Dcom.amazon.corretto.crypto.provider.useExternalLib=true";
 
     @TempDir private Path folder = Path.of("");
 
@@ -43,9 +42,7 @@ class ImageStoreTest {
                         "java",
                         "-Xmx160m",
                         "-cp",
-                        image.libraries().resolve("a.jar")
-                                + ":"
-                                + image.libraries().resolve("b.jar"),
+                        image.libraries().resolve("a.jar") + ":" + image.libraries().resolve("b.jar"),
                         Distribution.MAIN_CLASS,
                         "run");
     }
@@ -92,9 +89,7 @@ class ImageStoreTest {
 
         assertThat(store().all())
                 .singleElement()
-                .satisfies(image ->
-                        assertThat(image.manifest().environment())
-                                .doesNotContainKey("TIME_LOG_LEVEL"));
+                .satisfies(image -> assertThat(image.manifest().environment()).doesNotContainKey("TIME_LOG_LEVEL"));
     }
 
     @Test
@@ -104,8 +99,7 @@ class ImageStoreTest {
                     throw new IllegalStateException("no training today");
                 };
 
-        assertThatThrownBy(() -> build(NAME, Map.of(), failing))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> build(NAME, Map.of(), failing)).isInstanceOf(IllegalStateException.class);
 
         assertThat(store().all()).isEmpty();
         assertThat(store().root().toFile().list()).containsExactly(".lock");
@@ -122,21 +116,15 @@ class ImageStoreTest {
                 .containsExactlyInAnyOrder(NAME.toString(), other.toString());
     }
 
-    private Image build(ImageReference name, Map<String, String> settings, Training training)
-            throws IOException {
+    private Image build(ImageReference name, Map<String, String> settings, Training training) throws IOException {
         return build(name, List.of(), settings, training);
     }
 
-    private Image build(
-            ImageReference name,
-            List<Path> natives,
-            Map<String, String> settings,
-            Training training)
+    private Image build(ImageReference name, List<Path> natives, Map<String, String> settings, Training training)
             throws IOException {
         Path b = Files.writeString(folder.resolve("b.jar"), "b");
         Path a = Files.writeString(folder.resolve("a.jar"), "a");
-        Distribution distribution =
-                new Distribution(List.of(b, a), natives, List.of("-Xmx160m"), "abc123");
+        Distribution distribution = new Distribution(List.of(b, a), natives, List.of("-Xmx160m"), "abc123");
         Clock clock = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
         return new ImageBuild(store(), distribution, training, clock).build(name, settings);
     }

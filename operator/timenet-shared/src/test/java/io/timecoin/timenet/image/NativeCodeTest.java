@@ -62,12 +62,7 @@ class NativeCodeTest {
     }
 
     private static Path cryptoJar() throws URISyntaxException {
-        return Path.of(
-                AmazonCorrettoCryptoProvider.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toURI());
+        return Path.of(AmazonCorrettoCryptoProvider.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
     private static List<String> entries(Path jar) throws IOException {

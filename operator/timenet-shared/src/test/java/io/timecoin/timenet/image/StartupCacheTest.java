@@ -21,13 +21,11 @@ class StartupCacheTest {
         Path java =
                 Files.writeString(
                         folder.resolve("java"),
-                        "#!/bin/sh\necho half >'%s'\necho no space left\nexit 1\n"
-                                .formatted(cache));
+                        "#!/bin/sh\necho half >'%s'\necho no space left\nexit 1\n".formatted(cache));
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
         List<String> said = new ArrayList<>();
 
-        boolean written =
-                new StartupCache(java, said::add).write(folder, List.of(), List.of(), cache);
+        boolean written = new StartupCache(java, said::add).write(folder, List.of(), List.of(), cache);
 
         assertThat(written).isFalse();
         assertThat(said.getLast()).contains("starts slower").endsWith("no space left");
@@ -42,8 +40,7 @@ class StartupCacheTest {
         "JAVA_TOOL_OPTIONS, -XX:SharedArchiveFile=own.jsa, false",
         "JDK_JAVA_OPTIONS, -XX:DumpLoadedClassList=list, false"
     })
-    void aLocalNodeDropsItsCacheOnlyForOptionsThatConflict(
-            String variable, String options, boolean kept) {
+    void aLocalNodeDropsItsCacheOnlyForOptionsThatConflict(String variable, String options, boolean kept) {
         ProcessBuilder node = new ProcessBuilder("java", "-XX:AOTCache=node.aot", "Main");
         node.environment().clear();
         node.environment().put(variable, options);

@@ -87,15 +87,7 @@ class TrainedCachesTest {
         Image image =
                 new Image(
                         new ImageManifest(
-                                name,
-                                Instant.EPOCH,
-                                "abc",
-                                "25",
-                                new TreeMap<>(),
-                                "Main",
-                                List.of(),
-                                false,
-                                null),
+                                name, Instant.EPOCH, "abc", "25", new TreeMap<>(), "Main", List.of(), false, null),
                         imageFolder);
         Path jar = Files.createDirectories(image.libraries()).resolve("node.jar");
         Files.writeString(jar, code);

@@ -160,11 +160,9 @@ class LedgerTest {
         ledger.reportedBlock("silver-0", block(1));
         assertThat(ledger.violation()).isEmpty();
 
-        ledger.reportedBlock(
-                "free-0", new Results.BlockSummary(1, hash("fork"), Instant.EPOCH, List.of()));
+        ledger.reportedBlock("free-0", new Results.BlockSummary(1, hash("fork"), Instant.EPOCH, List.of()));
 
-        assertThat(ledger.violation().orElseThrow())
-                .contains("two chains", "block 1", "gold-0", "free-0");
+        assertThat(ledger.violation().orElseThrow()).contains("two chains", "block 1", "gold-0", "free-0");
     }
 
     @Test

@@ -21,7 +21,6 @@ public final class Reports {
     }
 
     public static Results.BlockSummary block(long height, Hash... txids) {
-        return new Results.BlockSummary(
-                height, hash("block " + height), Instant.ofEpochSecond(height), List.of(txids));
+        return new Results.BlockSummary(height, hash("block " + height), Instant.ofEpochSecond(height), List.of(txids));
     }
 }

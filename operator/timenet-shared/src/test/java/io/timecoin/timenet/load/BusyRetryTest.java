@@ -17,14 +17,12 @@ class BusyRetryTest {
 
     @Test
     void aRefusalIsNotRepeated() {
-        assertThatThrownBy(() -> BusyRetry.call(BusyRetry.TIMEOUT, () -> failOnce("INVALID")))
-                .hasMessage("INVALID");
+        assertThatThrownBy(() -> BusyRetry.call(BusyRetry.TIMEOUT, () -> failOnce("INVALID"))).hasMessage("INVALID");
     }
 
     @Test
     void afterTheTimeoutTheNodesAnswerIsTheFailure() {
-        assertThatThrownBy(() -> BusyRetry.call(Duration.ZERO, () -> failOnce("BUSY")))
-                .hasMessage("BUSY");
+        assertThatThrownBy(() -> BusyRetry.call(Duration.ZERO, () -> failOnce("BUSY"))).hasMessage("BUSY");
     }
 
     private int failOnce(String reason) throws RpcException {

@@ -94,26 +94,7 @@ class LoadAuditTest {
     @Test
     void refusalsAreWrittenOutOnlyForAPerson() {
         LoadReport report =
-                new LoadReport(
-                        1,
-                        0,
-                        0,
-                        Map.of("BUSY", 7),
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        List.of());
+                new LoadReport(1, 0, 0, Map.of("BUSY", 7), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, List.of());
 
         assertThat(report.lines(true)).anyMatch(line -> line.matches("refused +\\{BUSY=7}"));
         assertThat(report.lines(false)).anyMatch(line -> line.matches("refused +7 BUSY"));
@@ -218,8 +199,7 @@ class LoadAuditTest {
     private LoadReport judge() throws InterruptedException {
         List<Supplier<NodeAccess>> nodes =
                 servers.stream()
-                        .<Supplier<NodeAccess>>map(
-                                server -> () -> new NodeAccess(server.uri(), Optional.empty()))
+                        .<Supplier<NodeAccess>>map(server -> () -> new NodeAccess(server.uri(), Optional.empty()))
                         .toList();
         PrintStream stream = new PrintStream(errors, true, UTF_8);
         LoadAudit audit = new LoadAudit(nodes, ledger, 1, new Terminal(stream, stream, false));
@@ -249,8 +229,7 @@ class LoadAuditTest {
                 chain.stream()
                         .filter(one -> one.height() == height)
                         .findFirst()
-                        .orElseThrow(() ->
-                                JsonRpcStub.Refusal.of(RpcException.NOT_FOUND, "Block not found"));
+                        .orElseThrow(() -> JsonRpcStub.Refusal.of(RpcException.NOT_FOUND, "Block not found"));
         ObjectNode json =
                 JsonNodeFactory.instance
                         .objectNode()

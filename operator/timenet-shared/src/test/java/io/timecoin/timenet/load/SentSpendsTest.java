@@ -62,14 +62,7 @@ class SentSpendsTest {
 
     @Test
     void everySpendThatWasAcceptedIsAccountedFor() {
-        List<SentSpend> all =
-                List.of(
-                        spend(0, 0),
-                        spend(1, 0),
-                        spend(2, 2),
-                        spend(3, 2),
-                        spend(4, 4),
-                        spend(5, 5));
+        List<SentSpend> all = List.of(spend(0, 0), spend(1, 0), spend(2, 2), spend(3, 2), spend(4, 4), spend(5, 5));
         start(all.get(0), all.get(1));
         start(all.get(2), all.get(3));
         spends.start(all.get(4));
@@ -121,8 +114,7 @@ class SentSpendsTest {
 
     @Test
     void atTenMinutesNoCoinIsSpentMoreThanTenTimesBetweenTwoBlocks() {
-        assertThat(new LoadPlan(20, 1_500, 0, Duration.ZERO).coins(Duration.ofMinutes(10)))
-                .isEqualTo(1_200);
+        assertThat(new LoadPlan(20, 1_500, 0, Duration.ZERO).coins(Duration.ofMinutes(10))).isEqualTo(1_200);
     }
 
     /** Returns a payment of the given coin to node 0. */
@@ -136,9 +128,7 @@ class SentSpendsTest {
     }
 
     private static SentSpend sent(int number, OutPoint coin, int node, Optional<Hash> conflict) {
-        Transaction transaction =
-                new Transaction(
-                        1, List.of(new TxInput(coin, Bytes.EMPTY, 0)), List.of(), 0, number);
+        Transaction transaction = new Transaction(1, List.of(new TxInput(coin, Bytes.EMPTY, 0)), List.of(), 0, number);
         LoadCoin made = new LoadCoin(new OutPoint(transaction.txid(), 0), 5, OWNER);
         assertThat(OWNER.address(NetworkType.TESTNET).toString()).startsWith("TIME0");
         return new SentSpend(transaction.txid(), transaction, made, 10, node, conflict, 10);

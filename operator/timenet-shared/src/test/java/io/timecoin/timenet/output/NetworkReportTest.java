@@ -22,15 +22,10 @@ class NetworkReportTest {
         TimeNetworkStatus status =
                 TimeNetworkStatus.builder()
                         .rollout(
-                                RolloutStatus.builder(
-                                                "new",
-                                                "node:2",
-                                                RolloutStep.UPGRADING,
-                                                Instant.EPOCH)
+                                RolloutStatus.builder("new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
                                         .upgrading(List.of("free-0"))
                                         .build())
-                        .connections(
-                                new ConnectionCounts(6, 5, 0, null, List.of("free-0 with gold-0")))
+                        .connections(new ConnectionCounts(6, 5, 0, null, List.of("free-0 with gold-0")))
                         .conditions(
                                 List.of(
                                         no("HandshakesHealthy", "ConnectionsMissing", "5/6"),
@@ -54,8 +49,7 @@ class NetworkReportTest {
                         .withMasternodes(4, 0, List.of(), new RulesStatus(1, 2, List.of("gold-0")));
 
         assertThat(lines(TimeNetworkStatus.builder().chain(chain).build()))
-                .endsWith(
-                        "rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0");
+                .endsWith("rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0");
         assertThat(onTerminal(TimeNetworkStatus.builder().chain(chain).build()))
                 .noneMatch(line -> line.contains("rule set"));
     }
@@ -65,11 +59,7 @@ class NetworkReportTest {
         List<ChainMemberStatus> others = List.of(other("a", true), other("b", false));
         ChainStatus chain =
                 ChainStatus.ofHead(4, null, null, null, 4, 3, null, 0)
-                        .withMasternodes(
-                                4,
-                                2,
-                                others,
-                                new RulesStatus(1, 2, List.of("a (aaaaaaaa)", "b (bbbbbbbb)")));
+                        .withMasternodes(4, 2, others, new RulesStatus(1, 2, List.of("a (aaaaaaaa)", "b (bbbbbbbb)")));
 
         assertThat(onTerminal(TimeNetworkStatus.builder().chain(chain).build()))
                 .endsWith("rule set 2 waits for a (aaaaaaaa): ask their owners to upgrade");
@@ -78,8 +68,7 @@ class NetworkReportTest {
     @Test
     void theQuorumDoesNotReadAsACountOfLiveMasternodes() {
         ChainStatus chain =
-                ChainStatus.ofHead(4, null, null, null, 6, 4, null, 0)
-                        .withMasternodes(3, 0, List.of(), null);
+                ChainStatus.ofHead(4, null, null, null, 6, 4, null, 0).withMasternodes(3, 0, List.of(), null);
         TimeNetworkStatus status =
                 TimeNetworkStatus.builder()
                         .chain(chain)
@@ -88,18 +77,15 @@ class NetworkReportTest {
 
         assertThat(lines(status).getFirst()).as("in a pipe").contains("quorum 4 of 6  missed");
         assertThat(onTerminal(status).getFirst()).contains("quorum 4 of 6 needed, 3 live");
-        assertThat(onTerminal(StatusLines.withoutHealth(status, "down")).getFirst())
-                .contains("quorum 4 of 6 needed  ");
+        assertThat(onTerminal(StatusLines.withoutHealth(status, "down")).getFirst()).contains("quorum 4 of 6 needed  ");
     }
 
     private static List<String> lines(TimeNetworkStatus status) {
-        return new NetworkReport("net", "Running", status, new Table(List.of("NODE"), List.of()))
-                .lines();
+        return new NetworkReport("net", "Running", status, new Table(List.of("NODE"), List.of())).lines();
     }
 
     private static List<String> onTerminal(TimeNetworkStatus status) {
-        return new NetworkReport("net", "Running", status, new Table(List.of("NODE"), List.of()))
-                .lines(120);
+        return new NetworkReport("net", "Running", status, new Table(List.of("NODE"), List.of())).lines(120);
     }
 
     private static Condition no(String type, String reason, String message) {

@@ -77,8 +77,7 @@ class NetworkScreenTest {
 
     @Test
     void masternodesThatALargeStatusLeavesOutAreCounted() {
-        TimeNetworkStatus status =
-                rollingOut(100).toBuilder().rollout(null).members(members(1)).build();
+        TimeNetworkStatus status = rollingOut(100).toBuilder().rollout(null).members(members(1)).build();
 
         assertThat(lines(status, USUAL)).endsWith("and 99 healthy");
     }
@@ -108,21 +107,15 @@ class NetworkScreenTest {
     @ParameterizedTest
     @CsvSource({"119, 119 s", "120, 2 min", "7199, 119 min", "7200, 2 h"})
     void theAgeOfTheLastBlockIsInTheUnitThatFits(long seconds, String expected) {
-        ChainStatus chain =
-                ChainStatus.ofHead(120, null, null, NOW.minusSeconds(seconds), 4, 3, null, 0);
+        ChainStatus chain = ChainStatus.ofHead(120, null, null, NOW.minusSeconds(seconds), 4, 3, null, 0);
         TimeNetworkStatus status = TimeNetworkStatus.builder().chain(chain).build();
 
-        assertThat(lines(status, USUAL))
-                .element(1)
-                .asString()
-                .contains("last " + expected + " ago");
+        assertThat(lines(status, USUAL)).element(1).asString().contains("last " + expected + " ago");
     }
 
     @Test
     void coloursChangeNoWord() {
-        NetworkScreen screen =
-                new NetworkScreen(
-                        "testnet", "RollingOut", rollingOut(4), NOW, List.of(), text -> text);
+        NetworkScreen screen = new NetworkScreen("testnet", "RollingOut", rollingOut(4), NOW, List.of(), text -> text);
 
         List<String> coloured = screen.lines(USUAL, true);
 
@@ -167,24 +160,11 @@ class NetworkScreenTest {
     void aPauseWithoutARolloutIsShownWithACommandForThisShell() {
         TimeNetworkStatus status =
                 TimeNetworkStatus.builder()
-                        .conditions(
-                                List.of(
-                                        condition(
-                                                "RolloutComplete",
-                                                "True",
-                                                "node:1; " + PauseText.NOTICE)))
+                        .conditions(List.of(condition("RolloutComplete", "True", "node:1; " + PauseText.NOTICE)))
                         .build();
         ProgramPaths checkout = new ProgramPaths("./timenet", "./time-cli");
 
-        assertThat(
-                        new NetworkScreen(
-                                        "testnet",
-                                        "Running",
-                                        status,
-                                        NOW,
-                                        List.of(),
-                                        checkout::apply)
-                                .lines(USUAL, false))
+        assertThat(new NetworkScreen("testnet", "Running", status, NOW, List.of(), checkout::apply).lines(USUAL, false))
                 .anyMatch(line -> line.contains("run ./timenet resume"));
     }
 
@@ -194,46 +174,29 @@ class NetworkScreenTest {
     }
 
     private static Condition condition(String type, String status, String message) {
-        return new ConditionBuilder()
-                .withType(type)
-                .withStatus(status)
-                .withReason("Any")
-                .withMessage(message)
-                .build();
+        return new ConditionBuilder().withType(type).withStatus(status).withReason("Any").withMessage(message).build();
     }
 
     private static List<String> lines(TimeNetworkStatus status, Screen.Size size) {
-        return new NetworkScreen("testnet", "RollingOut", status, NOW, List.of(), text -> text)
-                .lines(size, false);
+        return new NetworkScreen("testnet", "RollingOut", status, NOW, List.of(), text -> text).lines(size, false);
     }
 
     private static TimeNetworkStatus rollingOut(int masternodes) {
         int pairs = masternodes * (masternodes - 1) / 2;
         return TimeNetworkStatus.builder()
                 .version("1.0.0")
-                .masternodes(
-                        new MasternodeCounts(
-                                masternodes, masternodes, masternodes, masternodes, 1, null))
-                .connections(
-                        new ConnectionCounts(
-                                pairs, pairs - 1, 0, null, List.of("node-0 with node-2")))
+                .masternodes(new MasternodeCounts(masternodes, masternodes, masternodes, masternodes, 1, null))
+                .connections(new ConnectionCounts(pairs, pairs - 1, 0, null, List.of("node-0 with node-2")))
                 .chain(chain(4))
                 .rollout(
-                        RolloutStatus.builder(
-                                        "new",
-                                        "time-node:1.0.1",
-                                        RolloutStep.UPGRADING,
-                                        NOW.minusSeconds(35))
+                        RolloutStatus.builder("new", "time-node:1.0.1", RolloutStep.UPGRADING, NOW.minusSeconds(35))
                                 .from("time-node:1.0.0")
                                 .summary("wave 2/4")
                                 .upgrading(List.of("node-1"))
                                 .gates(
                                         List.of(
                                                 new GateStatus("version", true, null),
-                                                new GateStatus(
-                                                        "ready",
-                                                        false,
-                                                        "node-1 has height 100 of 120"),
+                                                new GateStatus("ready", false, "node-1 has height 100 of 120"),
                                                 new GateStatus("agreement", true, null)))
                                 .waitingFor("ready: node-1 has height 100 of 120")
                                 .build())

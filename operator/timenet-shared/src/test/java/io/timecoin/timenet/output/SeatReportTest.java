@@ -28,9 +28,7 @@ class SeatReportTest {
             int held, boolean endorsed, boolean unseated, boolean namesCommand, String waitsFor) {
         StandbyStatus standby = new StandbyStatus(ID, "free-0", false, true, endorsed, unseated);
 
-        List<String> lines =
-                new SeatReport(new SeatsStatus(held, 1, 0, List.of(standby)), 3)
-                        .lines(Table.UNLIMITED);
+        List<String> lines = new SeatReport(new SeatsStatus(held, 1, 0, List.of(standby)), 3).lines(Table.UNLIMITED);
 
         assertThat(lines.get(2)).contains(ID).endsWith("  " + waitsFor);
         assertThat(lines.getLast().contains("timenet endorse")).isEqualTo(namesCommand);

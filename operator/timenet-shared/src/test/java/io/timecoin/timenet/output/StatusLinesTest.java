@@ -49,21 +49,14 @@ class StatusLinesTest {
 
     @Test
     void aRolledBackImageNamesTheCommandThatRevertsTheSpec() {
-        Condition rolledBack =
-                condition("RolloutComplete", "False").edit().withReason("RolledBack").build();
-        RolloutStatus.Builder rollout =
-                RolloutStatus.builder("b", "node:2", RolloutStep.ROLLED_BACK, Instant.EPOCH);
+        Condition rolledBack = condition("RolloutComplete", "False").edit().withReason("RolledBack").build();
+        RolloutStatus.Builder rollout = RolloutStatus.builder("b", "node:2", RolloutStep.ROLLED_BACK, Instant.EPOCH);
         TimeNetworkStatus.Builder status =
                 status(rolledBack).toBuilder().stable(new StableRevision("a", "node:1", Map.of()));
 
-        assertThat(
-                        StatusLines.failure(
-                                status.rollout(rollout.changes(List.of("image")).build()).build()))
+        assertThat(StatusLines.failure(status.rollout(rollout.changes(List.of("image")).build()).build()))
                 .endsWith("; timenet rollback sets its image back to node:1");
-        assertThat(
-                        StatusLines.failure(
-                                status.rollout(rollout.changes(List.of("image", "peers")).build())
-                                        .build()))
+        assertThat(StatusLines.failure(status.rollout(rollout.changes(List.of("image", "peers")).build()).build()))
                 .isEqualTo("RolledBack: in words");
     }
 

@@ -60,12 +60,9 @@ class WaitingLinesTest {
 
     @Test
     void theProgressLineDoesNotGuessTheIntervalOfAJoinedChain() {
-        ChainSpec joined =
-                chain(
-                        "{network: Testnet, join: {genesisHash: ab, trusted: {height: 1, hash: cd}}}");
+        ChainSpec joined = chain("{network: Testnet, join: {genesisHash: ab, trusted: {height: 1, hash: cd}}}");
 
-        assertThat(StatusLines.progress(4, 4, status("AsExpected", 0), joined, FRIDAY))
-                .startsWith("height 6 · ");
+        assertThat(StatusLines.progress(4, 4, status("AsExpected", 0), joined, FRIDAY)).startsWith("height 6 · ");
     }
 
     private static ChainSpec chain(String chain) {
@@ -102,8 +99,7 @@ class WaitingLinesTest {
                     catchUp: {since: "%s", fromBlockTime: "%s"}
                   conditions: [{type: BlocksAdvancing, status: "True", reason: %s, message: at %d}]
                 """
-                        .formatted(
-                                FRIDAY, MONDAY.plusSeconds(second), MONDAY, FRIDAY, reason, second);
+                        .formatted(FRIDAY, MONDAY.plusSeconds(second), MONDAY, FRIDAY, reason, second);
         return requireNonNull(TimeNetworkCodec.parse(yaml).getStatus());
     }
 }

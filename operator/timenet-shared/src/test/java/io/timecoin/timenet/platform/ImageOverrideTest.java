@@ -21,22 +21,17 @@ class ImageOverrideTest {
 
     @Test
     void anImageThatACommandChoseStaysWhileTheFileSaysWhatItSaidBefore() {
-        assertThat(ImageOverride.of(Optional.of(OLD), network(NEW), STATUS, network(OLD)))
-                .contains(NEW);
+        assertThat(ImageOverride.of(Optional.of(OLD), network(NEW), STATUS, network(OLD))).contains(NEW);
     }
 
     @Test
     void aFileThatNamesAnotherImageThanBeforeIsFollowed() {
-        assertThat(
-                        ImageOverride.of(
-                                Optional.of(OLD), network(NEW), STATUS, network("time-node:1.0.2")))
-                .isEmpty();
+        assertThat(ImageOverride.of(Optional.of(OLD), network(NEW), STATUS, network("time-node:1.0.2"))).isEmpty();
     }
 
     @Test
     void aFileOfWhichNothingIsKnownIsFollowed() {
-        assertThat(ImageOverride.of(Optional.empty(), network(NEW), STATUS, network(OLD)))
-                .isEmpty();
+        assertThat(ImageOverride.of(Optional.empty(), network(NEW), STATUS, network(OLD))).isEmpty();
     }
 
     @Test
@@ -44,18 +39,12 @@ class ImageOverrideTest {
         TimeNetworkStatus rolledBack =
                 TimeNetworkStatus.builder()
                         .stable(new StableRevision("a", NEW, Map.of()))
-                        .rollout(
-                                RolloutStatus.builder(
-                                                "b", BAD, RolloutStep.ROLLED_BACK, Instant.EPOCH)
-                                        .build())
+                        .rollout(RolloutStatus.builder("b", BAD, RolloutStep.ROLLED_BACK, Instant.EPOCH).build())
                         .build();
 
-        assertThat(ImageOverride.of(Optional.of(OLD), network(BAD), rolledBack, network(OLD)))
-                .contains(NEW);
-        assertThat(ImageOverride.of(Optional.of(NEW), network(BAD), rolledBack, network(NEW)))
-                .isEmpty();
-        assertThat(ImageOverride.of(Optional.of(BAD), network(BAD), rolledBack, network(BAD)))
-                .isEmpty();
+        assertThat(ImageOverride.of(Optional.of(OLD), network(BAD), rolledBack, network(OLD))).contains(NEW);
+        assertThat(ImageOverride.of(Optional.of(NEW), network(BAD), rolledBack, network(NEW))).isEmpty();
+        assertThat(ImageOverride.of(Optional.of(BAD), network(BAD), rolledBack, network(BAD))).isEmpty();
     }
 
     private static TimeNetwork network(String image) {

@@ -26,12 +26,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The example manifest as saved by different editors, shells and web pages yields the same network or a clear error. */
+/**
+ * The example manifest as saved by different editors, shells and web pages yields the same network or a clear error.
+ */
 class ManifestLoaderTest {
     private static final ManifestLoader DOCUMENTS = new ManifestLoader();
     private static final String NETWORK = example();
-    private static final String NAMESPACE =
-            "apiVersion: v1\nkind: Namespace\nmetadata: {name: money}\n";
+    private static final String NAMESPACE = "apiVersion: v1\nkind: Namespace\nmetadata: {name: money}\n";
 
     private final List<String> notices = new ArrayList<>();
 
@@ -52,8 +53,7 @@ class ManifestLoaderTest {
                     tier: Silver    | tier: Silver, collateralAddress: ADDRESS       | masternodes[1].collateralAddress
                     admission: Free | allocations: [{address: ADDRESS, amount: "1"}] | chain.allocations[0].address
                     """)
-    void anAddressWithATypoIsRefused(String place, String written, String field)
-            throws IOException {
+    void anAddressWithATypoIsRefused(String place, String written, String field) throws IOException {
         String address = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
         String right = NETWORK.replace(place, written.replace("ADDRESS", address));
 
@@ -75,10 +75,7 @@ class ManifestLoaderTest {
     void anIntervalWithAFractionIsReadWithANotice() throws IOException {
         read(NETWORK.replace("blockInterval: 2s", "blockInterval: 1.5s"));
 
-        assertThat(notices)
-                .singleElement()
-                .asString()
-                .contains("blockInterval is 1500ms", "every 1 s");
+        assertThat(notices).singleElement().asString().contains("blockInterval is 1500ms", "every 1 s");
     }
 
     private static String example() {
@@ -119,9 +116,7 @@ class ManifestLoaderTest {
                 way("within a fence", text -> "```yaml\n" + text + "```\n"),
                 way("with quotes", text -> text.replaceAll("(?m): ([^ {}\n]+)$", ": \"$1\"")),
                 way("as JSON", _ -> TimeNetworkCodec.toJson(TimeNetworkCodec.parse(NETWORK))),
-                way(
-                        "with other lengths",
-                        text -> text.replace(" 2s", " 0m2s").replace(" 4s", " 4 s")),
+                way("with other lengths", text -> text.replace(" 2s", " 0m2s").replace(" 4s", " 4 s")),
                 way(
                         "with an alias",
                         text ->
@@ -130,11 +125,7 @@ class ManifestLoaderTest {
                                                 "{name: silver, tier: Silver, replicas: 1}",
                                                 "{<<: *pool, name: silver, tier: Silver}")),
                 way("after another object", text -> NAMESPACE + "---\n" + text),
-                way(
-                        "in a list",
-                        text ->
-                                "kind: List\napiVersion: v1\nitems:\n-\n"
-                                        + text.replaceAll("(?m)^", "  ")));
+                way("in a list", text -> "kind: List\napiVersion: v1\nitems:\n-\n" + text.replaceAll("(?m)^", "  ")));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -168,13 +159,10 @@ class ManifestLoaderTest {
     void severalNetworksOrNoneAreRefused() {
         assertThatThrownBy(() -> read(NETWORK + "---\n" + NETWORK))
                 .isInstanceOf(CommandException.class)
-                .hasMessage(
-                        file
-                                + " holds TimeNetwork testnet, TimeNetwork testnet: it must hold one TimeNetwork");
+                .hasMessage(file + " holds TimeNetwork testnet, TimeNetwork testnet: it must hold one TimeNetwork");
         assertThatThrownBy(() -> read(NAMESPACE + "---\n" + NAMESPACE))
                 .hasMessageEndingWith("it must hold one TimeNetwork");
-        assertThatThrownBy(() -> read("# nothing\n"))
-                .hasMessage(file + " is empty: it must hold one TimeNetwork");
+        assertThatThrownBy(() -> read("# nothing\n")).hasMessage(file + " is empty: it must hold one TimeNetwork");
     }
 
     @Test
@@ -192,16 +180,13 @@ class ManifestLoaderTest {
                     stableFor: 4s     | minSuccess: 90 %   | "90 %" is not allowed (write 90%)
                     name: testnet     | name: off          | false is not allowed: it must be a quoted string
                     """)
-    void whatAnApiServerRefusesIsRefusedWithTheRightSpelling(
-            String right, String written, String message) {
-        assertThatThrownBy(() -> read(NETWORK.replace(right, written)))
-                .hasMessageContaining(message);
+    void whatAnApiServerRefusesIsRefusedWithTheRightSpelling(String right, String written, String message) {
+        assertThatThrownBy(() -> read(NETWORK.replace(right, written))).hasMessageContaining(message);
     }
 
     @Test
     void aFileThatIsNoneOrTooLargeIsRefused() throws IOException {
-        assertThatThrownBy(() -> DOCUMENTS.read(file, notices::add))
-                .hasMessage("there is no file " + file);
+        assertThatThrownBy(() -> DOCUMENTS.read(file, notices::add)).hasMessage("there is no file " + file);
 
         Files.write(file, new byte[(4 << 20) + 1]);
 

@@ -35,7 +35,6 @@ public final class TestNetworks {
 
     /** The default network with another variable in the pool free. */
     public static TimeNetwork withVariable(String name, String value) {
-        return TimeNetworkCodec.parse(
-                YAML.replace("TIME_LOG_LEVEL, value: debug", name + ", value: " + value));
+        return TimeNetworkCodec.parse(YAML.replace("TIME_LOG_LEVEL, value: debug", name + ", value: " + value));
     }
 }

@@ -19,8 +19,8 @@ class ExcerptTest {
         "5, six;, true",
         "3, '', true"
     })
-    void filesAndStreamsAreCutToTheirLastWholeLines(
-            int limit, String kept, boolean truncated, @TempDir Path folder) throws IOException {
+    void filesAndStreamsAreCutToTheirLastWholeLines(int limit, String kept, boolean truncated, @TempDir Path folder)
+            throws IOException {
         Path file = Files.writeString(folder.resolve("log"), "one\ntwo\nsix\n");
         Excerpt expected = new Excerpt(kept.replace(';', '\n'), truncated);
 

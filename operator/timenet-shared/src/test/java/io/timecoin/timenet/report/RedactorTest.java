@@ -50,9 +50,7 @@ class RedactorTest {
     void aValueIsMaskedWholeEscapedAndByItsItems() {
         Redactor redactor = new Redactor(Set.of("a \"b\" c", "first-item,second-item"), Set.of());
 
-        assertThat(
-                        redactor.redact(
-                                "a \"b\" c | a \\\"b\\\" c | first-item,second-item | second-item"))
+        assertThat(redactor.redact("a \"b\" c | a \\\"b\\\" c | first-item,second-item | second-item"))
                 .isEqualTo("[redacted] | [redacted] | [redacted] | [redacted]");
     }
 
@@ -60,7 +58,6 @@ class RedactorTest {
     void aValueThatTheSpecShowsIsNoSecret() {
         Set<String> bucket = Set.of("s3://bucket/prefix");
 
-        assertThat(new Redactor(bucket, bucket).redact("to s3://bucket/prefix"))
-                .doesNotContain(Redactor.MASK);
+        assertThat(new Redactor(bucket, bucket).redact("to s3://bucket/prefix")).doesNotContain(Redactor.MASK);
     }
 }

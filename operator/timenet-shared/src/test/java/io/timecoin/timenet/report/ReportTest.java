@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ReportTest {
     private static final Duration LONG = Duration.ofHours(1);
-    private static final List<String> NODES =
-            IntStream.range(0, 25).mapToObj(i -> "free-" + i).toList();
+    private static final List<String> NODES = IntStream.range(0, 25).mapToObj(i -> "free-" + i).toList();
 
     @Test
     void allTextsAreReadAtOnceAndShareOneBudget() throws InterruptedException {
@@ -36,15 +35,10 @@ class ReportTest {
                 collect(
                         LONG,
                         LONG,
-                        (contents, _, _) ->
-                                IntStream.range(0, 100)
-                                        .forEach(i -> contents.add(i + ".log", text)));
+                        (contents, _, _) -> IntStream.range(0, 100).forEach(i -> contents.add(i + ".log", text)));
 
-        assertThat(report.entries().values().stream().mapToInt(String::length).sum())
-                .isBetween(31 << 20, 32 << 20);
-        assertThat(report.notes())
-                .hasSize(100)
-                .allMatch(note -> note.message().startsWith("truncated"));
+        assertThat(report.entries().values().stream().mapToInt(String::length).sum()).isBetween(31 << 20, 32 << 20);
+        assertThat(report.notes()).hasSize(100).allMatch(note -> note.message().startsWith("truncated"));
     }
 
     @Test
@@ -55,9 +49,7 @@ class ReportTest {
                     (contents, _, pages) ->
                             NODES.forEach(node ->
                                     NodePages.addTo(
-                                            contents,
-                                            node,
-                                            (path, limit) -> pages.get(rpc.resolve(path), limit)));
+                                            contents, node, (path, limit) -> pages.get(rpc.resolve(path), limit)));
 
             Report report = collect(Duration.ofSeconds(1), LONG, source);
 
@@ -66,10 +58,7 @@ class ReportTest {
                     .contains(new Note("nodes/free-24/status.json", "no answer within 1 s"));
             assertThat(report.summary()).hasSizeLessThan(30);
             assertThat(report.entries().firstEntry().getValue())
-                    .contains(
-                            "free-0",
-                            "and 12 more in overview.txt",
-                            "and 46 more: no answer within 1 s");
+                    .contains("free-0", "and 12 more in overview.txt", "and 46 more: no answer within 1 s");
             assertThat(report.entries().get("overview.txt")).contains("free-24");
         }
     }
@@ -86,22 +75,16 @@ class ReportTest {
                             });
 
             assertThat(hanging.await()).isEmpty();
-            assertThat(tasks.failures())
-                    .containsExactly(new Note("part", "no answer before the report's deadline"));
+            assertThat(tasks.failures()).containsExactly(new Note("part", "no answer before the report's deadline"));
         }
     }
 
     private static Report collect(Duration timeout, Duration deadline, ReportSource source)
             throws InterruptedException {
-        Table table =
-                new Table(
-                        List.of("NODE", "STATE"),
-                        NODES.stream().map(node -> List.of(node, "down")).toList());
-        NetworkReport health =
-                new NetworkReport("testnet", "Pending", TimeNetworkStatus.builder().build(), table);
+        Table table = new Table(List.of("NODE", "STATE"), NODES.stream().map(node -> List.of(node, "down")).toList());
+        NetworkReport health = new NetworkReport("testnet", "Pending", TimeNetworkStatus.builder().build(), table);
         try (Tasks tasks = new Tasks(timeout, deadline)) {
-            return Report.collect(
-                    new Report.Subject("title", () -> health, () -> table, source), tasks);
+            return Report.collect(new Report.Subject("title", () -> health, () -> table, source), tasks);
         }
     }
 }

@@ -29,10 +29,8 @@ class SummaryTest {
                         .failure("free-0 is in a crash loop")
                         .changes(List.of("masternodes[free].env.TIME_X"))
                         .build();
-        TimeNetworkStatus status =
-                TimeNetworkStatus.builder().conditions(List.of(spread)).rollout(failed).build();
-        NetworkReport report =
-                new NetworkReport("net", "Running", status, new Table(List.of("STATE"), List.of()));
+        TimeNetworkStatus status = TimeNetworkStatus.builder().conditions(List.of(spread)).rollout(failed).build();
+        NetworkReport report = new NetworkReport("net", "Running", status, new Table(List.of("STATE"), List.of()));
 
         assertThat(new Summary("title", Optional.of(report), List.of(), List.of()).lines())
                 .endsWith(

@@ -74,8 +74,7 @@ public final class ComposeProject {
      * @param ports the loopback ports for RPC; if empty, Docker chooses
      * @throws CommandException if the manifest uses features that Compose lacks
      */
-    public static String render(
-            TimeNetwork network, String source, Optional<PortBlock> ports, Instant now)
+    public static String render(TimeNetwork network, String source, Optional<PortBlock> ports, Instant now)
             throws IOException {
         List<String> unsupported = unsupported(network.getSpec());
         if (!unsupported.isEmpty()) {
@@ -87,18 +86,13 @@ public final class ComposeProject {
     private static List<String> unsupported(TimeNetworkSpec spec) {
         List<String> reasons = new ArrayList<>();
         if (spec.chain().join() != null) {
-            reasons.add(
-                    "spec.chain.join: a Compose project creates its own chain; use timenet join");
+            reasons.add("spec.chain.join: a Compose project creates its own chain; use timenet join");
         }
         if (Masternodes.of(spec).size() > PortBlock.SLOTS) {
-            reasons.add(
-                    "spec.masternodes: one machine runs at most "
-                            + PortBlock.SLOTS
-                            + " masternodes");
+            reasons.add("spec.masternodes: one machine runs at most " + PortBlock.SLOTS + " masternodes");
         }
         for (MasternodePool pool : spec.masternodes()) {
-            if (pool.keySecretRef() != null
-                    || pool.env().stream().anyMatch(env -> env.valueFrom() != null)) {
+            if (pool.keySecretRef() != null || pool.env().stream().anyMatch(env -> env.valueFrom() != null)) {
                 reasons.add(
                         "spec.masternodes: pool %s refers to Kubernetes objects; remove keySecretRef and env.valueFrom"
                                 .formatted(pool.name()));
@@ -116,9 +110,7 @@ public final class ComposeProject {
             addService(wanted, masternodes.size());
             addConfig(wanted.name() + "-key", key.pem());
             masternodes.add(new KeyedMasternode(wanted, key.publicKey()));
-            peers.add(
-                    new PeerList.Entry(
-                            wanted.name(), key.publicKey(), wanted.name() + ":" + type.p2pPort()));
+            peers.add(new PeerList.Entry(wanted.name(), key.publicKey(), wanted.name() + ":" + type.p2pPort()));
         }
         boolean isTestnet = type == NetworkType.TESTNET;
         addConfig("settings", settingsFile());
@@ -127,10 +119,7 @@ public final class ComposeProject {
         try {
             addConfig(
                     "genesis",
-                    GenesisFile.render(
-                            isTestnet ? Credentials.known().funding(network) : network,
-                            masternodes,
-                            now));
+                    GenesisFile.render(isTestnet ? Credentials.known().funding(network) : network, masternodes, now));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw CommandException.badInput("the genesis cannot be created: " + e.getMessage());
         }
@@ -158,8 +147,7 @@ public final class ComposeProject {
                 .put("stop_grace_period", STOP_GRACE_PERIOD);
         service.putArray("cap_drop").add("ALL");
         service.putArray("group_add").add(FILE_GROUP);
-        ObjectNode environment =
-                service.putObject("environment").put(Setting.NAME.variable(), name);
+        ObjectNode environment = service.putObject("environment").put(Setting.NAME.variable(), name);
         settings.literalEnvironment(masternode.pool())
                 .forEach((variable, value) -> environment.put(variable, literal(value)));
         String published = ports.map(block -> Integer.toString(block.rpc(slot))).orElse("");
@@ -175,10 +163,7 @@ public final class ComposeProject {
     }
 
     private static void mount(ArrayNode configs, String source, String file) {
-        configs.addObject()
-                .put("source", source)
-                .put("target", SETTINGS + file)
-                .put("mode", GROUP_READABLE);
+        configs.addObject().put("source", source).put("target", SETTINGS + file).put("mode", GROUP_READABLE);
     }
 
     private void addConfig(String name, String content) {

@@ -96,15 +96,11 @@ final class ControlApi implements HttpHandler {
         }
         if (!Exchanges.hasBearerToken(exchange, token)) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
-            return HttpReply.error(
-                    401, "send the testnet's token: \"Authorization: Bearer TOKEN\"");
+            return HttpReply.error(401, "send the testnet's token: \"Authorization: Bearer TOKEN\"");
         }
         Matcher masternode = MASTERNODE.matcher(path);
         if (masternode.matches()) {
-            return control(
-                    masternode.group(1),
-                    exchange.getRequestMethod() + " " + masternode.group(2),
-                    request);
+            return control(masternode.group(1), exchange.getRequestMethod() + " " + masternode.group(2), request);
         }
         return switch (request) {
             case "GET /testnet" -> description();
@@ -131,8 +127,7 @@ final class ControlApi implements HttpHandler {
             case "POST /start" -> testnet.start(masternode);
             case "GET /log" -> {
                 Path log = testnet.network().masternode(masternode).currentLog();
-                return new HttpReply.Text(
-                        "text/plain; charset=utf-8", StateFiles.readText(log).orElse(""));
+                return new HttpReply.Text("text/plain; charset=utf-8", StateFiles.readText(log).orElse(""));
             }
             default -> throw noRoute(request);
         }
@@ -140,16 +135,14 @@ final class ControlApi implements HttpHandler {
     }
 
     private static CommandException noRoute(String request) {
-        return CommandException.notFound(
-                "there is no %s; the routes are %s".formatted(request, ROUTES));
+        return CommandException.notFound("there is no %s; the routes are %s".formatted(request, ROUTES));
     }
 
     private HttpReply description() {
         String genesis =
                 StateFiles.readText(testnet.network().folder().genesis())
                         .orElseThrow(() -> CommandException.failed("the chain is being reset"));
-        ObjectNode description =
-                JSON.createObjectNode().put("chainId", Genesis.parse(genesis).hash().toHex());
+        ObjectNode description = JSON.createObjectNode().put("chainId", Genesis.parse(genesis).hash().toHex());
         description.set("accounts", JSON.valueToTree(payer.accounts()));
         description.set("masternodes", JSON.valueToTree(testnet.states()));
         return HttpReply.of(description);
@@ -177,10 +170,8 @@ final class ControlApi implements HttpHandler {
 
     private static long amount(JsonNode body) {
         JsonNode amount = required(body, "amount");
-        return CommandException.validate(() ->
-                amount.isNumber()
-                        ? Amounts.units(amount.decimalValue())
-                        : Amounts.units(amount.asText()));
+        return CommandException.validate(
+                () -> amount.isNumber() ? Amounts.units(amount.decimalValue()) : Amounts.units(amount.asText()));
     }
 
     private static JsonNode required(JsonNode body, String field) {

@@ -25,8 +25,7 @@ record Credentials(String token, Mnemonic phrase) {
     static final String KNOWN_TOKEN = "time-testnet-token";
 
     /** Public too: the phrase that development chains commonly use. */
-    static final String KNOWN_PHRASE =
-            "test test test test test test test test test test test junk";
+    static final String KNOWN_PHRASE = "test test test test test test test test test test test junk";
 
     private static final int ACCOUNTS = 10;
 
@@ -55,10 +54,7 @@ record Credentials(String token, Mnemonic phrase) {
         ArrayNode allocations = tree.withArray("/spec/chain/allocations");
         for (Address account : accounts(typeOf(network)).keySet()) {
             for (int coin = 0; coin < COINS_PER_ACCOUNT; coin++) {
-                allocations
-                        .addObject()
-                        .put("address", account.toString())
-                        .put("amount", TIME_PER_COIN);
+                allocations.addObject().put("address", account.toString()).put("amount", TIME_PER_COIN);
             }
         }
         return TimeNetworkCodec.fromTree(tree);

@@ -14,11 +14,9 @@ public final class HealthProbe {
     public static void main(String[] arguments) {
         URI health = URI.create("http://127.0.0.1:" + TestnetLayout.CONTROL_PORT + "/health");
         try {
-            HttpURLConnection connection =
-                    (HttpURLConnection) health.toURL().openConnection(Proxy.NO_PROXY);
+            HttpURLConnection connection = (HttpURLConnection) health.toURL().openConnection(Proxy.NO_PROXY);
             boolean healthy = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-            try (InputStream body =
-                    healthy ? connection.getInputStream() : connection.getErrorStream()) {
+            try (InputStream body = healthy ? connection.getInputStream() : connection.getErrorStream()) {
                 body.transferTo(System.out);
             }
             System.exit(healthy ? 0 : 1);

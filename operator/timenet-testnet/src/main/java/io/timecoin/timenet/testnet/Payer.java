@@ -47,12 +47,10 @@ final class Payer {
         return pay(testnet.network().funds().key(), to, units);
     }
 
-    Hash pay(Address from, Address to, long units)
-            throws RpcException, WalletException, InterruptedException {
+    Hash pay(Address from, Address to, long units) throws RpcException, WalletException, InterruptedException {
         OwnedKey key = accounts.get(from);
         if (key == null) {
-            throw CommandException.badInput(
-                    from + " is not a funded account; GET /testnet lists them");
+            throw CommandException.badInput(from + " is not a funded account; GET /testnet lists them");
         }
         return pay(key, to, units);
     }

@@ -26,7 +26,9 @@ final class RpcGateway implements AutoCloseable {
         this.backend = backend;
     }
 
-    /** @param backend asked for each connection, which is closed if there is none */
+    /**
+     * @param backend asked for each connection, which is closed if there is none
+     */
     static RpcGateway start(ServerSocket listener, Supplier<Optional<URI>> backend) {
         RpcGateway gateway = new RpcGateway(listener, backend);
         Thread.ofVirtual().name("rpc-gateway").start(gateway::accept);

@@ -67,19 +67,14 @@ final class Testnet {
     private ForegroundNetwork prepare() throws IOException {
         ForegroundNetwork prepared =
                 ForegroundNetwork.prepare(
-                        context,
-                        settings.network(),
-                        new PortBlock(TestnetLayout.NODE_PORT_BASE),
-                        settings.source());
+                        context, settings.network(), new PortBlock(TestnetLayout.NODE_PORT_BASE), settings.source());
         NetworkFolder folder = prepared.network().folder();
         Path token = folder.path().resolve("rpc.token");
         StateFiles.delete(token);
         StateFiles.createSecret(token, settings.credentials().token());
         for (NodeFolder node : folder.nodes()) {
             NodeYaml yaml = NodeYaml.parse(Files.readString(node.configuration()));
-            StateFiles.writeText(
-                    node.configuration(),
-                    yaml.set(Setting.RPC_TOKEN_FILE, token.toString()).render());
+            StateFiles.writeText(node.configuration(), yaml.set(Setting.RPC_TOKEN_FILE, token.toString()).render());
         }
         return prepared;
     }
@@ -122,8 +117,7 @@ final class Testnet {
         NodeFolder node = network().masternode(masternode);
         node.setStopped(true);
         if (!NodeProcesses.stopAndWait(node, context.clock().instant())) {
-            throw CommandException.failed(
-                    masternode + " does not stop, even by force; see its log");
+            throw CommandException.failed(masternode + " does not stop, even by force; see its log");
         }
     }
 
@@ -133,9 +127,7 @@ final class Testnet {
         node.setStopped(true);
         NodeProcesses.kill(node);
         // Record a requested stop, or the supervisor's crash backoff would delay the next start.
-        node.process()
-                .ifPresent(
-                        process -> node.recordProcess(process.stopping(context.clock().instant())));
+        node.process().ifPresent(process -> node.recordProcess(process.stopping(context.clock().instant())));
         if (!Poller.until(ProcessStep.GRACE, () -> node.running().isEmpty())) {
             throw CommandException.failed(masternode + " still runs after SIGKILL");
         }
@@ -154,13 +146,13 @@ final class Testnet {
             throw new CommandException(
                     ExitCode.TIMED_OUT,
                     "the network is not healthy after %d s: %s"
-                            .formatted(
-                                    READY_TIMEOUT.toSeconds(),
-                                    problem().orElse("it was too slow")));
+                            .formatted(READY_TIMEOUT.toSeconds(), problem().orElse("it was too slow")));
         }
     }
 
-    /** Why the network is unhealthy. It is healthy if every masternode that should run is ready, which takes a quorum. */
+    /**
+     * Why the network is unhealthy. It is healthy if every masternode that should run is ready, which takes a quorum.
+     */
     Optional<String> problem() {
         boolean anyRuns = false;
         for (NodeFolder node : network().folder().nodes()) {
@@ -187,11 +179,7 @@ final class Testnet {
         NodeStatus status = answered.status();
         boolean ready = status.readiness().ready();
         return new NodeState(
-                node.name(),
-                false,
-                ready,
-                status.chain().height(),
-                ready ? "" : status.readiness().reason());
+                node.name(), false, ready, status.chain().height(), ready ? "" : status.readiness().reason());
     }
 
     /**
@@ -204,12 +192,9 @@ final class Testnet {
                         .filter(node -> node.running().isPresent())
                         .sorted(Comparator.comparing(Testnet::startOf))
                         .toList();
-        Optional<NodeFolder> current =
-                up.stream().filter(node -> serving.equals(Optional.of(node.name()))).findFirst();
+        Optional<NodeFolder> current = up.stream().filter(node -> serving.equals(Optional.of(node.name()))).findFirst();
         Optional<NodeFolder> chosen =
-                Stream.concat(current.stream(), up.stream())
-                        .filter(node -> state(node).ready())
-                        .findFirst();
+                Stream.concat(current.stream(), up.stream()).filter(node -> state(node).ready()).findFirst();
         chosen.ifPresent(node -> serving = Optional.of(node.name()));
         return chosen.or(() -> current).or(() -> up.stream().findFirst()).map(this::rpc);
     }

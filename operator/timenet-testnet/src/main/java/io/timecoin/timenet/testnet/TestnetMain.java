@@ -39,18 +39,15 @@ public final class TestnetMain {
     }
 
     /** Runs until the process gets a signal. */
-    private static void run(CliContext context, TestnetSettings settings)
-            throws IOException, InterruptedException {
+    private static void run(CliContext context, TestnetSettings settings) throws IOException, InterruptedException {
         try (StateLock _ = lockVolume(context)) {
             Testnet testnet = new Testnet(context, settings);
             testnet.start();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(testnet), "shutdown"));
-            HttpServer control =
-                    HttpServer.create(new InetSocketAddress(TestnetLayout.CONTROL_PORT), 0);
+            HttpServer control = HttpServer.create(new InetSocketAddress(TestnetLayout.CONTROL_PORT), 0);
             control.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
             control.createContext("/", new ControlApi(testnet, settings));
-            try (RpcGateway _ =
-                    RpcGateway.start(new ServerSocket(TestnetLayout.RPC_PORT), testnet::rpc)) {
+            try (RpcGateway _ = RpcGateway.start(new ServerSocket(TestnetLayout.RPC_PORT), testnet::rpc)) {
                 control.start();
                 announce(settings);
                 new CountDownLatch(1).await();
@@ -62,12 +59,10 @@ public final class TestnetMain {
         Path volume = context.directories().stateHome();
         if (!Files.isWritable(volume)) {
             throw CommandException.failed(
-                    volume
-                            + " is not writable; use a named volume, or run with --user as the folder's owner");
+                    volume + " is not writable; use a named volume, or run with --user as the folder's owner");
         }
         return StateLock.tryAcquire(volume.resolve("testnet.lock"))
-                .orElseThrow(() ->
-                        CommandException.failed("another container uses the volume at " + volume));
+                .orElseThrow(() -> CommandException.failed("another container uses the volume at " + volume));
     }
 
     /** Only secrets that are public anyway are logged. */

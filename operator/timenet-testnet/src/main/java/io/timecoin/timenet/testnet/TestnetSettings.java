@@ -32,8 +32,7 @@ import java.util.stream.Stream;
  * @param consoleHosts host names that the console accepts, besides localhost and IP addresses
  * @param source the origin of the network's description, for error messages
  */
-record TestnetSettings(
-        TimeNetwork network, Credentials credentials, Set<String> consoleHosts, String source) {
+record TestnetSettings(TimeNetwork network, Credentials credentials, Set<String> consoleHosts, String source) {
     static final String MASTERNODES = "TIME_TESTNET_MASTERNODES";
     static final String BLOCK_INTERVAL = "TIME_TESTNET_BLOCK_INTERVAL";
     static final String TOKEN = "TIME_TESTNET_TOKEN";
@@ -59,11 +58,9 @@ record TestnetSettings(
      *
      * @throws CommandException if one is invalid, or if Mainnet would run with the known secrets
      */
-    static TestnetSettings read(
-            Map<String, String> environment, Path manifest, Consumer<String> notices) {
+    static TestnetSettings read(Map<String, String> environment, Path manifest, Consumer<String> notices) {
         boolean mounted = Files.exists(manifest);
-        TimeNetwork network =
-                mounted ? mounted(environment, manifest, notices) : ofVariables(environment);
+        TimeNetwork network = mounted ? mounted(environment, manifest, notices) : ofVariables(environment);
         Credentials credentials = credentials(environment);
         if (Credentials.typeOf(network) == NetworkType.MAINNET) {
             requireSecret(credentials);
@@ -84,24 +81,20 @@ record TestnetSettings(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static TimeNetwork mounted(
-            Map<String, String> environment, Path manifest, Consumer<String> notices) {
+    private static TimeNetwork mounted(Map<String, String> environment, Path manifest, Consumer<String> notices) {
         for (String variable : List.of(MASTERNODES, BLOCK_INTERVAL)) {
             if (environment.containsKey(variable)) {
                 throw CommandException.badInput(
-                        "%s and %s both describe the network; remove one"
-                                .formatted(variable, manifest));
+                        "%s and %s both describe the network; remove one".formatted(variable, manifest));
             }
         }
         ManifestLoader manifests = new ManifestLoader();
         TimeNetwork network = manifests.read(manifest, notices);
         if (network.getSpec().chain().join() != null) {
             throw CommandException.badInput(
-                    manifest
-                            + " has spec.chain.join, but a testnet creates its own chain; use timenet join");
+                    manifest + " has spec.chain.join, but a testnet creates its own chain; use timenet join");
         }
-        notices.accept(
-                "spec.image of %s is ignored: the container runs its own node".formatted(manifest));
+        notices.accept("spec.image of %s is ignored: the container runs its own node".formatted(manifest));
         network.getMetadata().setName(NAME);
         return manifests.withImage(network, TestnetLayout.NODE_IMAGE);
     }
@@ -116,9 +109,7 @@ record TestnetSettings(
         spec.putObject("chain")
                 .put("network", "Testnet")
                 .put("admission", "Free")
-                .put(
-                        "blockInterval",
-                        interval(environment.getOrDefault(BLOCK_INTERVAL, "2s")).toString());
+                .put("blockInterval", interval(environment.getOrDefault(BLOCK_INTERVAL, "2s")).toString());
         ArrayNode pools = spec.putArray("masternodes");
         for (int i = 0; i < Math.min(size, TIERS.size()); i++) {
             pools.addObject()
@@ -140,14 +131,10 @@ record TestnetSettings(
     }
 
     private static TimeSpan interval(String text) {
-        Duration interval =
-                text.matches(TimeSpan.PATTERN) ? TimeSpan.parse(text).duration() : Duration.ZERO;
-        if (interval.isZero()
-                || interval.toMillisPart() != 0
-                || interval.toSeconds() > MAX_INTERVAL_SECONDS) {
+        Duration interval = text.matches(TimeSpan.PATTERN) ? TimeSpan.parse(text).duration() : Duration.ZERO;
+        if (interval.isZero() || interval.toMillisPart() != 0 || interval.toSeconds() > MAX_INTERVAL_SECONDS) {
             throw CommandException.badInput(
-                    "%s is \"%s\"; set whole seconds from 1s to 1h, such as 2s or 10m"
-                            .formatted(BLOCK_INTERVAL, text));
+                    "%s is \"%s\"; set whole seconds from 1s to 1h, such as 2s or 10m".formatted(BLOCK_INTERVAL, text));
         }
         return new TimeSpan(interval);
     }
@@ -156,14 +143,11 @@ record TestnetSettings(
         String token = environment.getOrDefault(TOKEN, Credentials.KNOWN_TOKEN);
         if (!VALID_TOKEN.matcher(token).matches()) {
             throw CommandException.badInput(
-                    TOKEN
-                            + " must have 16 to 256 letters, digits or ._~+/=-; openssl rand -hex 16 creates one");
+                    TOKEN + " must have 16 to 256 letters, digits or ._~+/=-; openssl rand -hex 16 creates one");
         }
         try {
             return new Credentials(
-                    token,
-                    Mnemonic.parse(
-                            environment.getOrDefault(RECOVERY_PHRASE, Credentials.KNOWN_PHRASE)));
+                    token, Mnemonic.parse(environment.getOrDefault(RECOVERY_PHRASE, Credentials.KNOWN_PHRASE)));
         } catch (WalletException e) {
             throw CommandException.badInput(RECOVERY_PHRASE + ": " + e.getMessage());
         }

@@ -28,23 +28,16 @@ class ComposeProjectTest {
                           masternodes: [{name: gold, tier: Gold, replicas: 2, %s}]
                         """
                                 .formatted(chain, pool));
-        return ComposeProject.render(
-                network, "shop.yaml", Optional.of(new PortBlock(24_300)), Instant.EPOCH);
+        return ComposeProject.render(network, "shop.yaml", Optional.of(new PortBlock(24_300)), Instant.EPOCH);
     }
 
     @Test
     void eachMasternodeHasItsPortItsKeyAndItsPoolsSettings() throws IOException {
-        JsonNode project =
-                new YAMLMapper()
-                        .readTree(
-                                render("Testnet", "env: [{name: TIME_LOG_LEVEL, value: $debug}]"));
+        JsonNode project = new YAMLMapper().readTree(render("Testnet", "env: [{name: TIME_LOG_LEVEL, value: $debug}]"));
 
-        assertThat(project.at("/services/gold-1/ports/0").asText())
-                .isEqualTo("127.0.0.1:24302:24101");
-        assertThat(project.at("/services/gold-1/environment/TIME_LOG_LEVEL").asText())
-                .isEqualTo("$$debug");
-        assertThat(project.at("/configs/gold-1-key"))
-                .isNotEqualTo(project.at("/configs/gold-0-key"));
+        assertThat(project.at("/services/gold-1/ports/0").asText()).isEqualTo("127.0.0.1:24302:24101");
+        assertThat(project.at("/services/gold-1/environment/TIME_LOG_LEVEL").asText()).isEqualTo("$$debug");
+        assertThat(project.at("/configs/gold-1-key")).isNotEqualTo(project.at("/configs/gold-0-key"));
     }
 
     @Test

@@ -38,11 +38,7 @@ class TestnetSettingsTest {
     @CsvSource({"3, 1s", "4, 2s", "7, 10m", "49, 1h"})
     void variablesDescribeAValidManifest(int size, String interval) {
         TimeNetwork network =
-                read(Map.of(
-                                TestnetSettings.MASTERNODES,
-                                "" + size,
-                                TestnetSettings.BLOCK_INTERVAL,
-                                interval))
+                read(Map.of(TestnetSettings.MASTERNODES, "" + size, TestnetSettings.BLOCK_INTERVAL, interval))
                         .network();
 
         assertThat(Masternodes.of(network.getSpec())).hasSize(size);
@@ -63,13 +59,11 @@ class TestnetSettingsTest {
         "TIME_TESTNET_RECOVERY_PHRASE, test junk, 24 words"
     })
     void anInvalidVariableIsNamed(String variable, String value, String advice) {
-        assertThatThrownBy(() -> read(Map.of(variable, value)))
-                .hasMessageContainingAll(variable, advice);
+        assertThatThrownBy(() -> read(Map.of(variable, value))).hasMessageContainingAll(variable, advice);
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"%s\n", "\uFEFF%s", "%s\nsecond line", "\"%s\"", "%s a a a a a a a a a a a"})
+    @ValueSource(strings = {"%s\n", "\uFEFF%s", "%s\nsecond line", "\"%s\"", "%s a a a a a a a a a a a"})
     void aMalformedSecretIsNotQuoted(String form) {
         String secret = "marked0123456789abcdef";
         for (String variable : List.of(TestnetSettings.TOKEN, TestnetSettings.RECOVERY_PHRASE)) {
@@ -91,9 +85,7 @@ class TestnetSettingsTest {
 
     @Test
     void theConsoleAnswersUnderTheNamesOfAVariable() {
-        assertThat(
-                        read(Map.of(TestnetSettings.CONSOLE_HOSTS, "Docker, time-testnet"))
-                                .consoleHosts())
+        assertThat(read(Map.of(TestnetSettings.CONSOLE_HOSTS, "Docker, time-testnet")).consoleHosts())
                 .containsExactlyInAnyOrder("docker", "time-testnet");
     }
 
@@ -101,8 +93,7 @@ class TestnetSettingsTest {
     void mainnetRefusesEachKnownSecretHoweverItIsWritten() throws IOException {
         mount("mainnet.yaml");
 
-        assertThatThrownBy(() ->
-                        read(Map.of(TestnetSettings.RECOVERY_PHRASE, Mnemonic.generate().words())))
+        assertThatThrownBy(() -> read(Map.of(TestnetSettings.RECOVERY_PHRASE, Mnemonic.generate().words())))
                 .hasMessageContaining("set " + TestnetSettings.TOKEN);
         assertThatThrownBy(() ->
                         read(

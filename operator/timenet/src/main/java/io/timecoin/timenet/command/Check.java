@@ -76,17 +76,13 @@ final class Check implements Callable<Integer> {
             description = "Start on this image, upgrade to --image, and roll back at the end.")
     private Optional<String> from = Optional.empty();
 
-    @Option(
-            names = "--from-archive",
-            paramLabel = "FILE",
-            description = "Take --from from this file.")
+    @Option(names = "--from-archive", paramLabel = "FILE", description = "Take --from from this file.")
     private Optional<Path> fromArchive = Optional.empty();
 
     @Option(
             names = "--pull-secret",
             paramLabel = "NAME",
-            description =
-                    "Clusters only: a Secret in the namespace with the registry's credentials.")
+            description = "Clusters only: a Secret in the namespace with the registry's credentials.")
     private List<String> pullSecrets = new ArrayList<>();
 
     @Option(
@@ -114,8 +110,7 @@ final class Check implements Callable<Integer> {
     @Option(
             names = "--report-dir",
             paramLabel = "DIR",
-            description =
-                    "Where a failed check writes its timenet report. Default: the current directory.")
+            description = "Where a failed check writes its timenet report. Default: the current directory.")
     private Path reports = Path.of("");
 
     @Option(
@@ -136,17 +131,14 @@ final class Check implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         context.terminal()
-                .onInterrupt(
-                        "the check stops; the command ends once it has deleted any network that it created");
+                .onInterrupt("the check stops; the command ends once it has deleted any network that it created");
         CheckRun.Plan plan = plan();
         try (Platform platform = on.open(context)) {
             CheckEnvironment environment =
                     platform instanceof KubernetesPlatform cluster
                             ? new ClusterEnvironment(context, cluster, plan.network())
                             : new LocalEnvironment(context, plan.network(), portBase);
-            return runToItsEnd(
-                    new CheckRun(
-                            context, plan, environment, network -> writeReport(platform, network)));
+            return runToItsEnd(new CheckRun(context, plan, environment, network -> writeReport(platform, network)));
         }
     }
 
@@ -156,9 +148,7 @@ final class Check implements Callable<Integer> {
         require(seed.isEmpty() || soak.isPresent(), "--seed goes with --soak only");
         require(portBase.isEmpty() || isLocal, "--port-base goes with --on local only");
         require(pullSecrets.isEmpty() || !isLocal, "--pull-secret goes with a cluster only");
-        require(
-                junit.filter(Files::isDirectory).isEmpty(),
-                "--junit names a directory, not a file");
+        require(junit.filter(Files::isDirectory).isEmpty(), "--junit names a directory, not a file");
         SecureRandom random = new SecureRandom();
         byte[] name = new byte[NAME_BYTES];
         random.nextBytes(name);
@@ -175,8 +165,7 @@ final class Check implements Callable<Integer> {
                 plan.timeout().compareTo(MIN_TIMEOUT) >= 0,
                 "--timeout must be at least %ds".formatted(MIN_TIMEOUT.toSeconds()));
         requireWritable("--report-dir", reports.toAbsolutePath());
-        junit.map(file -> file.toAbsolutePath().getParent())
-                .ifPresent(folder -> requireWritable("--junit", folder));
+        junit.map(file -> file.toAbsolutePath().getParent()).ifPresent(folder -> requireWritable("--junit", folder));
         return plan;
     }
 
@@ -212,8 +201,7 @@ final class Check implements Callable<Integer> {
         }
     }
 
-    private Path writeReport(Platform platform, NetworkClient network)
-            throws IOException, InterruptedException {
+    private Path writeReport(Platform platform, NetworkClient network) throws IOException, InterruptedException {
         Path file = reports.resolve(network.name() + "-report.zip");
         WriteReport.write(context, platform, network, file);
         return file;
@@ -221,8 +209,7 @@ final class Check implements Callable<Integer> {
 
     private int publish(CheckReport result) {
         switch (format) {
-            case TEXT ->
-                    result.lines(context.terminal().width()).forEach(context.terminal()::print);
+            case TEXT -> result.lines(context.terminal().width()).forEach(context.terminal()::print);
             case JSON -> context.terminal().print(StateFiles.toJson(result));
         }
         try {

@@ -51,30 +51,20 @@ final class Compose implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
-        Optional<PortBlock> ports =
-                portBase == 0 ? Optional.empty() : Optional.of(new PortBlock(portBase));
+        Optional<PortBlock> ports = portBase == 0 ? Optional.empty() : Optional.of(new PortBlock(portBase));
         TimeNetwork wanted = file.read(context, network.name());
-        String project =
-                ComposeProject.render(
-                        wanted, file.source(context), ports, context.clock().instant());
+        String project = ComposeProject.render(wanted, file.source(context), ports, context.clock().instant());
         if (Files.exists(output)) {
             throw CommandException.badInput(
-                    output
-                            + " exists and may hold the keys of a chain; remove it, or choose another --output");
+                    output + " exists and may hold the keys of a chain; remove it, or choose another --output");
         }
-        context.terminal()
-                .onInterrupt(
-                        "nothing was started; if %s was written, it holds new keys"
-                                .formatted(output));
+        context.terminal().onInterrupt("nothing was started; if %s was written, it holds new keys".formatted(output));
         Files.createDirectories(output.toAbsolutePath().getParent());
         StateFiles.createSecret(output, project);
         context.terminal()
                 .printText(
                         "wrote %s; docker compose -f %s up -d starts it from the image %s"
-                                .formatted(
-                                        output,
-                                        PrintedCommand.quote(output.toString()),
-                                        wanted.getSpec().image()));
+                                .formatted(output, PrintedCommand.quote(output.toString()), wanted.getSpec().image()));
         return ExitCode.OK.number();
     }
 }

@@ -63,8 +63,7 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
         if (!network.desired().getSpec().deregistered()) {
             throw refusal("the cluster's operator does not know spec.deregistered; upgrade it");
         }
-        progress.printLine(
-                network.name() + " shares its chain: deregistering its masternodes first");
+        progress.printLine(network.name() + " shares its chain: deregistering its masternodes first");
     }
 
     /** A pending registration counts too: it takes effect even if its node has been deleted. */
@@ -79,23 +78,20 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
         return chain.isShared() && (chain.hasRegistered() || isChanging);
     }
 
-    private void await(Progress progress, WaitLimit limit, boolean wasSet)
-            throws IOException, InterruptedException {
+    private void await(Progress progress, WaitLimit limit, boolean wasSet) throws IOException, InterruptedException {
         Instant start = clock.instant();
         Instant deadline = start.plus(limit.time());
         boolean hasBegun = wasSet;
         while (true) {
             TimeNetwork desired = network.desired();
             TimeNetworkStatus status = network.status();
-            Optional<Condition> scaled =
-                    ConditionType.SCALED.findIn(status).filter(_ -> isCurrent(status, desired));
+            Optional<Condition> scaled = ConditionType.SCALED.findIn(status).filter(_ -> isCurrent(status, desired));
             if (scaled.filter(ConditionReason.DEREGISTERED::matches).isPresent()) {
                 return;
             }
             if (!desired.getSpec().deregistered()) {
                 throw new CommandException(
-                        ExitCode.SUPERSEDED,
-                        "another change cleared spec.deregistered; nothing was removed");
+                        ExitCode.SUPERSEDED, "another change cleared spec.deregistered; nothing was removed");
             }
             hasBegun |= step(status).filter(ScalingStep.REMOVING::equals).isPresent();
             String state = scaled.map(Condition::getMessage).orElse("waiting for a new status");
@@ -109,24 +105,18 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
                         "not done after %d s: %s. Nothing was removed, and %s"
-                                .formatted(
-                                        Duration.between(start, deadline).toSeconds(),
-                                        state,
-                                        CONTINUES));
+                                .formatted(Duration.between(start, deadline).toSeconds(), state, CONTINUES));
             }
             progress.show(
                     terminal.canRedraw()
-                            ? MessageText.roughly(Duration.between(start, clock.instant()))
-                                    + " · "
-                                    + state
+                            ? MessageText.roughly(Duration.between(start, clock.instant())) + " · " + state
                             : state);
             Thread.sleep(POLL);
         }
     }
 
     private static boolean needsManualAction(Condition scaled) {
-        return ConditionReason.LEAVE_REFUSED.matches(scaled)
-                || ConditionReason.COLLATERAL_MISSING.matches(scaled);
+        return ConditionReason.LEAVE_REFUSED.matches(scaled) || ConditionReason.COLLATERAL_MISSING.matches(scaled);
     }
 
     private void requireManaged() {

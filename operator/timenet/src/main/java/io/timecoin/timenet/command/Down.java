@@ -17,9 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code timenet down}, which stops a network and optionally deletes its data. */
-@Command(
-        name = "down",
-        description = "Stops a network and keeps its keys and chain. timenet up resumes it.")
+@Command(name = "down", description = "Stops a network and keeps its keys and chain. timenet up resumes it.")
 final class Down extends NetworkCommand {
 
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
@@ -68,8 +66,7 @@ final class Down extends NetworkCommand {
         }
         context.terminal().onInterrupt(unfinished(client));
         if (context.terminal().interactive()) {
-            context.terminal()
-                    .printErr((data ? "stopping and deleting " : "stopping ") + client.name());
+            context.terminal().printErr((data ? "stopping and deleting " : "stopping ") + client.name());
         }
         context.terminal().printText(client.shutDown(data));
         return ExitCode.OK.number();

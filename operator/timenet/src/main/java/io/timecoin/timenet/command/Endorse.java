@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code timenet endorse}, which edits {@code spec.endorse}. */
 @Command(
         name = "endorse",
-        description =
-                "Makes a network's voters vote to seat another owner's masternodes. Restarts nothing.")
+        description = "Makes a network's voters vote to seat another owner's masternodes. Restarts nothing.")
 final class Endorse extends NetworkCommand {
 
     @Parameters(
@@ -29,9 +28,7 @@ final class Endorse extends NetworkCommand {
             description = "Node IDs, 64 hex digits each. Get them from the masternodes' owner.")
     private List<String> nodeIds = new ArrayList<>();
 
-    @Option(
-            names = "--withdraw",
-            description = "Withdraw the endorsements. A masternode that has a seat keeps it.")
+    @Option(names = "--withdraw", description = "Withdraw the endorsements. A masternode that has a seat keeps it.")
     private boolean withdraw;
 
     Endorse(CliContext context) {
@@ -49,9 +46,7 @@ final class Endorse extends NetworkCommand {
                         ? EndorsementChange.withdraw(desired.getSpec(), client.status(), ids)
                         : EndorsementChange.endorse(desired.getSpec(), client.status(), ids);
         if (!change.endorsed().equals(desired.getSpec().endorse())) {
-            context.terminal()
-                    .onInterrupt(
-                            "spec.endorse may have the change; it is safe to repeat the command");
+            context.terminal().onInterrupt("spec.endorse may have the change; it is safe to repeat the command");
             store(client, new ManifestLoader().withEndorsed(desired, change.endorsed()));
         }
         change.report().forEach(context.terminal()::printText);
@@ -61,8 +56,7 @@ final class Endorse extends NetworkCommand {
     /** Reads the spec back, because the API server silently drops fields that its CRD lacks. */
     private static void store(NetworkClient client, TimeNetwork wanted) throws IOException {
         client.change(wanted);
-        if (client.desired().getSpec().endorse().isEmpty()
-                && !wanted.getSpec().endorse().isEmpty()) {
+        if (client.desired().getSpec().endorse().isEmpty() && !wanted.getSpec().endorse().isEmpty()) {
             throw CommandException.failed(
                     "the cluster did not store spec.endorse; upgrade the operator and its CRD first");
         }

@@ -42,8 +42,7 @@ record EndorsementChange(List<String> endorsed, List<String> report) {
     }
 
     /** Adds endorsements. Fails if the chain is closed or a masternode belongs to this network. */
-    static EndorsementChange endorse(
-            TimeNetworkSpec spec, TimeNetworkStatus status, List<String> ids) {
+    static EndorsementChange endorse(TimeNetworkSpec spec, TimeNetworkStatus status, List<String> ids) {
         if (spec.chain().join() == null && spec.chain().admission() == Admission.CLOSED) {
             throw CommandException.badInput(
                     "spec.chain.admission is Closed, so no other masternode can get a seat on this chain");
@@ -51,15 +50,11 @@ record EndorsementChange(List<String> endorsed, List<String> report) {
         refuseOwn(status, ids);
         return new EndorsementChange(
                 Stream.concat(spec.endorse().stream(), ids.stream()).distinct().toList(),
-                ids.stream()
-                        .map(id ->
-                                "endorsed %s: %s".formatted(label(status, id), outlook(status, id)))
-                        .toList());
+                ids.stream().map(id -> "endorsed %s: %s".formatted(label(status, id), outlook(status, id))).toList());
     }
 
     /** Withdraws endorsements. Fails for this network's own masternodes, unless the spec lists them. */
-    static EndorsementChange withdraw(
-            TimeNetworkSpec spec, TimeNetworkStatus status, List<String> ids) {
+    static EndorsementChange withdraw(TimeNetworkSpec spec, TimeNetworkStatus status, List<String> ids) {
         refuseOwn(status, ids.stream().filter(id -> !spec.endorse().contains(id)).toList());
         return new EndorsementChange(
                 spec.endorse().stream().filter(id -> !ids.contains(id)).toList(),
@@ -83,14 +78,10 @@ record EndorsementChange(List<String> endorsed, List<String> report) {
         if (!spec.endorse().contains(id)) {
             return label(status, id) + " is not endorsed: nothing to do";
         }
-        boolean wasSeated =
-                isVoter(status, id)
-                        || standby(status, id).filter(StandbyStatus::unseated).isPresent();
+        boolean wasSeated = isVoter(status, id) || standby(status, id).filter(StandbyStatus::unseated).isPresent();
         return "withdrew the endorsement of "
                 + label(status, id)
-                + (wasSeated
-                        ? ": it was seated already, and can vote for as long as it is registered"
-                        : "");
+                + (wasSeated ? ": it was seated already, and can vote for as long as it is registered" : "");
     }
 
     private static String outlook(TimeNetworkStatus status, String id) {

@@ -20,17 +20,15 @@ import picocli.CommandLine.ParseResult;
 /** Maps expected exceptions to an error message and exit code. Others are bugs and keep their stack trace. */
 public record FailureHandler(Terminal terminal) implements IExecutionExceptionHandler {
     @Override
-    public int handleExecutionException(
-            Exception failure, CommandLine command, ParseResult arguments) throws Exception {
+    public int handleExecutionException(Exception failure, CommandLine command, ParseResult arguments)
+            throws Exception {
         CommandException expected =
                 switch (failure) {
                     case CommandException own -> own;
                     case RpcException call -> explain(call);
-                    case WalletException wallet ->
-                            CommandException.failed(String.valueOf(wallet.getMessage()));
+                    case WalletException wallet -> CommandException.failed(String.valueOf(wallet.getMessage()));
                     case KubernetesClientException cluster -> ClusterFailures.explain(cluster);
-                    case UncheckedIOException wrapped ->
-                            explain(Objects.requireNonNull(wrapped.getCause()));
+                    case UncheckedIOException wrapped -> explain(Objects.requireNonNull(wrapped.getCause()));
                     case IOException disk -> explain(disk);
                     default -> throw failure;
                 };
@@ -42,27 +40,22 @@ public record FailureHandler(Terminal terminal) implements IExecutionExceptionHa
         String message =
                 failure.code() == 0
                         ? String.valueOf(failure.getMessage())
-                        : "the node refused the call with %s: %s"
-                                .formatted(failure.reason(), failure.getMessage());
+                        : "the node refused the call with %s: %s".formatted(failure.reason(), failure.getMessage());
         return new CommandException(ExitCode.FAILED, message, failure);
     }
 
     private static CommandException explain(IOException failure) {
         if (failure instanceof NoSuchFileException missing) {
             return new CommandException(
-                    ExitCode.FAILED,
-                    missing.getFile() + " does not exist; it may have been moved or deleted",
-                    failure);
+                    ExitCode.FAILED, missing.getFile() + " does not exist; it may have been moved or deleted", failure);
         }
         String reason =
                 switch (failure) {
-                    case AccessDeniedException denied ->
-                            "no permission to write " + denied.getFile();
+                    case AccessDeniedException denied -> "no permission to write " + denied.getFile();
                     case FileSystemException file ->
                             file.getFile()
                                     + ": "
-                                    + Objects.requireNonNullElse(
-                                            file.getReason(), file.getClass().getSimpleName());
+                                    + Objects.requireNonNullElse(file.getReason(), file.getClass().getSimpleName());
                     default -> String.valueOf(failure.getMessage());
                 };
         return new CommandException(

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code timenet faucet}, which sends coins from a test network's funding key. */
 @Command(
         name = "faucet",
-        description =
-                "Sends coins from a test network's funding key to an address, and waits for finality.")
+        description = "Sends coins from a test network's funding key to an address, and waits for finality.")
 final class Faucet extends NetworkCommand {
     private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -52,19 +51,15 @@ final class Faucet extends NetworkCommand {
             Address to = receiver(isSwapped ? amount : receiver, treasury);
             PendingSpend spend = prepare(treasury, to, units, paying);
             context.terminal()
-                    .onInterrupt(
-                            "the payment may have been sent, and may still become final; "
-                                    + howToCheck(spend));
-            return reportOutcome(
-                    treasury.send(spend, FINALITY_TIMEOUT, () -> printId(spend)), spend);
+                    .onInterrupt("the payment may have been sent, and may still become final; " + howToCheck(spend));
+            return reportOutcome(treasury.send(spend, FINALITY_TIMEOUT, () -> printId(spend)), spend);
         }
     }
 
     private void printId(PendingSpend spend) {
         context.terminal().print(spend.txid().toHex());
         if (context.terminal().outFailed()) {
-            context.terminal()
-                    .printErr("the payment was sent as " + spend.txid() + "; do not pay again");
+            context.terminal().printErr("the payment was sent as " + spend.txid() + "; do not pay again");
         }
     }
 
@@ -79,8 +74,7 @@ final class Faucet extends NetworkCommand {
                 + spend.txid().toHex();
     }
 
-    private static PendingSpend prepare(
-            GenesisFunds treasury, Address to, long units, NetworkClient paying)
+    private static PendingSpend prepare(GenesisFunds treasury, Address to, long units, NetworkClient paying)
             throws RpcException, InterruptedException {
         try {
             return treasury.prepare(List.of(to), units);
@@ -105,10 +99,7 @@ final class Faucet extends NetworkCommand {
         context.terminal()
                 .printErr(
                         "final in %s ms, certificate %s/%s"
-                                .formatted(
-                                        finality.millis(),
-                                        finality.approvals(),
-                                        finality.masternodes()));
+                                .formatted(finality.millis(), finality.approvals(), finality.masternodes()));
         return ExitCode.OK.number();
     }
 

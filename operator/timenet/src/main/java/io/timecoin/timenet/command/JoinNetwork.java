@@ -61,8 +61,7 @@ final class JoinNetwork implements Callable<Integer> {
     @Option(
             names = "--tier",
             paramLabel = "TIER",
-            description =
-                    "Free, Bronze, Silver or Gold. Default: Free on Testnet, otherwise Bronze.")
+            description = "Free, Bronze, Silver or Gold. Default: Free on Testnet, otherwise Bronze.")
     private Optional<Tier> tier = Optional.empty();
 
     @Option(
@@ -118,10 +117,8 @@ final class JoinNetwork implements Callable<Integer> {
         }
         context.terminal()
                 .onInterrupt(
-                        "no network was created; if %s was written, delete it and repeat the command"
-                                .formatted(path));
-        Files.writeString(
-                path, text(chain), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+                        "no network was created; if %s was written, delete it and repeat the command".formatted(path));
+        Files.writeString(path, text(chain), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
         context.terminal().printErr(path + " was written; apply later edits with " + apply);
         List<String> up = up(path, chain);
         return TimenetCommand.commandLine(context, up).execute(up.toArray(String[]::new));
@@ -129,9 +126,7 @@ final class JoinNetwork implements Callable<Integer> {
 
     /** The manifest names the network. */
     private NetworkHints hints() {
-        return new NetworkHints(
-                Optional.empty(),
-                on.kind() == PlatformOption.Kind.LOCAL ? List.of() : on.arguments());
+        return new NetworkHints(Optional.empty(), on.kind() == PlatformOption.Kind.LOCAL ? List.of() : on.arguments());
     }
 
     private JoinLine chain() {
@@ -187,22 +182,16 @@ final class JoinNetwork implements Callable<Integer> {
     private static String recovery(JoinLine chain) {
         return chain.recoveries().isEmpty()
                 ? ""
-                : "  recovery:\n    accepted: [%s]\n"
-                        .formatted(String.join(", ", chain.recoveries()));
+                : "  recovery:\n    accepted: [%s]\n".formatted(String.join(", ", chain.recoveries()));
     }
 
     /** Locally, the default tag may hold an older build that another network runs and that cannot follow this chain. */
     private String defaultImage() {
         Optional<ImageReference> local =
-                on.kind() == PlatformOption.Kind.LOCAL
-                        ? new ImageSource(context).ofCheckout()
-                        : Optional.empty();
+                on.kind() == PlatformOption.Kind.LOCAL ? new ImageSource(context).ofCheckout() : Optional.empty();
         return local.map(ImageReference::toString)
                 .orElseGet(() ->
-                        new ManifestLoader()
-                                .read(new ManifestArgument().path(context), _ -> {})
-                                .getSpec()
-                                .image());
+                        new ManifestLoader().read(new ManifestArgument().path(context), _ -> {}).getSpec().image());
     }
 
     private String pool(JoinLine chain) {
@@ -217,7 +206,6 @@ final class JoinNetwork implements Callable<Integer> {
     }
 
     private static String capitalized(String word) {
-        return word.substring(0, 1).toUpperCase(Locale.ROOT)
-                + word.substring(1).toLowerCase(Locale.ROOT);
+        return word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1).toLowerCase(Locale.ROOT);
     }
 }

@@ -32,16 +32,10 @@ import picocli.CommandLine.Option;
 final class Load extends NetworkCommand {
     @Mixin private final RemoteOption remote = new RemoteOption();
 
-    @Option(
-            names = "--rate",
-            paramLabel = "R",
-            description = "Payments per second. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--rate", paramLabel = "R", description = "Payments per second. Default: ${DEFAULT-VALUE}.")
     private int rate = 100;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "S",
-            description = "Duration in seconds. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", paramLabel = "S", description = "Duration in seconds. Default: ${DEFAULT-VALUE}.")
     private int seconds = 30;
 
     @Option(
@@ -52,8 +46,7 @@ final class Load extends NetworkCommand {
     @Option(
             names = "--double-spends",
             paramLabel = "N",
-            description =
-                    "Double spends per thousand payments, each sent to two nodes. Default: ${DEFAULT-VALUE}.")
+            description = "Double spends per thousand payments, each sent to two nodes. Default: ${DEFAULT-VALUE}.")
     private int doubleSpends = 10;
 
     @Option(
@@ -97,9 +90,7 @@ final class Load extends NetworkCommand {
                             "the load has stopped without a report; the payments that it sent may still become final, and their coins do not return");
             LoadReport report = run.run();
             switch (format) {
-                case TEXT ->
-                        report.lines(!context.terminal().interactive())
-                                .forEach(context.terminal()::print);
+                case TEXT -> report.lines(!context.terminal().interactive()).forEach(context.terminal()::print);
                 case JSON -> context.terminal().print(StateFiles.toJson(report));
             }
             return (report.isGood() ? ExitCode.OK : ExitCode.FAILED).number();

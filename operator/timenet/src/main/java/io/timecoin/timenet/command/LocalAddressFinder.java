@@ -24,8 +24,7 @@ final class LocalAddressFinder {
     private static Optional<String> sourceAddressFor(String other) {
         int port = other.lastIndexOf(':');
         InetSocketAddress address =
-                new InetSocketAddress(
-                        other.substring(0, port), Integer.parseInt(other.substring(port + 1)));
+                new InetSocketAddress(other.substring(0, port), Integer.parseInt(other.substring(port + 1)));
         if (address.isUnresolved()) {
             return Optional.empty();
         }

@@ -28,8 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** A recovery target whose masternodes belong to a TimeNetwork. The spec records the recovery. */
-record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limit)
-        implements RecoveryTarget {
+record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limit) implements RecoveryTarget {
 
     /** The platform polls at least every 15 s. A recovery must not depend on it for longer than a few polls. */
     private static final Duration OBSERVED_WITHIN = Duration.ofMinutes(1);
@@ -42,14 +41,11 @@ record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limi
     @Override
     public List<String> stoppedAmong(Map<NodeId, String> voters) {
         HealthSummary health = new HealthSummary(network.status());
-        return network.stoppedNodes().stream()
-                .filter(name -> isAmong(name, health, voters))
-                .toList();
+        return network.stoppedNodes().stream().filter(name -> isAmong(name, health, voters)).toList();
     }
 
     @Override
-    public void upgrade(String image, Map<NodeId, String> lost)
-            throws IOException, InterruptedException {
+    public void upgrade(String image, Map<NodeId, String> lost) throws IOException, InterruptedException {
         TimeNetwork wanted = new ManifestLoader().withImage(without(lost), image);
         network.require(ImageReference.parse(image));
         Set<String> earlierEvents = Set.copyOf(network.events());
@@ -65,12 +61,9 @@ record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limi
     public void accept(RecoveryId id, Map<NodeId, String> lost) throws IOException {
         change(new ManifestLoader().withAccepted(without(lost), id.toString()));
         Long generation = network.desired().getMetadata().getGeneration();
-        if (!Poller.until(
-                OBSERVED_WITHIN,
-                () -> Objects.equals(network.status().observedGeneration(), generation))) {
+        if (!Poller.until(OBSERVED_WITHIN, () -> Objects.equals(network.status().observedGeneration(), generation))) {
             context.terminal()
-                    .printErr(
-                            "nothing has acted on spec.recovery yet: check that the operator or supervisor runs");
+                    .printErr("nothing has acted on spec.recovery yet: check that the operator or supervisor runs");
         }
     }
 

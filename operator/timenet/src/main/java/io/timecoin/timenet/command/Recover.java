@@ -42,28 +42,24 @@ final class Recover extends NetworkCommand {
 
     @Option(
             names = "--dry-run",
-            description =
-                    "Show what is kept and what is at risk. Without --lost, assumes the silent voters.")
+            description = "Show what is kept and what is at risk. Without --lost, assumes the silent voters.")
     private boolean dryRun;
 
     @Option(
             names = "--image",
             paramLabel = "NAME:TAG",
-            description =
-                    "Upgrade the survivors to this image first. Release 1.0.0 cannot recover.")
+            description = "Upgrade the survivors to this image first. Release 1.0.0 cannot recover.")
     private Optional<String> image = Optional.empty();
 
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description =
-                    "The file that several owners pass around to collect statements and signatures.")
+            description = "The file that several owners pass around to collect statements and signatures.")
     private Optional<Path> file = Optional.empty();
 
     @Option(
             names = "--accept-data-loss",
-            description =
-                    "Recover even if so few voters survive that blocks and final payments may be lost.")
+            description = "Recover even if so few voters survive that blocks and final payments may be lost.")
     private boolean acceptLoss;
 
     @Option(
@@ -73,8 +69,7 @@ final class Recover extends NetworkCommand {
 
     @Option(
             names = "--withdraw",
-            description =
-                    "Cancel a recovery whose record is not signed yet: the survivors vote again.")
+            description = "Cancel a recovery whose record is not signed yet: the survivors vote again.")
     private boolean withdraw;
 
     @Option(
@@ -97,8 +92,7 @@ final class Recover extends NetworkCommand {
     protected int run(Platform platform) throws IOException, InterruptedException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
         if (withdraw && (dryRun || !lost.isEmpty() || image.isPresent() || file.isPresent())) {
-            throw CommandException.badInput(
-                    "--withdraw takes no --lost, --dry-run, --image or --file");
+            throw CommandException.badInput("--withdraw takes no --lost, --dry-run, --image or --file");
         }
         if (urls.size() != cookies.size()) {
             throw CommandException.badInput("give one --rpc-cookie for each --rpc-url");
@@ -106,13 +100,10 @@ final class Recover extends NetworkCommand {
         RecoveryTarget target =
                 urls.isEmpty()
                         ? managed(platform)
-                        : new UnmanagedNodes(
-                                IntStream.range(0, urls.size()).mapToObj(this::access).toList());
+                        : new UnmanagedNodes(IntStream.range(0, urls.size()).mapToObj(this::access).toList());
         RecoveryOptions options =
-                new RecoveryOptions(
-                        lost, image, file, dryRun, acceptLoss, confirmed, timeout.limit().time());
-        RecoveryRun recovery =
-                new RecoveryRun(context.terminal(), context.clock(), target, options);
+                new RecoveryOptions(lost, image, file, dryRun, acceptLoss, confirmed, timeout.limit().time());
+        RecoveryRun recovery = new RecoveryRun(context.terminal(), context.clock(), target, options);
         if (withdraw) {
             recovery.withdraw();
         } else {

@@ -34,8 +34,7 @@ final class ShowConsole extends NetworkCommand {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description =
-                    "Also serve the console on this port until interrupted, even if the network is down.")
+            description = "Also serve the console on this port until interrupted, even if the network is down.")
     private Optional<Integer> port = Optional.empty();
 
     ShowConsole(CliContext context) {
@@ -73,11 +72,7 @@ final class ShowConsole extends NetworkCommand {
             serve(shown, port.get());
             return;
         }
-        context.terminal()
-                .print(
-                        ServedConsole.addressWithKey(shown)
-                                .orElseThrow(() -> notServed(shown))
-                                .toString());
+        context.terminal().print(ServedConsole.addressWithKey(shown).orElseThrow(() -> notServed(shown)).toString());
     }
 
     private static CommandException notServed(NetworkFolder network) {
@@ -88,15 +83,12 @@ final class ShowConsole extends NetworkCommand {
 
     private void serve(NetworkFolder network, int chosen) throws InterruptedException {
         String key = Console.newKey();
-        try (Console console =
-                Console.start(new ConsoleView(context, network), chosen, key, context.clock())) {
-            context.terminal()
-                    .print(Console.addressWithKey(console.address().getPort(), key).toString());
+        try (Console console = Console.start(new ConsoleView(context, network), chosen, key, context.clock())) {
+            context.terminal().print(Console.addressWithKey(console.address().getPort(), key).toString());
             awaitInterrupt();
         } catch (IOException | IllegalArgumentException e) {
             throw CommandException.badInput(
-                    "port %d is unavailable: %s; choose another one"
-                            .formatted(chosen, e.getMessage()));
+                    "port %d is unavailable: %s; choose another one".formatted(chosen, e.getMessage()));
         }
     }
 }

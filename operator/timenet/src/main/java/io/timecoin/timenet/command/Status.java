@@ -68,10 +68,7 @@ final class Status extends NetworkCommand {
                                 context.clock().instant(),
                                 shown.stoppedNodes(),
                                 context.terminal()::withHints);
-                screen.draw(
-                        view.lines(
-                                Screen.size(),
-                                context.terminal().capabilities() == Capabilities.COLOURED));
+                screen.draw(view.lines(Screen.size(), context.terminal().capabilities() == Capabilities.COLOURED));
                 Thread.sleep(REFRESH_INTERVAL);
             }
         }

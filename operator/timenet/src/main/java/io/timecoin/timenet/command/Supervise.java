@@ -42,16 +42,12 @@ final class Supervise implements Callable<Integer> {
         NetworkFolder network = Networks.of(context).existing(Optional.of(name));
         PortBlock ports =
                 StateFiles.read(network.ports(), PortBlock.class)
-                        .orElseThrow(() ->
-                                CommandException.failed(
-                                        "network " + name + " was never prepared; timenet up"));
+                        .orElseThrow(
+                                () -> CommandException.failed("network " + name + " was never prepared; timenet up"));
         StateLock lock =
                 StateLock.acquire(network.supervisorLock(), ProcessStep.GRACE)
-                        .orElseThrow(() ->
-                                CommandException.failed(
-                                        "network " + name + " has a supervisor already"));
-        NodeProcesses processes =
-                new NodeProcesses(network, ImageStore.of(context), context.java());
+                        .orElseThrow(() -> CommandException.failed("network " + name + " has a supervisor already"));
+        NodeProcesses processes = new NodeProcesses(network, ImageStore.of(context), context.java());
         try (lock;
                 LocalDriver driver = new LocalDriver(network, processes, ports, context.clock())) {
             FolderWatch watch = new FolderWatch(network, program);

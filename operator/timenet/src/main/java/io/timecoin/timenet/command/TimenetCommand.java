@@ -65,20 +65,11 @@ public final class TimenetCommand {
             new HelpPage(
                     List.of(
                             new Entry("up [FILE]", "Creates, updates or resumes a network"),
-                            new Entry(
-                                    "status [NAME]", "Shows its masternodes and what is unhealthy"),
+                            new Entry("status [NAME]", "Shows its masternodes and what is unhealthy"),
                             new Entry("upgrade IMAGE", "Rolls out another image in gated waves"),
                             new Entry("down [NAME]", "Stops it, and keeps its keys and chain")),
                     List.of(
-                            new Task(
-                                    "Change",
-                                    "plan",
-                                    "pause",
-                                    "resume",
-                                    "promote",
-                                    "rollback",
-                                    "wait",
-                                    "image"),
+                            new Task("Change", "plan", "pause", "resume", "promote", "rollback", "wait", "image"),
                             new Task("Inspect", "ls", "history", "console", "logs", "report"),
                             new Task("Share a chain", "join", "endorse"),
                             new Task("Repair", "start", "node", "recover"),
@@ -160,9 +151,7 @@ public final class TimenetCommand {
                                 new Start(context)));
         commands.add(
                 new CommandTree(
-                        "node",
-                        () -> new CommandLine(new NodeTool(context)).setStopAtPositional(true),
-                        List.of()));
+                        "node", () -> new CommandLine(new NodeTool(context)).setStopAtPositional(true), List.of()));
         commands.addAll(
                 CommandTree.leaves(
                         new Down(context),
@@ -174,14 +163,12 @@ public final class TimenetCommand {
         commands.add(
                 CommandTree.of(
                         new ImageCommand(),
-                        CommandTree.leaves(
-                                new ImageBuildCommand(context), new ImageList(context))));
+                        CommandTree.leaves(new ImageBuildCommand(context), new ImageList(context))));
         commands.addAll(CommandTree.leaves(new Supervise(context)));
         return CommandTree.of(new TimenetCommand(), commands);
     }
 
-    private static CommandLine configure(
-            CommandLine program, CommandTree tree, CliContext context) {
+    private static CommandLine configure(CommandLine program, CommandTree tree, CliContext context) {
         program.getCommandSpec().usageMessage().footer(FOOTER);
         return program.setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(new UsageErrors(context.terminal(), tree, HABITS))

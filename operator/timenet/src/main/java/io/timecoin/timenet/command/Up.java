@@ -53,9 +53,7 @@ final class Up implements Callable<Integer> {
 
     @Mixin private final ManifestArgument file = new ManifestArgument();
 
-    @Option(
-            names = "--dry-run",
-            description = "Preview the change like timenet plan, with its exit codes.")
+    @Option(names = "--dry-run", description = "Preview the change like timenet plan, with its exit codes.")
     private boolean dryRun;
 
     @Option(
@@ -78,8 +76,7 @@ final class Up implements Callable<Integer> {
 
     @Option(
             names = "--zones",
-            description =
-                    "kind only: create the cluster with three workers in three zones instead of one node.")
+            description = "kind only: create the cluster with three workers in three zones instead of one node.")
     private boolean zones;
 
     @Option(
@@ -114,20 +111,15 @@ final class Up implements Callable<Integer> {
         checkOptions();
         CurrentCluster cluster = new CurrentCluster(install, registry);
         try (Platform platform = on.open(context, portBase, advertised, zones, cluster)) {
-            return dryRun
-                    ? new PlanPrinter(context, format).show(platform, file, network.name())
-                    : apply(platform);
+            return dryRun ? new PlanPrinter(context, format).show(platform, file, network.name()) : apply(platform);
         }
     }
 
     private int apply(Platform platform) throws IOException, InterruptedException {
         WaitLimit limit = timeout.limit();
         Instant start = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        context.terminal()
-                .onInterrupt(
-                        "the change may not be stored yet; it is safe to repeat " + commandLine());
-        Optional<NetworkClient> resumed =
-                file.isGiven() ? Optional.empty() : platform.resume(network.name());
+        context.terminal().onInterrupt("the change may not be stored yet; it is safe to repeat " + commandLine());
+        Optional<NetworkClient> resumed = file.isGiven() ? Optional.empty() : platform.resume(network.name());
         if (resumed.isPresent()) {
             NetworkClient running = resumed.get();
             context.terminal()
@@ -148,13 +140,10 @@ final class Up implements Callable<Integer> {
                 .collect(Collectors.joining(" ", "timenet ", ""));
     }
 
-    private int awaitNetwork(
-            NetworkClient running, WaitCondition condition, Instant start, WaitLimit limit)
+    private int awaitNetwork(NetworkClient running, WaitCondition condition, Instant start, WaitLimit limit)
             throws InterruptedException {
         CliContext progress = NetworkWait.progressContext(context, format);
-        NetworkWait wait =
-                new NetworkWait(
-                        progress, running, condition, eventsBefore(start, running.events()));
+        NetworkWait wait = new NetworkWait(progress, running, condition, eventsBefore(start, running.events()));
         wait.await(
                 limit,
                 () -> {
@@ -180,9 +169,7 @@ final class Up implements Callable<Integer> {
     }
 
     private static Set<String> eventsBefore(Instant start, List<String> events) {
-        return events.stream()
-                .filter(event -> StatusLines.timeOf(event).isBefore(start))
-                .collect(Collectors.toSet());
+        return events.stream().filter(event -> StatusLines.timeOf(event).isBefore(start)).collect(Collectors.toSet());
     }
 
     private void checkOptions() {
@@ -205,8 +192,7 @@ final class Up implements Callable<Integer> {
     private void requirePlatform(PlatformOption.Kind place, String option, boolean given) {
         if (given && on.kind() != place) {
             throw CommandException.badInput(
-                    "%s goes with --on %s only"
-                            .formatted(option, place.name().toLowerCase(Locale.ROOT)));
+                    "%s goes with --on %s only".formatted(option, place.name().toLowerCase(Locale.ROOT)));
         }
     }
 }

@@ -28,8 +28,7 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code timenet report}, which writes a network's diagnostic archive. */
 @Command(
         name = "report",
-        description =
-                "Writes a zip file with a network's spec, status, events, metrics and logs, without its secrets.")
+        description = "Writes a zip file with a network's spec, status, events, metrics and logs, without its secrets.")
 final class WriteReport extends NetworkCommand {
     @Parameters(
             arity = "0..1",
@@ -55,9 +54,7 @@ final class WriteReport extends NetworkCommand {
         NetworkClient subject = platform.network(network.name());
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
         Path target = file.orElseGet(() -> defaultFile(subject.name(), now));
-        context.terminal()
-                .onInterrupt(
-                        "the network is unchanged; %s is complete if it exists".formatted(target));
+        context.terminal().onInterrupt("the network is unchanged; %s is complete if it exists".formatted(target));
         print(write(context, platform, subject, target), target);
         return ExitCode.OK.number();
     }
@@ -73,11 +70,7 @@ final class WriteReport extends NetworkCommand {
                 Tasks tasks = new Tasks()) {
             Report report =
                     Report.collect(
-                            new Report.Subject(
-                                    title,
-                                    () -> health(subject),
-                                    subject::table,
-                                    subject.reportSource()),
+                            new Report.Subject(title, () -> health(subject), subject::table, subject.reportSource()),
                             tasks);
             zip.write(report);
             return report;
@@ -90,10 +83,7 @@ final class WriteReport extends NetworkCommand {
 
     private static NetworkReport health(NetworkClient subject) {
         return new NetworkReport(
-                subject.name(),
-                subject.displayState(),
-                subject.effectiveStatus(),
-                new Table(List.of(), List.of()));
+                subject.name(), subject.displayState(), subject.effectiveStatus(), new Table(List.of(), List.of()));
     }
 
     private void print(Report report, Path target) {

@@ -46,21 +46,21 @@ final class OwnNodes implements AutoCloseable {
         T take(RpcClient node) throws RpcException, InterruptedException;
     }
 
-    /** @throws CommandException if no node answers */
+    /**
+     * @throws CommandException if no node answers
+     */
     OwnNodes(List<NodeAccess> nodes, Clock clock) throws InterruptedException {
         statuses = new NodeClient(clock);
         for (NodeAccess node : nodes) {
             poll(node)
                     .ifPresent(status -> {
                         found.add(status);
-                        clients.computeIfAbsent(
-                                NodeId.fromHex(status.nodeId()), _ -> new RpcClient(node));
+                        clients.computeIfAbsent(NodeId.fromHex(status.nodeId()), _ -> new RpcClient(node));
                     });
         }
         if (found.isEmpty()) {
             statuses.close();
-            throw CommandException.notFound(
-                    "no node answers: a recovery needs the surviving masternodes running");
+            throw CommandException.notFound("no node answers: a recovery needs the surviving masternodes running");
         }
     }
 
@@ -126,9 +126,7 @@ final class OwnNodes implements AutoCloseable {
                 return step.take(client(voter));
             } catch (RpcException e) {
                 boolean temporary =
-                        e.isTemporary()
-                                || Set.of(RpcException.UNREACHABLE, "HTTP_503")
-                                        .contains(e.reason());
+                        e.isTemporary() || Set.of(RpcException.UNREACHABLE, "HTTP_503").contains(e.reason());
                 if (!temporary || System.nanoTime() - end >= 0) {
                     throw new CommandException(
                             ExitCode.FAILED,

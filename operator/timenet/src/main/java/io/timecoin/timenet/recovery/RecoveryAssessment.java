@@ -59,9 +59,7 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
 
     List<String> lines(StoppedVoters stopped) {
         List<String> lines = new ArrayList<>();
-        stopped.advice()
-                .ifPresent(advice ->
-                        lines.addAll(List.of(advice, "A recovery would treat them as lost:", "")));
+        stopped.advice().ifPresent(advice -> lines.addAll(List.of(advice, "A recovery would treat them as lost:", "")));
         lines.add(row("Survivors", Voter.labels(survivors())));
         lines.add(row("Lost", lost.isEmpty() ? "none" : Voter.labels(lost)));
         lines.add(row("Kept", kept()));
@@ -71,9 +69,7 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
                 row(
                         "Afterwards",
                         "rule set 3 with %s, of which %d may fail; the lost are deregistered"
-                                .formatted(
-                                        MessageText.count(seats, "voter"),
-                                        new Quorum(seats).faultTolerance())));
+                                .formatted(MessageText.count(seats, "voter"), new Quorum(seats).faultTolerance())));
         lines.add("");
         warnings().forEach(warning -> lines.add("Warning: " + warning));
         return lines;
@@ -89,9 +85,7 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
         return "every block up to height %d%s, and %s in no block yet (%d final)"
                 .formatted(
                         known.headHeight(),
-                        known.keptBlocks().isEmpty()
-                                ? ""
-                                : ", " + blocks + " above it that may have been decided",
+                        known.keptBlocks().isEmpty() ? "" : ", " + blocks + " above it that may have been decided",
                         MessageText.count(known.payments().size(), "payment"),
                         known.finalPayments().size());
     }
@@ -107,17 +101,10 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
         }
         List<Hash> contested = plan.map(RecoveryPlan::contested).orElse(List.of());
         if (!contested.isEmpty()) {
-            String named =
-                    contested.stream()
-                            .limit(NAMED)
-                            .map(Hash::toHex)
-                            .collect(Collectors.joining(", "));
+            String named = contested.stream().limit(NAMED).map(Hash::toHex).collect(Collectors.joining(", "));
             risks.add(
                     "%d payments spend the same coins, which freeze unless a finality certificate is shown: %s%s"
-                            .formatted(
-                                    contested.size(),
-                                    named,
-                                    contested.size() > NAMED ? ", ..." : ""));
+                            .formatted(contested.size(), named, contested.size() > NAMED ? ", ..." : ""));
         }
         if (risks.isEmpty()) {
             risks.add(plan.isPresent() ? "nothing, if every survivor is honest" : "nothing so far");
@@ -127,10 +114,7 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
 
     private List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        List<Voter> connected =
-                lost.stream()
-                        .filter(voter -> voter.reach() == Voter.Reachability.CONNECTED)
-                        .toList();
+        List<Voter> connected = lost.stream().filter(voter -> voter.reach() == Voter.Reachability.CONNECTED).toList();
         if (!connected.isEmpty()) {
             warnings.add("these lost voters are still connected: " + Voter.labels(connected) + ".");
         }

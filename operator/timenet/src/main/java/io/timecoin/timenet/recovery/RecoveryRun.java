@@ -40,12 +40,10 @@ import java.util.stream.Collectors;
  *
  * The nodes store their own progress and answer a repeated call as before, so an interrupted run is simply repeated.
  */
-public record RecoveryRun(
-        Terminal terminal, Clock clock, RecoveryTarget target, RecoveryOptions options) {
+public record RecoveryRun(Terminal terminal, Clock clock, RecoveryTarget target, RecoveryOptions options) {
 
     /** Ends the interrupt notices of the upgrade that may precede a recovery. */
-    public static final String NOT_BEGUN =
-            "the recovery has not begun: repeat the command to continue";
+    public static final String NOT_BEGUN = "the recovery has not begun: repeat the command to continue";
 
     /**
      * Recovers, or only reports in a dry run.
@@ -60,8 +58,7 @@ public record RecoveryRun(
                 OwnNodes nodes = new OwnNodes(running.access(), clock)) {
             recover(nodes, nodes.voters());
         } catch (RecoveryRefused e) {
-            throw CommandException.failed(
-                    "the survivors' statements do not form a valid recovery: " + e.getMessage());
+            throw CommandException.failed("the survivors' statements do not form a valid recovery: " + e.getMessage());
         }
     }
 
@@ -87,12 +84,9 @@ public record RecoveryRun(
             }
             lost = lost(voters, nodes.call(voters.own().getFirst(), Calls.genesis()));
             requireSafe(new RecoveryAssessment(voters, lost, Optional.empty()));
-            confirm(
-                    voters,
-                    "Give up %s and upgrade the rest to %s?".formatted(Voter.labels(lost), image));
+            confirm(voters, "Give up %s and upgrade the rest to %s?".formatted(Voter.labels(lost), image));
         }
-        terminal.onInterrupt(
-                "the upgrade of the survivors may continue in the background; " + NOT_BEGUN);
+        terminal.onInterrupt("the upgrade of the survivors may continue in the background; " + NOT_BEGUN);
         target.upgrade(image, names(lost));
         terminal.onInterrupt("the survivors are upgraded; " + NOT_BEGUN);
     }
@@ -104,20 +98,15 @@ public record RecoveryRun(
             return;
         }
         Genesis genesis = nodes.call(voters.own().getFirst(), Calls.genesis());
-        RecoveryAssessment counted =
-                new RecoveryAssessment(voters, lost(voters, genesis), Optional.empty());
-        StatementExchange exchange =
-                new StatementExchange(options.file(), genesis.hash(), counted.survivors());
+        RecoveryAssessment counted = new RecoveryAssessment(voters, lost(voters, genesis), Optional.empty());
+        StatementExchange exchange = new StatementExchange(options.file(), genesis.hash(), counted.survivors());
         Optional<RecoveryPlan> plan =
-                canRecover(nodes, voters)
-                        ? preview(nodes, genesis, counted.survivors(), exchange)
-                        : Optional.empty();
+                canRecover(nodes, voters) ? preview(nodes, genesis, counted.survivors(), exchange) : Optional.empty();
         RecoveryAssessment assessment = counted.with(plan);
         terminal.printText(String.join("\n", assessment.lines(stopped(voters))));
         if (options.dryRun()) {
             terminal.printText(
-                    "\nNothing was changed. To recover, repeat the command without --dry-run"
-                            + flags(assessment));
+                    "\nNothing was changed. To recover, repeat the command without --dry-run" + flags(assessment));
             stopped(voters).advice().ifPresent(terminal::printErr);
             return;
         }
@@ -136,10 +125,7 @@ public record RecoveryRun(
     }
 
     private void declareAndSign(
-            OwnNodes nodes,
-            Genesis genesis,
-            RecoveryAssessment assessment,
-            StatementExchange exchange)
+            OwnNodes nodes, Genesis genesis, RecoveryAssessment assessment, StatementExchange exchange)
             throws IOException, InterruptedException {
         if (declare(nodes, assessment, exchange)) {
             RecoveryPlan plan = exchange.record().plan(genesis, new Ed25519());
@@ -148,17 +134,13 @@ public record RecoveryRun(
     }
 
     private static boolean isRefusalOfRecord(CommandException failure) {
-        return failure.getCause() instanceof RpcException refusal
-                && refusal.reason().equals("RECOVERY_REFUSED");
+        return failure.getCause() instanceof RpcException refusal && refusal.reason().equals("RECOVERY_REFUSED");
     }
 
     /** Returns the recovery that an earlier run committed, if the lost voters are gone and a quorum exists. */
-    private Optional<RecoveryId> finished(OwnNodes nodes, Voters voters)
-            throws InterruptedException {
+    private Optional<RecoveryId> finished(OwnNodes nodes, Voters voters) throws InterruptedException {
         List<RecoveryId> completed = new ArrayList<>();
-        if (voters.hasQuorum()
-                && !options.lost().isEmpty()
-                && options.lost().stream().noneMatch(voters::knows)) {
+        if (voters.hasQuorum() && !options.lost().isEmpty() && options.lost().stream().noneMatch(voters::knows)) {
             for (Voter voter : voters.own()) {
                 nodes.state(voter).ifPresent(state -> completed.addAll(state.completed()));
             }
@@ -200,8 +182,7 @@ public record RecoveryRun(
                 if (!options.dryRun()) {
                     throw CommandException.failed(problem);
                 }
-                Optional<String> upgrade =
-                        options.image().map("The survivors are upgraded to %s first."::formatted);
+                Optional<String> upgrade = options.image().map("The survivors are upgraded to %s first."::formatted);
                 terminal.printText(upgrade.orElse(problem) + "\n");
                 return false;
             }
@@ -217,14 +198,10 @@ public record RecoveryRun(
         List<Statement> statements = new ArrayList<>();
         for (Voter voter : survivors) {
             if (voter.isHere()) {
-                Statement statement =
-                        nodes.callWithRetry(
-                                voter, node -> RecoveryCalls.preview(node, ids(survivors)));
+                Statement statement = nodes.callWithRetry(voter, node -> RecoveryCalls.preview(node, ids(survivors)));
                 statements.add(shared.share(statement));
             } else {
-                exchange.statement(voter)
-                        .map(SignedStatement::statement)
-                        .ifPresent(statements::add);
+                exchange.statement(voter).map(SignedStatement::statement).ifPresent(statements::add);
             }
         }
         return statements.size() == survivors.size()
@@ -234,9 +211,7 @@ public record RecoveryRun(
 
     private static String flags(RecoveryAssessment assessment) {
         String flags =
-                (assessment.lost().isEmpty()
-                                ? ""
-                                : " --lost " + assessment.voters().arguments(assessment.lost()))
+                (assessment.lost().isEmpty() ? "" : " --lost " + assessment.voters().arguments(assessment.lost()))
                         + (assessment.elsewhere().isEmpty() ? "" : " --file FILE")
                         + (assessment.shortfalls().isEmpty() ? "" : " --accept-data-loss");
         return flags.isEmpty() ? "" : " and with" + flags;
@@ -256,8 +231,7 @@ public record RecoveryRun(
     }
 
     private StoppedVoters stopped(Voters voters) {
-        return new StoppedVoters(
-                target.stoppedAmong(names(voters.withReachability(Voter.Reachability.SILENT))));
+        return new StoppedVoters(target.stoppedAmong(names(voters.withReachability(Voter.Reachability.SILENT))));
     }
 
     private void confirm(Voters voters, String question) throws IOException {
@@ -268,8 +242,7 @@ public record RecoveryRun(
     }
 
     /** Returns whether every survivor has made its statement. */
-    private boolean declare(
-            OwnNodes nodes, RecoveryAssessment assessment, StatementExchange exchange)
+    private boolean declare(OwnNodes nodes, RecoveryAssessment assessment, StatementExchange exchange)
             throws InterruptedException {
         // A file that cannot be written must fail before any node stops voting.
         exchange.save();
@@ -278,11 +251,7 @@ public record RecoveryRun(
         for (Voter voter : assessment.voters().own()) {
             boolean renew = exchange.needsNewStatement(voter);
             SignedStatement statement =
-                    nodes.callWithRetry(
-                            voter,
-                            node ->
-                                    RecoveryCalls.declare(
-                                            node, ids(assessment.survivors()), renew));
+                    nodes.callWithRetry(voter, node -> RecoveryCalls.declare(node, ids(assessment.survivors()), renew));
             exchange.add(statement);
             terminal.printErr(voter.label() + " has stopped voting and made its statement");
         }
@@ -298,8 +267,7 @@ public record RecoveryRun(
                 "survivors may have signed recovery %s, which cannot be withdrawn then: repeat the command to finish it"
                         .formatted(id));
         for (Voter voter : own) {
-            exchange.add(
-                    nodes.call(voter, exchange.record(), RecoveryCalls.sign(options.acceptLoss())));
+            exchange.add(nodes.call(voter, exchange.record(), RecoveryCalls.sign(options.acceptLoss())));
             terminal.printErr(voter.label() + " has signed the record");
         }
         // Accept before sharing the signatures: with them, any owner can complete the recovery.
@@ -313,8 +281,7 @@ public record RecoveryRun(
     }
 
     /** Saves the file, and returns whether every survivor has contributed. */
-    private boolean saveAndCheckComplete(
-            StatementExchange exchange, String what, List<Voter> missing) {
+    private boolean saveAndCheckComplete(StatementExchange exchange, String what, List<Voter> missing) {
         exchange.save();
         if (!missing.isEmpty()) {
             terminal.printText(
@@ -329,19 +296,14 @@ public record RecoveryRun(
                 "recovery %s is committed, and the chain continues by itself; repeat the command to see the next steps"
                         .formatted(id));
         Predicate<Voter> advances =
-                voter ->
-                        nodes.status(voter)
-                                .filter(status -> status.chain().height() > id.height())
-                                .isPresent();
+                voter -> nodes.status(voter).filter(status -> status.chain().height() > id.height()).isPresent();
         if (!Poller.until(options.timeout(), () -> own.stream().allMatch(advances))) {
             throw new CommandException(
                     ExitCode.TIMED_OUT,
                     "recovery %s is committed, but no block has followed it within %d s: check that the survivors run and are connected"
                             .formatted(id, options.timeout().toSeconds()));
         }
-        terminal.print(
-                "\nThe chain was recovered at height %d and produces blocks."
-                        .formatted(id.height()));
+        terminal.print("\nThe chain was recovered at height %d and produces blocks.".formatted(id.height()));
         terminal.print("Recovery ID: " + id);
         target.nextSteps(id).forEach(terminal::printText);
     }

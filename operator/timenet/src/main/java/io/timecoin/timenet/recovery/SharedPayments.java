@@ -32,8 +32,7 @@ final class SharedPayments {
     }
 
     private Statement.Prevoted share(Statement.Prevoted prevoted) {
-        return new Statement.Prevoted(
-                prevoted.round(), first(blocks, prevoted.block()), prevoted.prevotes());
+        return new Statement.Prevoted(prevoted.round(), first(blocks, prevoted.block()), prevoted.prevotes());
     }
 
     private static <T> T first(Map<T, T> known, T part) {

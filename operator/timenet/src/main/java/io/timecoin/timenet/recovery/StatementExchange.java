@@ -38,11 +38,7 @@ final class StatementExchange {
 
     /** The JSON of the file, in hex. The statements are the lines of one record, which may still lack some. */
     record Content(
-            String genesis,
-            List<String> survivors,
-            List<String> statements,
-            List<String> signatures,
-            boolean renewed) {
+            String genesis, List<String> survivors, List<String> statements, List<String> signatures, boolean renewed) {
         Content {
             requireNonNull(genesis, "it names no genesis");
             survivors = List.copyOf(survivors);
@@ -60,14 +56,12 @@ final class StatementExchange {
         this.file = file;
         this.genesis = genesis.toHex();
         this.survivors = List.copyOf(survivors);
-        file.ifPresent(path ->
-                StateFiles.read(path, Content.class).ifPresent(content -> load(path, content)));
+        file.ifPresent(path -> StateFiles.read(path, Content.class).ifPresent(content -> load(path, content)));
     }
 
     private void load(Path path, Content content) {
         if (!content.genesis().equals(genesis)) {
-            throw CommandException.badInput(
-                    path + " belongs to another chain, with genesis " + content.genesis());
+            throw CommandException.badInput(path + " belongs to another chain, with genesis " + content.genesis());
         }
         if (!content.survivors().equals(survivorIds())) {
             throw CommandException.badInput(
@@ -79,21 +73,16 @@ final class StatementExchange {
             RecoveryRecord.fromBytes(Bytes.fromHex(String.join("", content.statements())))
                     .statements()
                     .forEach(this::add);
-            content.signatures().stream()
-                    .map(Bytes::fromHex)
-                    .map(RecoverySignature::fromBytes)
-                    .forEach(this::add);
+            content.signatures().stream().map(Bytes::fromHex).map(RecoverySignature::fromBytes).forEach(this::add);
         } catch (IllegalArgumentException e) {
             throw CommandException.badInput(
-                    "%s is damaged (%s): copy it again, or start a new file"
-                            .formatted(path, e.getMessage()));
+                    "%s is damaged (%s): copy it again, or start a new file".formatted(path, e.getMessage()));
         }
     }
 
     /** A changed statement changes the record, which invalidates all earlier signatures. */
     void add(SignedStatement statement) {
-        SignedStatement before =
-                statements.put(NodeId.of(statement.statement().author()), shared.share(statement));
+        SignedStatement before = statements.put(NodeId.of(statement.statement().author()), shared.share(statement));
         if (!statement.equals(before)) {
             signatures.clear();
         }
@@ -140,8 +129,7 @@ final class StatementExchange {
 
     private static List<String> lines(Bytes bytes) {
         return IntStream.iterate(0, start -> start < bytes.length(), start -> start + LINE_BYTES)
-                .mapToObj(start ->
-                        bytes.slice(start, Math.min(bytes.length(), start + LINE_BYTES)).toHex())
+                .mapToObj(start -> bytes.slice(start, Math.min(bytes.length(), start + LINE_BYTES)).toHex())
                 .toList();
     }
 
@@ -154,9 +142,7 @@ final class StatementExchange {
                                 genesis,
                                 survivorIds(),
                                 lines(record().toBytes()),
-                                signatures.values().stream()
-                                        .map(one -> one.toBytes().toHex())
-                                        .toList(),
+                                signatures.values().stream().map(one -> one.toBytes().toHex()).toList(),
                                 renewed)));
     }
 }

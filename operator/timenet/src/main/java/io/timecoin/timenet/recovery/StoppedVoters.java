@@ -3,7 +3,9 @@ package io.timecoin.timenet.recovery;
 import java.util.List;
 import java.util.Optional;
 
-/** The silent voters that their owner has stopped with {@code timenet stop}, which a recovery would give up for good. */
+/**
+ * The silent voters that their owner has stopped with {@code timenet stop}, which a recovery would give up for good.
+ */
 record StoppedVoters(List<String> names) {
     StoppedVoters {
         names = List.copyOf(names);

@@ -9,7 +9,9 @@ import io.timecoin.timenet.platform.RunningNodes;
 import java.util.List;
 import java.util.Map;
 
-/** Nodes that no TimeNetwork manages. A survivor accepts a record by signing it, so nothing has to be configured first. */
+/**
+ * Nodes that no TimeNetwork manages. A survivor accepts a record by signing it, so nothing has to be configured first.
+ */
 public record UnmanagedNodes(List<NodeAccess> access) implements RecoveryTarget {
 
     public UnmanagedNodes {
@@ -28,8 +30,7 @@ public record UnmanagedNodes(List<NodeAccess> access) implements RecoveryTarget 
 
     @Override
     public void upgrade(String image, Map<NodeId, String> lost) {
-        throw CommandException.badInput(
-                "--image is for a TimeNetwork: upgrade the package of hand-run nodes yourself");
+        throw CommandException.badInput("--image is for a TimeNetwork: upgrade the package of hand-run nodes yourself");
     }
 
     @Override

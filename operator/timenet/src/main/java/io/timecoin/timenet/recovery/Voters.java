@@ -26,22 +26,15 @@ record Voters(NodeStatus head, List<Voter> all) {
 
     /** Derives the voters from the statuses of the owner's nodes, of which there must be at least one. */
     static Voters of(List<NodeStatus> own) {
-        NodeStatus head =
-                Collections.max(own, Comparator.comparingLong(status -> status.chain().height()));
-        if (own.stream()
-                .anyMatch(status ->
-                        !status.chain().genesisHash().equals(head.chain().genesisHash()))) {
-            throw CommandException.badInput(
-                    "the nodes follow different chains: name only those of one");
+        NodeStatus head = Collections.max(own, Comparator.comparingLong(status -> status.chain().height()));
+        if (own.stream().anyMatch(status -> !status.chain().genesisHash().equals(head.chain().genesisHash()))) {
+            throw CommandException.badInput("the nodes follow different chains: name only those of one");
         }
         return new Voters(
                 head,
                 head.consensus().members().stream()
                         .map(member ->
-                                new Voter(
-                                        NodeId.fromHex(member.nodeId()),
-                                        member.name(),
-                                        reach(member.nodeId(), own)))
+                                new Voter(NodeId.fromHex(member.nodeId()), member.name(), reach(member.nodeId(), own)))
                         .toList());
     }
 
@@ -49,9 +42,7 @@ record Voters(NodeStatus head, List<Voter> all) {
         if (own.stream().anyMatch(status -> status.nodeId().equals(id))) {
             return Voter.Reachability.HERE;
         }
-        return own.stream()
-                        .flatMap(status -> status.peers().stream())
-                        .anyMatch(peer -> peer.nodeId().equals(id))
+        return own.stream().flatMap(status -> status.peers().stream()).anyMatch(peer -> peer.nodeId().equals(id))
                 ? Voter.Reachability.CONNECTED
                 : Voter.Reachability.SILENT;
     }
@@ -111,8 +102,7 @@ record Voters(NodeStatus head, List<Voter> all) {
         List<Voter> away = matching.stream().filter(voter -> !voter.isHere()).toList();
         if (matching.isEmpty()) {
             throw CommandException.badInput(
-                    "--lost: the chain has no voter \"%s\"; its voters are %s"
-                            .formatted(name, Voter.labels(all)));
+                    "--lost: the chain has no voter \"%s\"; its voters are %s".formatted(name, Voter.labels(all)));
         }
         if (away.isEmpty()) {
             throw CommandException.badInput(
@@ -130,8 +120,7 @@ record Voters(NodeStatus head, List<Voter> all) {
         return all.stream()
                 .filter(voter ->
                         voter.name().equals(name)
-                                || (name.length() >= MIN_PREFIX
-                                        && voter.id().toHex().startsWith(name)))
+                                || (name.length() >= MIN_PREFIX && voter.id().toHex().startsWith(name)))
                 .toList();
     }
 

@@ -41,10 +41,7 @@ class CheckTest {
                         Path.of("java"),
                         Optional.of(Path.of("../..")),
                         Clock.systemUTC(),
-                        new Terminal(
-                                new PrintStream(out, true, UTF_8),
-                                new PrintStream(err, true, UTF_8),
-                                false));
+                        new Terminal(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), false));
     }
 
     @ParameterizedTest
@@ -91,21 +88,11 @@ class CheckTest {
     void aMissingImageFailsTheSetUpAndIsNotBuilt() throws IOException {
         Path junit = folder.resolve("results/junit.xml");
 
-        int exitCode =
-                Timenet.run(
-                        context,
-                        "check",
-                        "--image=time-node:0.0.404",
-                        "--junit=" + junit,
-                        "-o",
-                        "json");
+        int exitCode = Timenet.run(context, "check", "--image=time-node:0.0.404", "--junit=" + junit, "-o", "json");
 
         assertThat(exitCode).isEqualTo(3);
-        assertThat(new JsonMapper().readTree(out.toByteArray()).path("result").asText())
-                .isEqualTo("error");
-        assertThat(junit)
-                .content()
-                .contains("<error message=\"there is no image time-node:0.0.404");
+        assertThat(new JsonMapper().readTree(out.toByteArray()).path("result").asText()).isEqualTo("error");
+        assertThat(junit).content().contains("<error message=\"there is no image time-node:0.0.404");
         assertThat(ImageStore.of(context).all()).isEmpty();
         assertThat(Networks.of(context).all()).isEmpty();
     }

@@ -36,8 +36,7 @@ class EndorsementChangeTest {
     void saysWhatAnEndorsementLeadsTo(int held, String digits, String expected) {
         String id = digits.repeat(32);
 
-        EndorsementChange change =
-                EndorsementChange.endorse(spec("Free", VOTER), status(held), List.of(id));
+        EndorsementChange change = EndorsementChange.endorse(spec("Free", VOTER), status(held), List.of(id));
 
         assertThat(change.endorsed()).containsOnly(VOTER, id).doesNotHaveDuplicates();
         assertThat(change.report()).singleElement().asString().contains(expected);
@@ -45,8 +44,7 @@ class EndorsementChangeTest {
 
     @Test
     void withdrawingSaysThatAVoterKeepsItsVote() {
-        EndorsementChange change =
-                EndorsementChange.withdraw(spec("Free", VOTER), status(3), List.of(VOTER, STANDBY));
+        EndorsementChange change = EndorsementChange.withdraw(spec("Free", VOTER), status(3), List.of(VOTER, STANDBY));
 
         assertThat(change.endorsed()).isEmpty();
         assertThat(change.report().getFirst()).endsWith("can vote for as long as it is registered");
@@ -64,11 +62,9 @@ class EndorsementChangeTest {
 
     @Test
     void refusesAnOwnMasternodeAndAClosedChain() {
-        assertThatThrownBy(
-                        () -> EndorsementChange.endorse(spec("Free", ""), status(3), List.of(OWN)))
+        assertThatThrownBy(() -> EndorsementChange.endorse(spec("Free", ""), status(3), List.of(OWN)))
                 .hasMessageStartingWith("gold-0 belongs to this network");
-        assertThatThrownBy(() ->
-                        EndorsementChange.endorse(spec("Closed", ""), status(3), List.of(STANDBY)))
+        assertThatThrownBy(() -> EndorsementChange.endorse(spec("Closed", ""), status(3), List.of(STANDBY)))
                 .hasMessageStartingWith("spec.chain.admission is Closed");
     }
 
@@ -88,15 +84,14 @@ class EndorsementChangeTest {
     }
 
     private static TimeNetworkStatus status(int held) {
-        ChainMemberStatus voter =
-                new ChainMemberStatus(VOTER, "gold-9", false, true, null, false, null);
+        ChainMemberStatus voter = new ChainMemberStatus(VOTER, "gold-9", false, true, null, false, null);
         StandbyStatus standby = new StandbyStatus(STANDBY, "free-0", false, true, false, false);
         return TimeNetworkStatus.builder()
                 .members(
                         List.of(
                                 new MemberStatus(
-                                        "gold-0", "gold", null, OWN, null, null, true, 7, 3, null,
-                                        7, null, null, null)))
+                                        "gold-0", "gold", null, OWN, null, null, true, 7, 3, null, 7, null, null,
+                                        null)))
                 .chain(
                         ChainStatus.ofHead(7, null, null, null, 4, 3, null, 0)
                                 .withMasternodes(4, 0, List.of(voter), null)

@@ -37,7 +37,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** The faucet against a node that lists coins of 1 TIME, and refuses the connection on which a payment would be sent. */
+/**
+ * The faucet against a node that lists coins of 1 TIME, and refuses the connection on which a payment would be sent.
+ */
 class FaucetTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Genesis GENESIS = TestGenesis.ofFour();
@@ -92,13 +94,8 @@ class FaucetTest {
         coins = 0;
         assertThat(pay(ADDRESS, "5")).hasMessageStartingWith("the faucet has insufficient funds");
 
-        manifest =
-                manifest.replace(
-                        "blockInterval: 2s",
-                        "join: {genesisHash: ab, trusted: {height: 1, hash: cd}}");
-        assertThat(pay(ADDRESS, "5"))
-                .isInstanceOf(CommandException.class)
-                .hasMessageContaining("so it has no faucet");
+        manifest = manifest.replace("blockInterval: 2s", "join: {genesisHash: ab, trusted: {height: 1, hash: cd}}");
+        assertThat(pay(ADDRESS, "5")).isInstanceOf(CommandException.class).hasMessageContaining("so it has no faucet");
         assertThat(terminal.interruptNotice()).contains("nothing was sent");
     }
 
@@ -119,8 +116,7 @@ class FaucetTest {
         }
     }
 
-    private JsonNode call(String method, JsonNode parameters)
-            throws IOException, JsonRpcStub.Refusal {
+    private JsonNode call(String method, JsonNode parameters) throws IOException, JsonRpcStub.Refusal {
         if (method.equals("getgenesis")) {
             return JSON.createObjectNode().set("settings", JSON.readTree(GENESIS.toJson()));
         }
@@ -174,7 +170,6 @@ class FaucetTest {
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }

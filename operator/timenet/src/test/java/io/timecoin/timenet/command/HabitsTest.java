@@ -112,12 +112,7 @@ class HabitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "plan -f",
-                "up --dry-run",
-                "compose -n third --port-base 0 -o ~/compose.yaml -f"
-            })
+    @ValueSource(strings = {"plan -f", "up --dry-run", "compose -n third --port-base 0 -o ~/compose.yaml -f"})
     void aManifestComesFromStandardInputAsFromAFile(String command) throws IOException {
         addImage("time-node:1.0.0");
         int code = home.run(command + " ~/net.yaml");
@@ -147,8 +142,7 @@ class HabitsTest {
 
         assertThat(home.run("upgrade --dry-run time-node:1.0.1")).isEqualTo(2);
         assertThat(home.output()).contains("spec.image: time-node:1.0.0 -> time-node:1.0.1");
-        assertThat(home.network("testnet").desired().orElseThrow().getSpec().image())
-                .isEqualTo("time-node:1.0.0");
+        assertThat(home.network("testnet").desired().orElseThrow().getSpec().image()).isEqualTo("time-node:1.0.0");
         assertThat(home.run("upgrade --dry-run time-node:0.0.404")).isNotIn(0, 2);
         assertThat(home.run("upgrade --dry-run")).as("no image").isEqualTo(1);
     }
@@ -172,14 +166,8 @@ class HabitsTest {
         assertThat(network.stoppedNodes()).containsExactlyInAnyOrder("gold-0", "free-0");
 
         Map<NodeId, String> silent =
-                Map.of(
-                        NodeId.fromHex("aa".repeat(32)),
-                        "gold-0",
-                        NodeId.fromHex("bb".repeat(32)),
-                        "silver-0");
-        assertThat(
-                        new ManagedRecovery(home.context, network, WaitLimit.DEFAULT)
-                                .stoppedAmong(silent))
+                Map.of(NodeId.fromHex("aa".repeat(32)), "gold-0", NodeId.fromHex("bb".repeat(32)), "silver-0");
+        assertThat(new ManagedRecovery(home.context, network, WaitLimit.DEFAULT).stoppedAmong(silent))
                 .containsExactly("gold-0");
     }
 

@@ -60,8 +60,7 @@ class HintsTest {
 
     @Test
     void everyCommandGetsTheOptionsThatItTakes() {
-        NetworkHints cluster =
-                new NetworkHints(Optional.of("a"), List.of("--on", "kind", "--namespace", "b"));
+        NetworkHints cluster = new NetworkHints(Optional.of("a"), List.of("--on", "kind", "--namespace", "b"));
 
         assertThat(selecting())
                 .hasSizeGreaterThan(15)
@@ -70,9 +69,7 @@ class HintsTest {
                     assertThat(JOINED.complete(name)).isEqualTo(name + " -n joined");
                     assertThat(cluster.complete(name))
                             .isEqualTo(
-                                    command.findOption("--on") == null
-                                            ? name
-                                            : name + " -n a --on kind --namespace b");
+                                    command.findOption("--on") == null ? name : name + " -n a --on kind --namespace b");
                 });
     }
 
@@ -82,12 +79,10 @@ class HintsTest {
         List<String> completed = new ArrayList<>();
         List<String> left = new ArrayList<>();
         for (String source : sources()) {
-            for (String text :
-                    LITERAL.matcher(source).results().map(one -> one.group(1)).toList()) {
+            for (String text : LITERAL.matcher(source).results().map(one -> one.group(1)).toList()) {
                 PrintedCommand.in(JOINED.complete(text)).stream()
                         .filter(command -> names.contains(command.name()))
-                        .forEach(command ->
-                                (command.words().contains("-n") ? completed : left).add(text));
+                        .forEach(command -> (command.words().contains("-n") ? completed : left).add(text));
             }
         }
 
@@ -107,29 +102,17 @@ class HintsTest {
         ProgramPaths checkout = new ProgramPaths("./timenet", "./time-cli");
 
         assertThat(TimenetCommand.HELP.commands())
-                .allSatisfy(name ->
-                        assertThat(checkout.apply("timenet " + name))
-                                .isEqualTo("./timenet " + name));
+                .allSatisfy(name -> assertThat(checkout.apply("timenet " + name)).isEqualTo("./timenet " + name));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "upgrade",
-                "status joined",
-                "plan -n joined ~/missing.yaml",
-                "stauts",
-                "--help"
-            })
-    void inACheckoutWhatACommandSuggestsBeginsWithItsPath(String line, @TempDir Path folder)
-            throws IOException {
+    @ValueSource(strings = {"upgrade", "status joined", "plan -n joined ~/missing.yaml", "stauts", "--help"})
+    void inACheckoutWhatACommandSuggestsBeginsWithItsPath(String line, @TempDir Path folder) throws IOException {
         TwoNetworks checkout = new TwoNetworks(folder, new ProgramPaths("./timenet", "./time-cli"));
 
         checkout.run(line);
 
-        assertThat(checkout.output())
-                .contains("./timenet ")
-                .doesNotContainPattern("(?<!/|Usage: )timenet [a-z-]");
+        assertThat(checkout.output()).contains("./timenet ").doesNotContainPattern("(?<!/|Usage: )timenet [a-z-]");
     }
 
     @Test
@@ -193,8 +176,7 @@ class HintsTest {
                 "timenet up -n=a --on kind --namespace b"
             })
     void anOptionIsNotAddedAgainInAnotherSpelling(String hint) {
-        NetworkHints cluster =
-                new NetworkHints(Optional.of("a"), List.of("--on", "kind", "--namespace", "b"));
+        NetworkHints cluster = new NetworkHints(Optional.of("a"), List.of("--on", "kind", "--namespace", "b"));
 
         assertThat(cluster.complete(hint)).isEqualTo(hint);
     }

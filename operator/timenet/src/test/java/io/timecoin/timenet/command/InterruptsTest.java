@@ -67,18 +67,14 @@ class InterruptsTest {
         home = new TwoNetworks(folder);
         Files.writeString(
                 folder.resolve("net.yaml"),
-                TestNetworks.YAML
-                        .replace("name: testnet", "name: third")
-                        .replaceAll("(?m)^.*name: free,.*\n", ""));
+                TestNetworks.YAML.replace("name: testnet", "name: third").replaceAll("(?m)^.*name: free,.*\n", ""));
     }
 
     @Test
     void everyCommandIsReadOnlyOrHasACase() {
         assertThat(home.commands())
                 .extracting(one -> one.getCommandSpec().qualifiedName().replace("timenet ", ""))
-                .hasSameElementsAs(
-                        Stream.concat(READ_ONLY.stream(), CASES.stream().map(Case::command))
-                                .toList());
+                .hasSameElementsAs(Stream.concat(READ_ONLY.stream(), CASES.stream().map(Case::command)).toList());
     }
 
     @ParameterizedTest
@@ -99,10 +95,7 @@ class InterruptsTest {
         }
         PseudoTerminal.launcher(folder.resolve("timenet"), Timenet.class);
         try {
-            assertThat(
-                            interrupt(
-                                    "up -f net.yaml --port-base " + FreePorts.block().base(),
-                                    PROGRESS))
+            assertThat(interrupt("up -f net.yaml --port-base " + FreePorts.block().base(), PROGRESS))
                     .startsWith("it continues in the background: timenet status --watch -n third");
             assertThat(interrupt("down --data", "[y/N] ")).isEqualTo("nothing was changed");
             String upgrade = interrupt("upgrade -n third time-node:1.0.1", PROGRESS);
@@ -110,8 +103,7 @@ class InterruptsTest {
 
             String down = String.join(" ", PrintedCommand.in(upgrade).getLast().words());
             try (PseudoTerminal terminal = start(down)) {
-                assertThat(terminal.finish())
-                        .contains("third is down; timenet up -n third brings it up again");
+                assertThat(terminal.finish()).contains("third is down; timenet up -n third brings it up again");
             }
         } finally {
             home.run("down --data --force -n third");
@@ -134,8 +126,6 @@ class InterruptsTest {
 
     private PseudoTerminal start(String command) throws IOException {
         return new PseudoTerminal(
-                folder,
-                "stty cols %d rows 24; trap : INT; TERM=xterm ./%s; echo exit $?"
-                        .formatted(COLUMNS, command));
+                folder, "stty cols %d rows 24; trap : INT; TERM=xterm ./%s; echo exit $?".formatted(COLUMNS, command));
     }
 }

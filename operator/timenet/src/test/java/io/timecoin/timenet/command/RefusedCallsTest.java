@@ -51,27 +51,16 @@ class RefusedCallsTest {
 
             assertThat(run("load", "--rpc-url", url, "--key", key.toString())).isEqualTo(1);
         }
-        assertThat(output().lines())
-                .containsExactly("timenet: the node refused the call with BUSY: try again");
+        assertThat(output().lines()).containsExactly("timenet: the node refused the call with BUSY: try again");
     }
 
     @Test
     void aLoadAtAUrlNeedsAKeyAndNoOtherNetwork() {
         assertThat(run("load", "--rpc-url", "http://127.0.0.1:1")).isEqualTo(2);
         assertThat(run("load", "--rpc-url", "node", "--key", key.toString())).isEqualTo(2);
-        assertThat(
-                        run(
-                                "load",
-                                "--rpc-url",
-                                "http://127.0.0.1:1",
-                                "--key",
-                                key.toString(),
-                                "-n",
-                                "other"))
-                .isEqualTo(2);
+        assertThat(run("load", "--rpc-url", "http://127.0.0.1:1", "--key", key.toString(), "-n", "other")).isEqualTo(2);
 
-        assertThat(output())
-                .contains("both --rpc-url and --key", "is not the URL of a node", "leave out -n");
+        assertThat(output()).contains("both --rpc-url and --key", "is not the URL of a node", "leave out -n");
     }
 
     @ParameterizedTest
@@ -92,8 +81,7 @@ class RefusedCallsTest {
         int code =
                 run(
                         Stream.of(command.split(" ", -1))
-                                .map(word ->
-                                        files.containsKey(word) ? files.get(word).toString() : word)
+                                .map(word -> files.containsKey(word) ? files.get(word).toString() : word)
                                 .toArray(String[]::new));
 
         assertThat(code).isNotZero();

@@ -78,9 +78,7 @@ final class TwoNetworks {
         written.reset();
         return Timenet.run(
                 context,
-                Stream.of(line.split(" ", -1))
-                        .map(word -> word.replace("~", home.toString()))
-                        .toArray(String[]::new));
+                Stream.of(line.split(" ", -1)).map(word -> word.replace("~", home.toString())).toArray(String[]::new));
     }
 
     /** What the last command has printed. */

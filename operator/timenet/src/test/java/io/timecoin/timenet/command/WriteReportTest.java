@@ -70,14 +70,11 @@ class WriteReportTest {
 
     @Test
     void theSummaryComesFirstAndNoEntryHoldsASecret() throws IOException {
-        StateFiles.write(
-                network.revision("old"),
-                RevisionTemplate.of(withVariable("PLANTED-rolled-back").getSpec()));
+        StateFiles.write(network.revision("old"), RevisionTemplate.of(withVariable("PLANTED-rolled-back").getSpec()));
         StateFiles.writeText(gold.cookie(), "PLANTED-crumb\n");
         StateFiles.writeText(network.console(), "{\"port\": 1, \"key\": \"PLANTED-console\"}");
         String key = Files.readString(gold.key());
-        String echo =
-                "echo PLANTED-in-spec PLANTED-rolled-back PLANTED-crumb PLANTED-console\n" + key;
+        String echo = "echo PLANTED-in-spec PLANTED-rolled-back PLANTED-crumb PLANTED-console\n" + key;
         Files.writeString(gold.log(), echo);
         Files.writeString(network.supervisorLog(), echo);
         network.appendEvent(echo);
@@ -86,21 +83,15 @@ class WriteReportTest {
 
         assertThat(entries.firstEntry().getKey()).isEqualTo("summary.txt");
         assertThat(entries.get("summary.txt"))
-                .contains(
-                        "testnet  down",
-                        "network testnet is down",
-                        "gold-0",
-                        "the node is not running");
-        assertThat(printed.toString(UTF_8))
-                .isEqualTo(entries.get("summary.txt") + "\nwrote " + zip + "\n");
+                .contains("testnet  down", "network testnet is down", "gold-0", "the node is not running");
+        assertThat(printed.toString(UTF_8)).isEqualTo(entries.get("summary.txt") + "\nwrote " + zip + "\n");
         assertThat(entries.get("spec.json")).contains("TIME_LOG_LEVEL", "time-node:1.0.0");
         assertThat(entries.get("status.json")).contains("time-node:1.0.0");
         assertThat(entries)
                 .extractingByKeys("events.txt", "supervisor.log", "nodes/gold-0/current.log")
                 .allSatisfy(text -> assertThat(text).startsWith("echo [redacted]"));
         assertThat(entries.toString()).doesNotContain("PLANTED", key.lines().toList().get(1));
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(zip)))
-                .isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(zip))).isEqualTo("rw-------");
         assertThat(requireNonNull(zip.getParent()).toFile().list()).containsExactly("report.zip");
     }
 
@@ -108,8 +99,7 @@ class WriteReportTest {
     void thePreviousLogEndsWhereTheLatestProcessStartedHoweverMuchThatWrote() throws IOException {
         Files.writeString(gold.log(), "crashed\n");
         gold.markLogOffset();
-        Files.writeString(
-                gold.log(), "running\n".repeat(200_000) + "last\n", StandardOpenOption.APPEND);
+        Files.writeString(gold.log(), "running\n".repeat(200_000) + "last\n", StandardOpenOption.APPEND);
         NodeFolder rotated = network.node("free-0");
         Files.writeString(rotated.rotatedLog(), "old\n");
         rotated.markLogOffset();
@@ -121,9 +111,7 @@ class WriteReportTest {
                 .containsEntry("nodes/gold-0/previous.log", "crashed\n")
                 .containsEntry("nodes/free-0/previous.log", "old\n")
                 .containsEntry("nodes/free-0/current.log", "new\n");
-        assertThat(entries.get("nodes/gold-0/current.log"))
-                .hasSizeLessThanOrEqualTo(1 << 20)
-                .endsWith("last\n");
+        assertThat(entries.get("nodes/gold-0/current.log")).hasSizeLessThanOrEqualTo(1 << 20).endsWith("last\n");
         assertThat(entries.get("notes.txt")).contains("nodes/gold-0/current.log: truncated");
     }
 
@@ -137,8 +125,7 @@ class WriteReportTest {
 
         SequencedMap<String, String> entries = report();
 
-        assertThat(entries.get("summary.txt"))
-                .contains("the status cannot be read", "spec.json", "damaged at line 2");
+        assertThat(entries.get("summary.txt")).contains("the status cannot be read", "spec.json", "damaged at line 2");
         assertThat(entries).containsEntry("nodes/gold-0/current.log", "still here\n");
         assertThat(entries.toString()).doesNotContain("PLANTED");
     }
@@ -162,12 +149,10 @@ class WriteReportTest {
         Files.writeString(zip, "mine");
 
         assertThat(Timenet.run(context, "report", zip.toString())).isEqualTo(2);
-        assertThat(Timenet.run(context, "report", zip.resolveSibling("none/a.zip").toString()))
-                .isEqualTo(2);
+        assertThat(Timenet.run(context, "report", zip.resolveSibling("none/a.zip").toString())).isEqualTo(2);
         assertThat(Timenet.run(context, "report", zip.resolve("a.zip").toString())).isEqualTo(2);
 
-        assertThat(printed.toString(UTF_8))
-                .contains("report.zip exists", "its directory does not exist");
+        assertThat(printed.toString(UTF_8)).contains("report.zip exists", "its directory does not exist");
         assertThat(zip).hasContent("mine");
         assertThat(requireNonNull(zip.getParent()).toFile().list()).containsExactly("report.zip");
     }

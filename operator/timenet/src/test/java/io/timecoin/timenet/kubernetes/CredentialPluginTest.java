@@ -44,8 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Logins through a kubeconfig's plugin, which here is a shell script. */
 class CredentialPluginTest {
-    private static final InetSocketAddress LOOPBACK =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final String VERSION = "client.authentication.k8s.io/v1";
     private static final String NUMBERED_TOKEN = "answer '\"token\": \"token-'$run'\"'";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -104,15 +103,11 @@ class CredentialPluginTest {
                 "[ $run = 1 ] || exit 7; answer '\"token\": \"old\", \"expirationTimestamp\": \"2001-01-01T00:00:00Z\"'");
         refused = Set.of("Bearer old");
 
-        KubernetesClientException failure =
-                catchThrowableOfType(KubernetesClientException.class, () -> request("", 1));
+        KubernetesClientException failure = catchThrowableOfType(KubernetesClientException.class, () -> request("", 1));
 
         assertThat(ClusterFailures.explain(failure))
-                .hasMessageStartingWith(
-                        "the kubeconfig's login plugin ./plugin failed with exit code 7");
-        assertThat(Files.readAllLines(folder.resolve("runs")))
-                .as("a login and one renewal")
-                .hasSize(2);
+                .hasMessageStartingWith("the kubeconfig's login plugin ./plugin failed with exit code 7");
+        assertThat(Files.readAllLines(folder.resolve("runs"))).as("a login and one renewal").hasSize(2);
     }
 
     @Test
@@ -120,9 +115,7 @@ class CredentialPluginTest {
         Files.writeString(folder.resolve("ca.crt"), "pem");
         cluster =
                 "server: 'https://api.example', certificate-authority: ca.crt, extensions: [{name: client.authentication.k8s.io/exec, extension: {audience: a}}]";
-        writePlugin(
-                "printf '%s\\n' \"$1\" \"$PROFILE\" \"$KUBERNETES_EXEC_INFO\" > given; "
-                        + NUMBERED_TOKEN);
+        writePlugin("printf '%s\\n' \"$1\" \"$PROFILE\" \"$KUBERNETES_EXEC_INFO\" > given; " + NUMBERED_TOKEN);
 
         load("args: ['$HOME; *'], env: [{name: PROFILE, value: pay}], provideClusterInfo: true")
                 .plugin()
@@ -158,8 +151,8 @@ class CredentialPluginTest {
                     exec yes secret | `` | printed more than 1048576 bytes
                     true | interactiveMode: Always | needs a terminal
                     """)
-    void aPluginThatGivesNoCredentialIsNamedWithoutItsOutput(
-            String script, String fields, String error) throws IOException {
+    void aPluginThatGivesNoCredentialIsNamedWithoutItsOutput(String script, String fields, String error)
+            throws IOException {
         writePlugin(script);
 
         assertThatThrownBy(() -> request(fields, 1))
@@ -178,8 +171,7 @@ class CredentialPluginTest {
     @Test
     void theFirstFileThatHasTheUserDecides() throws IOException {
         Path plugin = writeKubeconfig("");
-        Path token =
-                Files.writeString(home.resolve("token"), "users: [{name: me, user: {token: own}}]");
+        Path token = Files.writeString(home.resolve("token"), "users: [{name: me, user: {token: own}}]");
 
         assertThat(PluginKubeconfigs.read(List.of(token, plugin))).isEmpty();
         assertThat(PluginKubeconfigs.read(List.of(plugin, token))).isPresent();
@@ -191,13 +183,9 @@ class CredentialPluginTest {
         Path written = Path.of("src/test/resources/kubectl");
         Path config = Files.copy(written.resolve("with-plugin"), folder.resolve("config"));
         writePlugin("answer '\"token\": \"new\"' | sed s,/v1,/v1beta1,");
-        Files.move(
-                folder.resolve("plugin"),
-                Files.createDirectory(folder.resolve("bin")).resolve("plugin"));
+        Files.move(folder.resolve("plugin"), Files.createDirectory(folder.resolve("bin")).resolve("plugin"));
 
-        Kubeconfig loaded =
-                PluginKubeconfigs.read(List.of(written.resolve("only-context"), config))
-                        .orElseThrow();
+        Kubeconfig loaded = PluginKubeconfigs.read(List.of(written.resolve("only-context"), config)).orElseThrow();
 
         assertThat(loaded.plugin().orElseThrow().run(context().terminal()).token()).hasValue("new");
     }
@@ -222,13 +210,8 @@ class CredentialPluginTest {
                 "server: 'https://127.0.0.1:%d', certificate-authority: ca.crt"
                         .formatted(mutual.getAddress().getPort());
         Map<String, String> status =
-                Map.of(
-                        "clientCertificateData",
-                        identity.certificatePem(),
-                        "clientKeyData",
-                        identity.keyPem());
-        JSON.writeValue(
-                folder.resolve("answer").toFile(), Map.of("apiVersion", VERSION, "status", status));
+                Map.of("clientCertificateData", identity.certificatePem(), "clientKeyData", identity.keyPem());
+        JSON.writeValue(folder.resolve("answer").toFile(), Map.of("apiVersion", VERSION, "status", status));
         writePlugin("cat answer");
 
         mutual.start();
@@ -245,12 +228,10 @@ class CredentialPluginTest {
     @Test
     void aUserSeesAndAnswersThePluginsPromptOnceForACommand() throws IOException {
         writeKubeconfig("interactiveMode: IfAvailable");
-        writePlugin(
-                "printf 'One-time code: ' >&2; read code; answer '\"token\": \"'$code-$run'\"'");
+        writePlugin("printf 'One-time code: ' >&2; read code; answer '\"token\": \"'$code-$run'\"'");
         PseudoTerminal.launcher(home.resolve("timenet"), Timenet.class);
 
-        try (PseudoTerminal terminal =
-                new PseudoTerminal(home, "./timenet ls --on current | cat")) {
+        try (PseudoTerminal terminal = new PseudoTerminal(home, "./timenet ls --on current | cat")) {
             terminal.answer("One-time code: ", "123456\n");
 
             assertThat(terminal.finish()).contains("NETWORK").containsOnlyOnce("One-time code");
@@ -258,7 +239,9 @@ class CredentialPluginTest {
         assertThat(logins).containsOnly("Bearer 123456-1");
     }
 
-    /** The script runs in the kubeconfig's folder. It has the number of its run, and a function that prints a status. */
+    /**
+     * The script runs in the kubeconfig's folder. It has the number of its run, and a function that prints a status.
+     */
     private void writePlugin(String script) throws IOException {
         Path plugin = folder.resolve("plugin");
         Files.writeString(
@@ -313,9 +296,7 @@ class CredentialPluginTest {
             logins.add(login);
             int status = refused.contains(login) ? 401 : 404;
             byte[] body =
-                    "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": %d}"
-                            .formatted(status)
-                            .getBytes(UTF_8);
+                    "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": %d}".formatted(status).getBytes(UTF_8);
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
         }

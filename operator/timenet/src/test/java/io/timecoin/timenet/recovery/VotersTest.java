@@ -30,8 +30,7 @@ class VotersTest {
                                     true,
                                     NodeStatus.Payments.UNTOLD,
                                     0,
-                                    new NodeStatus.Chain(
-                                            "genesis", 40, "head", Optional.empty(), 0, List.of()),
+                                    new NodeStatus.Chain("genesis", 40, "head", Optional.empty(), 0, List.of()),
                                     new NodeStatus.Consensus(
                                             1,
                                             4,
@@ -40,10 +39,8 @@ class VotersTest {
                                             List.of(
                                                     MemberActivity.signedAt(OWN, "free-0", 40),
                                                     MemberActivity.signedAt(GUEST, "free-0", 40),
-                                                    MemberActivity.signedAt(
-                                                            "cc".repeat(32), "gold-0", 40),
-                                                    MemberActivity.signedAt(
-                                                            "dd".repeat(32), "gold-0", 40))),
+                                                    MemberActivity.signedAt("cc".repeat(32), "gold-0", 40),
+                                                    MemberActivity.signedAt("dd".repeat(32), "gold-0", 40))),
                                     NodeStatus.Handshakes.NONE,
                                     0,
                                     List.of(),
@@ -51,11 +48,8 @@ class VotersTest {
 
     @Test
     void aNameNeverMeansAnOwnNodeThatAnswers() {
-        assertThat(voters.lost(List.of("free-0")))
-                .extracting(Voter::id)
-                .containsExactly(NodeId.fromHex(GUEST));
-        assertThatThrownBy(() -> voters.lost(List.of(OWN)))
-                .hasMessageContaining("runs and answers");
+        assertThat(voters.lost(List.of("free-0"))).extracting(Voter::id).containsExactly(NodeId.fromHex(GUEST));
+        assertThatThrownBy(() -> voters.lost(List.of(OWN))).hasMessageContaining("runs and answers");
     }
 
     @Test
@@ -78,23 +72,16 @@ class VotersTest {
 
         assertThat(new RecoveryAssessment(voters, silent, Optional.empty()).shortfalls())
                 .containsExactly("1 of 4 voters survive, and 2 are needed");
-        assertThat(
-                        new RecoveryAssessment(voters, silent.subList(0, 2), Optional.empty())
-                                .shortfalls())
-                .isEmpty();
+        assertThat(new RecoveryAssessment(voters, silent.subList(0, 2), Optional.empty()).shortfalls()).isEmpty();
     }
 
     @Test
     void votersThatWereOnlyStoppedAreNamedBeforeTheyAreListedAsLost() {
         RecoveryAssessment assessment =
-                new RecoveryAssessment(
-                        voters,
-                        voters.withReachability(Voter.Reachability.SILENT),
-                        Optional.empty());
+                new RecoveryAssessment(voters, voters.withReachability(Voter.Reachability.SILENT), Optional.empty());
 
         assertThat(assessment.lines(new StoppedVoters(List.of("gold-0", "free-0"))).getFirst())
                 .contains("not lost", "timenet start gold-0 free-0");
-        assertThat(assessment.lines(new StoppedVoters(List.of())).getFirst())
-                .startsWith("Survivors:");
+        assertThat(assessment.lines(new StoppedVoters(List.of())).getFirst()).startsWith("Survivors:");
     }
 }

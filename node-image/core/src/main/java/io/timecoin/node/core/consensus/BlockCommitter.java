@@ -39,8 +39,8 @@ record BlockCommitter(
         Slices slices,
         Step<NodeEffect> step) {
     /**
-     * The first turn leaves this long to the payments that waited for the block's votes. Each turn has as long for its commit and the payments
-     * that queued behind it.
+     * The first turn leaves this long to the payments that waited for the block's votes. Each turn has as long for its
+     * commit and the payments that queued behind it.
      */
     static final Duration TURN = Duration.ofMillis(60);
 
@@ -53,9 +53,7 @@ record BlockCommitter(
         boolean pauses = changes(block).size() >= slices.pausedChanges();
         if (pauses) {
             int turn = chain.members().keys().headSet(own).size() % TURNS;
-            step.add(
-                    new NodeEffect.Arm(
-                            new NodeTimer.CommitDue(block.height()), TURN.multipliedBy(turn + 1L)));
+            step.add(new NodeEffect.Arm(new NodeTimer.CommitDue(block.height()), TURN.multipliedBy(turn + 1L)));
         }
         return pauses;
     }
@@ -73,9 +71,7 @@ record BlockCommitter(
 
     /** An invalid block has none, so its commit fails at once. */
     private List<UtxoChange> changes(Block block) {
-        return chain.check(block, known) instanceof BlockVerdict.Valid(_, var changes)
-                ? changes
-                : List.of();
+        return chain.check(block, known) instanceof BlockVerdict.Valid(_, var changes) ? changes : List.of();
     }
 
     /**
@@ -88,9 +84,7 @@ record BlockCommitter(
         if (refusal.isEmpty()) {
             CommitCertificate certificate = block.certificate();
             activity.signedHeight(certificate);
-            boolean missed =
-                    !byCertificate
-                            && missedSlots.decided(sinceSlot(block.height() + 1).isPositive());
+            boolean missed = !byCertificate && missedSlots.decided(sinceSlot(block.height() + 1).isPositive());
             step.add(
                     new NodeReport.BlockCommitted(
                             block.height(),
@@ -104,8 +98,9 @@ record BlockCommitter(
     }
 
     /**
-     * Handles a certified block that cannot be committed, and returns why the node stops signing. If the block itself is
-     * sound, this node's UTXO set is corrupt and is rebuilt from the blocks. If the same block fails again, the node halts.
+     * Handles a certified block that cannot be committed, and returns why the node stops signing. If the block itself
+     * is sound, this node's UTXO set is corrupt and is rebuilt from the blocks. If the same block fails again, the node
+     * halts.
      */
     String failed(Block block, String refusal) {
         if (block.height() == rebuiltFor || !chain.isSoundSuccessor(block)) {

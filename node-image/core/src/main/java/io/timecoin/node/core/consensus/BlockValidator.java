@@ -55,12 +55,7 @@ final class BlockValidator {
     /** Whether a block is added or partly validated, and the timer for its next slice is armed. */
     private boolean isPaused;
 
-    BlockValidator(
-            LocalChain chain,
-            FinalityDriver finality,
-            RulesDriver rules,
-            Slices slices,
-            Step<NodeEffect> step) {
+    BlockValidator(LocalChain chain, FinalityDriver finality, RulesDriver rules, Slices slices, Step<NodeEffect> step) {
         this.chain = chain;
         this.finality = finality;
         this.rules = rules;
@@ -81,10 +76,7 @@ final class BlockValidator {
         for (Block block : added) {
             waiting.put(
                     block.hash(),
-                    new Waiting(
-                            block,
-                            new ArrayDeque<>(finality.state().contents().uncertified(block)),
-                            false));
+                    new Waiting(block, new ArrayDeque<>(finality.state().contents().uncertified(block)), false));
         }
         added.clear();
         requestMissing();
@@ -134,17 +126,14 @@ final class BlockValidator {
             Block block = waits.block();
             Hash hash = block.hash();
             if (committed.contains(hash) || isComplete(waits.lacking())) {
-                Optional<Validity> validity =
-                        chain.verdict(block, finality.state().contents(), limit);
+                Optional<Validity> validity = chain.verdict(block, finality.state().contents(), limit);
                 if (validity.isEmpty()) {
                     // One block at a time: the chain keeps the progress of only one.
                     pause();
                     break;
                 }
                 waiting.remove(hash);
-                verdicts.add(
-                        new ConsensusEvent.BlockChecked(
-                                block, withOwnOpinion(block, validity.get())));
+                verdicts.add(new ConsensusEvent.BlockChecked(block, withOwnOpinion(block, validity.get())));
             }
         }
         return verdicts;
@@ -157,8 +146,8 @@ final class BlockValidator {
     }
 
     /**
-     * Rejects each waiting block whose body does not match its header, so that consensus fetches the genuine one.
-     * This hashes all txids, and is meant for blocks that have waited for a while.
+     * Rejects each waiting block whose body does not match its header, so that consensus fetches the genuine one. This
+     * hashes all txids, and is meant for blocks that have waited for a while.
      */
     List<ConsensusEvent> rejectForged() {
         List<ConsensusEvent> verdicts = new ArrayList<>();
@@ -169,9 +158,7 @@ final class BlockValidator {
                 BlockRules.faultOfBody(block)
                         .ifPresent(fault -> {
                             waiting.remove(block.hash());
-                            verdicts.add(
-                                    new ConsensusEvent.BlockChecked(
-                                            block, new Validity.Invalid(fault)));
+                            verdicts.add(new ConsensusEvent.BlockChecked(block, new Validity.Invalid(fault)));
                         });
             }
         }

@@ -39,8 +39,7 @@ public final class CompactProposalBuffer {
      * @param payments the leading payments that were found; only the next one is looked up after each event
      * @param lacking the txids that were missing when it arrived
      */
-    private record Waiting(
-            CompactProposal proposal, List<Transaction> payments, List<Hash> lacking) {}
+    private record Waiting(CompactProposal proposal, List<Transaction> payments, List<Hash> lacking) {}
 
     private final Function<Hash, Optional<Transaction>> mempool;
     private final Consumer<List<Hash>> fetch;
@@ -71,8 +70,7 @@ public final class CompactProposalBuffer {
             return;
         }
         List<Transaction> payments = new ArrayList<>();
-        List<Hash> lacking =
-                findPayments(proposal, payments).stream().filter(this::isMissing).toList();
+        List<Hash> lacking = findPayments(proposal, payments).stream().filter(this::isMissing).toList();
         waiting.put(from, new Waiting(proposal, payments, lacking));
         if (!lacking.isEmpty()) {
             fetchMissing();
@@ -121,11 +119,8 @@ public final class CompactProposalBuffer {
     }
 
     /** Reports a proposal whose outline and payments exceed a block. Repeated txids could expand to gigabytes. */
-    private boolean refuseIfTooLarge(
-            ConnectionId from, CompactProposal proposal, List<Transaction> payments) {
-        long bytes =
-                Bincode.size(proposal.outline().block())
-                        + payments.stream().mapToLong(Bincode::size).sum();
+    private boolean refuseIfTooLarge(ConnectionId from, CompactProposal proposal, List<Transaction> payments) {
+        long bytes = Bincode.size(proposal.outline().block()) + payments.stream().mapToLong(Bincode::size).sum();
         if (bytes <= BlockRules.MAX_BLOCK_BYTES) {
             return false;
         }
@@ -158,8 +153,7 @@ public final class CompactProposalBuffer {
         fetch.accept(
                 RoundRobin.merge(
                         waiting.values().stream()
-                                .map(waits ->
-                                        waits.lacking().stream().filter(this::isMissing).toList())
+                                .map(waits -> waits.lacking().stream().filter(this::isMissing).toList())
                                 .toList()));
     }
 }

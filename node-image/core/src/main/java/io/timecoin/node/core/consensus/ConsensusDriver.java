@@ -130,8 +130,7 @@ public final class ConsensusDriver {
     /** Halts the node because it holds a block that an accepted recovery contradicts. */
     public void conflictsWith(RecoveryId id) {
         abandonAndHalt(
-                "%s recovery %s; run time-node resync to follow that recovery"
-                        .formatted(Readiness.CONFLICT, id));
+                "%s recovery %s; run time-node resync to follow that recovery".formatted(Readiness.CONFLICT, id));
     }
 
     /** Rechecks the blocks that are waiting for certificates. */
@@ -187,18 +186,15 @@ public final class ConsensusDriver {
     private void awaitSlot(long height) {
         Duration wait = Duration.between(step.now(), settings.genesis().slotTime(height));
         Duration atMost = wait.compareTo(CLOCK_POLL_INTERVAL) < 0 ? wait : CLOCK_POLL_INTERVAL;
-        step.add(
-                new NodeEffect.Arm(
-                        new NodeTimer.SlotOpens(height),
-                        atMost.isNegative() ? Duration.ZERO : atMost));
+        step.add(new NodeEffect.Arm(new NodeTimer.SlotOpens(height), atMost.isNegative() ? Duration.ZERO : atMost));
     }
 
-    /** Forgets the current height, whose votes were signed under a voting ID that has ended. The key must not be locked. */
+    /**
+     * Forgets the current height, whose votes were signed under a voting ID that has ended. The key must not be locked.
+     */
     public void discardHeight() {
         deciding = Optional.empty();
-        protection
-                .record()
-                .ifPresent(_ -> protection.persist(ConsensusRecord.committed(chain.height())));
+        protection.record().ifPresent(_ -> protection.persist(ConsensusRecord.committed(chain.height())));
     }
 
     /** Abandons the current height if block sync has committed it. */
@@ -262,8 +258,7 @@ public final class ConsensusDriver {
 
     /** Returns a block of the current height, if this node has it. */
     public Optional<Block> block(long height, Hash hash) {
-        return deciding.filter(current -> current.height() == height)
-                .flatMap(current -> current.block(hash));
+        return deciding.filter(current -> current.height() == height).flatMap(current -> current.block(hash));
     }
 
     /** Returns the round, step and leader of the current height; empty between heights. */
@@ -321,15 +316,13 @@ public final class ConsensusDriver {
                 }
                 peers.broadcast(message);
             }
-            case ConsensusEffect.Send(PublicKey to, MemberMessage message) ->
-                    peers.send(to, message);
+            case ConsensusEffect.Send(PublicKey to, MemberMessage message) -> peers.send(to, message);
             case ConsensusEffect.Arm(ConsensusTimeout timeout, Duration after) ->
                     step.add(new NodeEffect.Arm(new NodeTimer.Consensus(timeout), after));
             case ConsensusEffect.BuildBlock(int round) ->
                     feed(
                             new ConsensusEvent.BlockBuilt(
-                                    chain.buildNext(
-                                            rules.terms(round), finality.includable(round))));
+                                    chain.buildNext(rules.terms(round), finality.includable(round))));
             case ConsensusEffect.CheckBlock(Block block) -> {
                 checks.add(block);
                 recheck();
@@ -358,8 +351,7 @@ public final class ConsensusDriver {
 
     /** All rewind blocks share a voting ID, so an honest voter's signatures in two rewinds to one backup conflict. */
     private boolean isAboutRewindBlock(Evidence evidence) {
-        long rewindBlock =
-                chain.isRewinding() ? chain.height() + 1 : chain.membership().branch().height();
+        long rewindBlock = chain.isRewinding() ? chain.height() + 1 : chain.membership().branch().height();
         return switch (evidence) {
             case Evidence.TwoVotes votes -> votes.first().height() == rewindBlock;
             case Evidence.TwoProposals proposals -> proposals.height() == rewindBlock;
@@ -367,7 +359,9 @@ public final class ConsensusDriver {
         };
     }
 
-    /** Commits the decided block of this height, or has it prepared, unless block sync or a recovery has overtaken it. */
+    /**
+     * Commits the decided block of this height, or has it prepared, unless block sync or a recovery has overtaken it.
+     */
     public void commitDue(long height) {
         decision(height).filter(block -> !committer.prepare(block.block())).ifPresent(this::commit);
     }
@@ -388,8 +382,7 @@ public final class ConsensusDriver {
     }
 
     private Optional<CertifiedBlock> decision(long height) {
-        return deciding.filter(current -> current.height() == height)
-                .flatMap(HeightConsensus::decision);
+        return deciding.filter(current -> current.height() == height).flatMap(HeightConsensus::decision);
     }
 
     private void commit(CertifiedBlock block) {

@@ -55,16 +55,12 @@ public final class ConsensusPeers {
             return;
         }
         ConsensusMessage whole = ConsensusWire.toWire(message);
-        if (whole instanceof ConsensusMessage.BlockProposal proposal
-                && proposal.block().transactions().size() > 1) {
+        if (whole instanceof ConsensusMessage.BlockProposal proposal && proposal.block().transactions().size() > 1) {
             Map<Boolean, List<ConnectionId>> byForm =
                     to.stream()
                             .collect(
-                                    Collectors.partitioningBy(peer ->
-                                            table.hasCapability(peer, Capability.PROPOSALS)));
-            sendAll(
-                    byForm.getOrDefault(true, List.of()),
-                    ExtensionMessage.CompactProposal.of(proposal));
+                                    Collectors.partitioningBy(peer -> table.hasCapability(peer, Capability.PROPOSALS)));
+            sendAll(byForm.getOrDefault(true, List.of()), ExtensionMessage.CompactProposal.of(proposal));
             sendAll(byForm.getOrDefault(false, List.of()), whole);
         } else {
             sendAll(to, whole);
@@ -79,22 +75,19 @@ public final class ConsensusPeers {
         connection(to)
                 .filter(peer -> !(message instanceof CommitCertificate) || takesTurnToAnswer(peer))
                 .filter(peer -> backoff.admits(peer, message))
-                .ifPresent(
-                        peer -> step.add(new NodeAction.Send(peer, ConsensusWire.toWire(message))));
+                .ifPresent(peer -> step.add(new NodeAction.Send(peer, ConsensusWire.toWire(message))));
         backoff.report();
     }
 
     /** Counts a peer's message for a decided height, and returns whether this node answers it with the certificate. */
     boolean takesTurnToAnswer(ConnectionId peer) {
-        return Rotation.isTurnOf(
-                own, chain.members(), peer.hashCode() + lateMessages.merge(peer, 1L, Long::sum));
+        return Rotation.isTurnOf(own, chain.members(), peer.hashCode() + lateMessages.merge(peer, 1L, Long::sum));
     }
 
     /** Requests a block from the voters that have it or, if none of them is connected, from all relaying peers. */
     void requestBlock(long height, Hash block, List<PublicKey> from) {
         List<ConnectionId> known = from.stream().flatMap(key -> connection(key).stream()).toList();
-        List<ConnectionId> to =
-                known.isEmpty() ? table.ready(peer -> peer.hasCapability(Capability.RELAY)) : known;
+        List<ConnectionId> to = known.isEmpty() ? table.ready(peer -> peer.hasCapability(Capability.RELAY)) : known;
         sendAll(to, new GetBlockProposal(height, block));
     }
 

@@ -126,7 +126,9 @@ public final class ConsensusRouter {
         verifier(certificate, chain.membership().branch()).expect(certificate);
     }
 
-    /** Returns why a certificate of any height is invalid, or empty if a quorum of the voters signed it on this branch. */
+    /**
+     * Returns why a certificate of any height is invalid, or empty if a quorum of the voters signed it on this branch.
+     */
     public Optional<String> faultOf(CommitCertificate certificate, Branch branch) {
         if (chain.recovery().certifies(certificate)) {
             return Optional.empty();
@@ -146,8 +148,7 @@ public final class ConsensusRouter {
         }
         boolean far = certificate.height() > chain.height() + 1;
         if (far && certificate.height() == branch.height()) {
-            return Optional.of(
-                    "the certificate of a distant rewind block does not show which rewind it is of");
+            return Optional.of("the certificate of a distant rewind block does not show which rewind it is of");
         }
         return far && (chain.mayChangeMembers() || branch.isRewound())
                 ? faultOfWitnesses(certificate, branch)
@@ -155,8 +156,9 @@ public final class ConsensusRouter {
     }
 
     /**
-     * Returns why the certificate of a backfilled block is invalid, for a store that has lost changes of the membership. Its voters are unknown,
-     * so it must be valid for one of the retained voter sets, and passes if those do not reach back far enough.
+     * Returns why the certificate of a backfilled block is invalid, for a store that has lost changes of the
+     * membership. Its voters are unknown, so it must be valid for one of the retained voter sets, and passes if those
+     * do not reach back far enough.
      */
     public Optional<String> faultOfBackfilled(CommitCertificate certificate) {
         Membership membership = chain.membership();
@@ -170,13 +172,11 @@ public final class ConsensusRouter {
         return faultOf(certificate, branch)
                 .filter(_ ->
                         membership.earlier().stream()
-                                .noneMatch(
-                                        voters -> faultFor(voters, certificate, branch).isEmpty()));
+                                .noneMatch(voters -> faultFor(voters, certificate, branch).isEmpty()));
     }
 
     /** Returns why a certificate is not that of a quorum of these voters on this branch. */
-    public Optional<String> faultFor(
-            MemberSet voters, CommitCertificate certificate, Branch branch) {
+    public Optional<String> faultFor(MemberSet voters, CommitCertificate certificate, Branch branch) {
         HeightContext context =
                 new HeightContext(
                         branch.votingId(chain.chainId(), certificate.height()),
@@ -191,13 +191,10 @@ public final class ConsensusRouter {
         return faultOf(verifier(certificate, branch).verifyWitnesses(certificate));
     }
 
-    private static Optional<String> faultOf(
-            Verification<Verified<CommitCertificate>> verification) {
+    private static Optional<String> faultOf(Verification<Verified<CommitCertificate>> verification) {
         return switch (verification) {
             case Verification.Ok<Verified<CommitCertificate>> _ -> Optional.empty();
-            case Verification.Refused<Verified<CommitCertificate>>(
-                            Refusal reason,
-                            String sentence) ->
+            case Verification.Refused<Verified<CommitCertificate>>(Refusal reason, String sentence) ->
                     Optional.of(reason + ": " + sentence);
         };
     }
@@ -220,11 +217,7 @@ public final class ConsensusRouter {
             }
             case BlockVote vote -> {
                 if (verifyAndDeliver(
-                        from,
-                        height,
-                        ConsensusWire.parse(vote),
-                        verifier::verify,
-                        ConsensusEvent.VoteReceived::new)) {
+                        from, height, ConsensusWire.parse(vote), verifier::verify, ConsensusEvent.VoteReceived::new)) {
                     relay(from, vote.voter(), vote.signature(), vote);
                 }
             }
@@ -239,8 +232,7 @@ public final class ConsensusRouter {
         }
     }
 
-    private void relay(
-            ConnectionId from, String author, Bytes signature, ConsensusMessage message) {
+    private void relay(ConnectionId from, String author, Bytes signature, ConsensusMessage message) {
         relay.relay(from, PublicKey.fromHex(author), new Signature(signature), message);
     }
 
@@ -252,12 +244,10 @@ public final class ConsensusRouter {
             Function<T, Verification<V>> verify,
             Function<V, ConsensusEvent> event) {
         switch (parsed) {
-            case Verification.Refused<T>(var reason, String sentence) ->
-                    refuse(from, reason, sentence);
+            case Verification.Refused<T>(var reason, String sentence) -> refuse(from, reason, sentence);
             case Verification.Ok<T>(T message) -> {
                 switch (verify.apply(message)) {
-                    case Verification.Refused<V>(var reason, String sentence) ->
-                            refuse(from, reason, sentence);
+                    case Verification.Refused<V>(var reason, String sentence) -> refuse(from, reason, sentence);
                     case Verification.Ok<V>(V verified) -> {
                         driver.received(height, event.apply(verified));
                         return true;

@@ -21,8 +21,7 @@ final class FutureMessageBuffer {
     /** A proposal and two votes for each of the first rounds of a height, with room to spare. */
     static final int PER_CONNECTION = 16;
 
-    private final NavigableMap<Long, SortedMap<ConnectionId, List<ConsensusMessage>>> waiting =
-            new TreeMap<>();
+    private final NavigableMap<Long, SortedMap<ConnectionId, List<ConsensusMessage>>> waiting = new TreeMap<>();
 
     /** A message and the connection on which it arrived. */
     record Buffered(ConnectionId from, ConsensusMessage message) {}
@@ -31,8 +30,7 @@ final class FutureMessageBuffer {
     void add(ConnectionId from, long height, ConsensusMessage message) {
         waiting.headMap(height - 1).clear();
         List<ConsensusMessage> messages =
-                waiting.computeIfAbsent(height, key -> new TreeMap<>())
-                        .computeIfAbsent(from, id -> new ArrayList<>());
+                waiting.computeIfAbsent(height, key -> new TreeMap<>()).computeIfAbsent(from, id -> new ArrayList<>());
         if (messages.size() < PER_CONNECTION && fitsBeside(messages, message)) {
             messages.add(message);
         }
@@ -47,8 +45,7 @@ final class FutureMessageBuffer {
             return messages.stream().noneMatch(BlockProposal.class::isInstance)
                     && Bincode.size(proposal.block()) <= BlockRules.MAX_BLOCK_BYTES;
         }
-        return !(message instanceof BlockCommit)
-                || messages.stream().noneMatch(BlockCommit.class::isInstance);
+        return !(message instanceof BlockCommit) || messages.stream().noneMatch(BlockCommit.class::isInstance);
     }
 
     /** Removes and returns the messages for a height, ordered by connection and then by arrival. */
@@ -56,8 +53,7 @@ final class FutureMessageBuffer {
         List<Buffered> taken =
                 waiting.getOrDefault(height, new TreeMap<>()).entrySet().stream()
                         .flatMap(entry ->
-                                entry.getValue().stream()
-                                        .map(message -> new Buffered(entry.getKey(), message)))
+                                entry.getValue().stream().map(message -> new Buffered(entry.getKey(), message)))
                         .toList();
         waiting.headMap(height, true).clear();
         return taken;

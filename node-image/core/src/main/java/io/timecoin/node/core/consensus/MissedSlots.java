@@ -58,10 +58,7 @@ public final class MissedSlots {
         if (differences.size() + 1 < quorum) {
             return;
         }
-        List<Long> sorted =
-                Stream.concat(differences.values().stream(), LongStream.of(0).boxed())
-                        .sorted()
-                        .toList();
+        List<Long> sorted = Stream.concat(differences.values().stream(), LongStream.of(0).boxed()).sorted().toList();
         long middle = sorted.get((sorted.size() - 1) / 2);
         differences.clear();
         if (middle != 0) {

@@ -64,11 +64,7 @@ final class ResendBackoff {
         return switch (message) {
             case Vote vote -> admits(to, vote.height(), vote.signature(), Duration.ZERO);
             case Proposal proposal ->
-                    admits(
-                            to,
-                            proposal.height(),
-                            proposal.signature(),
-                            transferTime(proposal.block()));
+                    admits(to, proposal.height(), proposal.signature(), transferTime(proposal.block()));
             case CommitCertificate _ -> true;
         };
     }
@@ -92,8 +88,7 @@ final class ResendBackoff {
         }
         Map<ConnectionId, Sent> byPeer = sent.computeIfAbsent(message, _ -> new TreeMap<>());
         Sent last = byPeer.get(to);
-        if (last != null
-                && (isWithin(backoff(last, byPeer.size()), last) || isWithin(atLeast, last))) {
+        if (last != null && (isWithin(backoff(last, byPeer.size()), last) || isWithin(atLeast, last))) {
             return false;
         }
         if (last != null) {
@@ -109,8 +104,7 @@ final class ResendBackoff {
     }
 
     private static Duration backoff(Sent last, int peers) {
-        long first =
-                Math.max(INITIAL.toMillis(), (peers - FEW_PEERS) * INITIAL_PER_PEER.toMillis());
+        long first = Math.max(INITIAL.toMillis(), (peers - FEW_PEERS) * INITIAL_PER_PEER.toMillis());
         long cap = Math.max(MAX.toMillis(), peers * MAX_PER_PEER.toMillis());
         return Duration.ofMillis(Math.min(first << last.doublings(), cap));
     }

@@ -24,8 +24,7 @@ public sealed interface NodeAction extends NodeEffect
                 NodeAction.SaveAddresses,
                 NodeReport {
     /** An effect on peer connections. */
-    sealed interface NetworkAction extends NodeAction
-            permits Send, Dial, Encrypt, HandshakeDone, Close {}
+    sealed interface NetworkAction extends NodeAction permits Send, Dial, Encrypt, HandshakeDone, Close {}
 
     /** Sends one message on each of these connections. */
     record Send(List<ConnectionId> to, Message message) implements NetworkAction {
@@ -46,8 +45,7 @@ public sealed interface NodeAction extends NodeEffect
     record Dial(PeerAddress address) implements NetworkAction {}
 
     /** Starts encryption, after an optional last plaintext message (see {@code PeerEffect.Encrypt}). */
-    record Encrypt(ConnectionId connection, Optional<Message> lastInTheClear)
-            implements NetworkAction {}
+    record Encrypt(ConnectionId connection, Optional<Message> lastInTheClear) implements NetworkAction {}
 
     /**
      * Raises the message size limit of a peer that has completed the handshake.
@@ -55,15 +53,13 @@ public sealed interface NodeAction extends NodeEffect
      * @param lineBytes the maximum length of a message; lower for peers that have no reason to send full blocks
      * @param encoding the encoding of messages to the peer from now on
      */
-    record HandshakeDone(ConnectionId connection, int lineBytes, Encoding encoding)
-            implements NetworkAction {}
+    record HandshakeDone(ConnectionId connection, int lineBytes, Encoding encoding) implements NetworkAction {}
 
     /**
      * Flushes the send queue, then closes the connection without a reset. No event reports it, so only the peer table
      * may decide on it; others use {@code PeerEvent.CloseRequested}.
      */
-    record Close(ConnectionId connection, CloseReason reason, String detail)
-            implements NetworkAction {}
+    record Close(ConnectionId connection, CloseReason reason, String detail) implements NetworkAction {}
 
     /** Returns the outcome of a submitted transaction to the client. */
     record Answer(long ticket, SubmissionOutcome outcome) implements NodeAction {}
@@ -74,7 +70,9 @@ public sealed interface NodeAction extends NodeEffect
     /** Notifies subscribers about a transaction or an output. */
     record Notify(FinalityNotice notice) implements NodeAction {}
 
-    /** Encodes the {@link Write.Commit} of a decided block in the background; {@link NodeEvent.CommitPrepared} follows. */
+    /**
+     * Encodes the {@link Write.Commit} of a decided block in the background; {@link NodeEvent.CommitPrepared} follows.
+     */
     record PrepareCommit(Block block, List<UtxoChange> changes) implements NodeAction {}
 
     /** Stores peer addresses for the next start, in the background. Unlike a {@link Write}, it may be lost. */

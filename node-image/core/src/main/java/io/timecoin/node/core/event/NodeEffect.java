@@ -9,8 +9,7 @@ import java.util.List;
  * An effect that the node asks its host to perform, in order. Every {@link Write} must be on disk before any other
  * effect is performed, or the node could double-sign after a crash (consensus.md, Blocks, persist before send).
  */
-public sealed interface NodeEffect
-        permits Write, NodeAction, NodeEffect.Arm, NodeEffect.Restart, NodeEffect.Stop {
+public sealed interface NodeEffect permits Write, NodeAction, NodeEffect.Arm, NodeEffect.Restart, NodeEffect.Stop {
     /** Delivers {@link NodeEvent.TimerFired} after the delay, replacing an equal timer that is already armed. */
     record Arm(NodeTimer timer, Duration delay) implements NodeEffect {}
 

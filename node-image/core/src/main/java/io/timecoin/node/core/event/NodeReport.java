@@ -24,8 +24,7 @@ public sealed interface NodeReport extends NodeAction {
      * @param afterSlot the time from the opening of the slot to the commit
      * @param missed whether the next slot had already opened
      */
-    record BlockCommitted(
-            long height, Hash hash, int round, int signatures, Duration afterSlot, boolean missed)
+    record BlockCommitted(long height, Hash hash, int round, int signatures, Duration afterSlot, boolean missed)
             implements NodeReport {}
 
     /** The rule set with this number activated at this height. */
@@ -58,7 +57,10 @@ public sealed interface NodeReport extends NodeAction {
     /** A masternode has double-signed. */
     record EvidenceFound(Evidence evidence) implements NodeReport {}
 
-    /** A payment that an earlier voter set may have made final spends an output that this node has locked for another, and keeps locked. */
+    /**
+     * A payment that an earlier voter set may have made final spends an output that this node has locked for another,
+     * and keeps locked.
+     */
     record LockConflict(Hash reported, Hash locked) implements NodeReport {}
 
     /** A message from a ready peer was rejected. */
@@ -75,7 +77,9 @@ public sealed interface NodeReport extends NodeAction {
     /** The node has committed a rewind block, which begins the voter set with this number. */
     record Rewound(long height, long set) implements NodeReport {}
 
-    /** The node was rewound, but too many voters were not, so it follows them from this height without a rewind block. */
+    /**
+     * The node was rewound, but too many voters were not, so it follows them from this height without a rewind block.
+     */
     record RewindSkipped(long height) implements NodeReport {}
 
     /** The node has committed a recovery block. */

@@ -10,7 +10,10 @@ import io.timecoin.node.sync.SyncTimer;
 /** Identifies a timer of the node. Arming a timer replaces an equal one. */
 public sealed interface NodeTimer {
 
-    /** Whether its work grows with the size of a block, so that messages should not wait for it. Only speed may depend on this. */
+    /**
+     * Whether its work grows with the size of a block, so that messages should not wait for it. Only speed may depend
+     * on this.
+     */
     default boolean isSlow() {
         return switch (this) {
             case Sync _, SlotOpens _, ValidationDue _, CommitDue _ -> true;

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A change to the store that must be on disk before any {@link NodeAction} of the same or a later step is performed. */
+/**
+ * A change to the store that must be on disk before any {@link NodeAction} of the same or a later step is performed.
+ */
 public sealed interface Write extends NodeEffect {
     /** Replaces the stored consensus record. */
     record SaveRecord(Bytes consensusRecord) implements Write {}
@@ -32,11 +34,7 @@ public sealed interface Write extends NodeEffect {
      * @param after the chain state after the block
      * @param membership the masternodes after the block, if it changes them
      */
-    record Commit(
-            CertifiedBlock block,
-            ChainState after,
-            List<UtxoChange> changes,
-            Optional<Membership> membership)
+    record Commit(CertifiedBlock block, ChainState after, List<UtxoChange> changes, Optional<Membership> membership)
             implements Write {
         public Commit {
             changes = List.copyOf(changes);
@@ -72,7 +70,9 @@ public sealed interface Write extends NodeEffect {
     /** Forgets the lock handover that preceded a repair, because a voter set has begun above the old head. */
     record RepairEnded() implements Write {}
 
-    /** Deletes the certificates from before a repair, and the old store's head too if the chain is on another branch. */
+    /**
+     * Deletes the certificates from before a repair, and the old store's head too if the chain is on another branch.
+     */
     record RepairChecked(boolean isSameBranch) implements Write {}
 
     /** Stores a final transaction without locking its inputs. A block that holds it deletes it. */
@@ -87,7 +87,10 @@ public sealed interface Write extends NodeEffect {
     /** Deletes all reported payments. */
     record ClearReported() implements Write {}
 
-    /** Records that the key approves no payments up to this height, because it lacks earlier locks or blocks. 0 clears that and all else that a repair has noted. */
+    /**
+     * Records that the key approves no payments up to this height, because it lacks earlier locks or blocks. 0 clears
+     * that and all else that a repair has noted.
+     */
     record Abstain(long through) implements Write {}
 
     /** Replaces the stored recovery state. */

@@ -46,8 +46,7 @@ final class AncestorLimitPolicy {
 
     /** Whether a block may include such payments once they are final. Release 1.0.0 could not vote for that block. */
     boolean fitBlocks() {
-        return chain.rules().allowsLongChains()
-                || others().allMatch(key -> supports.getOrDefault(key, true));
+        return chain.rules().allowsLongChains() || others().allMatch(key -> supports.getOrDefault(key, true));
     }
 
     /**
@@ -62,8 +61,6 @@ final class AncestorLimitPolicy {
     }
 
     private Stream<PublicKey> others() {
-        return chain.members().members().stream()
-                .map(Member::publicKey)
-                .filter(key -> !key.equals(own));
+        return chain.members().members().stream().map(Member::publicKey).filter(key -> !key.equals(own));
     }
 }

@@ -89,8 +89,7 @@ final class CertificateFetcher {
         open.values().forEach(question -> question.txids().forEach(unrequested::remove));
         List<Page> pages = new ArrayList<>();
         for (PublicKey member : responsiveFirst(reachable)) {
-            List<Hash> page =
-                    open.containsKey(member) ? List.of() : take(unrequested, member, reachable);
+            List<Hash> page = open.containsKey(member) ? List.of() : take(unrequested, member, reachable);
             if (!page.isEmpty()) {
                 open.put(member, new OpenRequest(page, now));
                 pages.add(new Page(member, page));
@@ -110,16 +109,13 @@ final class CertificateFetcher {
     }
 
     private List<PublicKey> responsiveFirst(List<PublicKey> voters) {
-        return voters.stream()
-                .sorted(Comparator.comparing(voter -> lastTimeout.getOrDefault(voter, 0L)))
-                .toList();
+        return voters.stream().sorted(Comparator.comparing(voter -> lastTimeout.getOrDefault(voter, 0L))).toList();
     }
 
     /** Removes and returns the first page of txids for which it is this voter's turn. */
     private List<Hash> take(Set<Hash> unrequested, PublicKey member, List<PublicKey> reachable) {
         List<Hash> page = new ArrayList<>();
-        for (Iterator<Hash> txids = unrequested.iterator();
-                txids.hasNext() && page.size() < PAGE_SIZE; ) {
+        for (Iterator<Hash> txids = unrequested.iterator(); txids.hasNext() && page.size() < PAGE_SIZE; ) {
             Hash txid = txids.next();
             List<PublicKey> tried = asked.computeIfAbsent(txid, _ -> new ArrayList<>());
             if (tried.size() >= reachable.size() && tried.containsAll(reachable)) {

@@ -91,15 +91,9 @@ public final class FinalityPeers {
     void ask(List<Hash> txids, List<PublicKey> from) {
         List<ConnectionId> known = from.stream().flatMap(key -> connection(key).stream()).toList();
         List<ConnectionId> to =
-                known.isEmpty()
-                        ? reachableMembers().stream()
-                                .flatMap(key -> connection(key).stream())
-                                .toList()
-                        : known;
+                known.isEmpty() ? reachableMembers().stream().flatMap(key -> connection(key).stream()).toList() : known;
         if (!to.isEmpty()) {
-            step.add(
-                    new NodeAction.Send(
-                            to.get(Math.floorMod(asked++, to.size())), new GetFinality(txids)));
+            step.add(new NodeAction.Send(to.get(Math.floorMod(asked++, to.size())), new GetFinality(txids)));
         }
     }
 

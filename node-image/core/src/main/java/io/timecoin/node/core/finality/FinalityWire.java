@@ -53,14 +53,12 @@ public final class FinalityWire {
         return Bincode.size(known.transaction())
                 + known.certificate().stream()
                         .flatMap(certificate -> certificate.approvals().stream())
-                        .mapToLong(approval ->
-                                APPROVAL_BYTES + STEP_BYTES * approval.path().steps().size())
+                        .mapToLong(approval -> APPROVAL_BYTES + STEP_BYTES * approval.path().steps().size())
                         .sum();
     }
 
     public static TransactionApprovals toWire(ApprovalBatch batch) {
-        return new TransactionApprovals(
-                batch.set(), batch.txids(), batch.voter(), batch.signature());
+        return new TransactionApprovals(batch.set(), batch.txids(), batch.voter(), batch.signature());
     }
 
     /** Parses approvals; returns empty if the message has no txids. */
@@ -69,10 +67,7 @@ public final class FinalityWire {
                 ? Optional.empty()
                 : Optional.of(
                         new ApprovalBatch(
-                                approvals.set(),
-                                approvals.txids(),
-                                approvals.voter(),
-                                approvals.signature()));
+                                approvals.set(), approvals.txids(), approvals.voter(), approvals.signature()));
     }
 
     public static LockReports toWire(LockReport report) {
@@ -90,9 +85,7 @@ public final class FinalityWire {
     /** Parses one part of a lock report; returns empty if its part numbers are out of range. */
     static Optional<LockReport> parse(LockReports report) {
         boolean possible =
-                report.part() >= 0
-                        && report.part() < report.parts()
-                        && report.parts() <= LockReport.MAX_PARTS;
+                report.part() >= 0 && report.part() < report.parts() && report.parts() <= LockReport.MAX_PARTS;
         return possible
                 ? Optional.of(
                         new LockReport(
@@ -108,31 +101,25 @@ public final class FinalityWire {
     }
 
     /** Returns the wire form of a payment, with its certificate if it has one. */
-    public static FinalityProof toWire(
-            Transaction transaction, Optional<FinalityCertificate> certificate) {
+    public static FinalityProof toWire(Transaction transaction, Optional<FinalityCertificate> certificate) {
         return new FinalityProof(transaction, certificate.map(FinalityWire::toWire));
     }
 
     static FinalityCertificate parse(Hash txid, CertificateData certificate) {
         return new FinalityCertificate(
-                txid,
-                certificate.set(),
-                certificate.approvals().stream().map(FinalityWire::parse).toList());
+                txid, certificate.set(), certificate.approvals().stream().map(FinalityWire::parse).toList());
     }
 
     private static CertificateData toWire(FinalityCertificate certificate) {
         return new CertificateData(
-                certificate.set(),
-                certificate.approvals().stream().map(FinalityWire::toWire).toList());
+                certificate.set(), certificate.approvals().stream().map(FinalityWire::toWire).toList());
     }
 
     private static ApprovalData toWire(Approval approval) {
         return new ApprovalData(
                 approval.voter(),
                 approval.signature(),
-                approval.path().steps().stream()
-                        .map(step -> new PathStep(step.left(), step.sibling()))
-                        .toList());
+                approval.path().steps().stream().map(step -> new PathStep(step.left(), step.sibling())).toList());
     }
 
     private static Approval parse(ApprovalData approval) {

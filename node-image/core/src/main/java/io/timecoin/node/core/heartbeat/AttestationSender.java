@@ -52,11 +52,8 @@ final class AttestationSender {
     /** Sends, queues or drops an attestation, depending on this node's turn among the heartbeat's witnesses. */
     void add(Heartbeat heartbeat, Attestation.Signed attestation) {
         PublicKey author = heartbeat.publicKey();
-        boolean isBatched =
-                isLargeSet()
-                        && !heartbeats.expiresBy(author, step.now().plus(heartbeats.interval()));
-        switch (heartbeats.turn(
-                heartbeat, member -> peers.connection(member.publicKey()).isPresent())) {
+        boolean isBatched = isLargeSet() && !heartbeats.expiresBy(author, step.now().plus(heartbeats.interval()));
+        switch (heartbeats.turn(heartbeat, member -> peers.connection(member.publicKey()).isPresent())) {
             case FIRST -> {
                 if (isBatched) {
                     batch.put(author, attestation);
@@ -79,9 +76,7 @@ final class AttestationSender {
     void heartbeatSent(Duration untilNext) {
         flush();
         if (isLargeSet()) {
-            step.add(
-                    new NodeEffect.Arm(
-                            new NodeTimer.AttestationsDue(), untilNext.minus(batchInterval())));
+            step.add(new NodeEffect.Arm(new NodeTimer.AttestationsDue(), untilNext.minus(batchInterval())));
         }
     }
 

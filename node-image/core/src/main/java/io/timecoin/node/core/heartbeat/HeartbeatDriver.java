@@ -68,8 +68,7 @@ public final class HeartbeatDriver {
                         chain.members());
         this.cadence = new Cadence(settings.local().startMillis(), heartbeats.interval());
         this.standbys =
-                new StandbyHeartbeats(
-                        signatures, heartbeats.interval(), key -> chain.membership().standby(key));
+                new StandbyHeartbeats(signatures, heartbeats.interval(), key -> chain.membership().standby(key));
         this.own = settings.local().signer().publicKey();
         this.chain = chain;
         this.peers = peers;
@@ -95,9 +94,7 @@ public final class HeartbeatDriver {
                 send(relays(signed.heartbeat()), toWire(signed, Optional.of(slots)));
             } else {
                 activity.heartbeat(own, step.now());
-                send(
-                        peers.ready(peer -> peer.publicKey().isPresent()),
-                        toWire(signed, Optional.of(slots)));
+                send(peers.ready(peer -> peer.publicKey().isPresent()), toWire(signed, Optional.of(slots)));
             }
         });
         Duration untilNext = cadence.untilNext(step.now());
@@ -119,18 +116,14 @@ public final class HeartbeatDriver {
         Collections.rotate(voters, heartbeat.hash().hashCode());
         return Stream.concat(
                         voters.stream().limit(RELAYS),
-                        peers
-                                .ready(peer -> peer.publicKey().isPresent() && !isVoter(peer))
-                                .stream())
+                        peers.ready(peer -> peer.publicKey().isPresent() && !isVoter(peer)).stream())
                 .toList();
     }
 
     /** Sends a new peer the newest heartbeat at once, so that neither side waits an interval after a restart. */
     public void peerReady(ConnectionId connection, PeerInfo peer) {
         newest.filter(_ -> peer.publicKey().isPresent())
-                .ifPresent(signed ->
-                        step.add(
-                                new NodeAction.Send(connection, toWire(signed, Optional.empty()))));
+                .ifPresent(signed -> step.add(new NodeAction.Send(connection, toWire(signed, Optional.empty()))));
     }
 
     /** Updates the voters and standbys after a block. */
@@ -169,8 +162,7 @@ public final class HeartbeatDriver {
         attestations.spareDue(author);
     }
 
-    private void receivedFromStandby(
-            ConnectionId from, Heartbeat.Signed signed, HeartbeatBroadcast message) {
+    private void receivedFromStandby(ConnectionId from, Heartbeat.Signed signed, HeartbeatBroadcast message) {
         PublicKey author = signed.heartbeat().publicKey();
         if (!standbys.received(signed, step.now()) || message.slots().isEmpty()) {
             return;
@@ -195,9 +187,7 @@ public final class HeartbeatDriver {
 
     /** Accepts a message only from its authenticated author or a relaying voter, so others cost no signature check. */
     private boolean speaksFor(ConnectionId connection, PublicKey author) {
-        return peers.key(connection)
-                .filter(key -> key.equals(author) || chain.members().contains(key))
-                .isPresent();
+        return peers.key(connection).filter(key -> key.equals(author) || chain.members().contains(key)).isPresent();
     }
 
     public List<HeartbeatView> view() {
@@ -216,11 +206,11 @@ public final class HeartbeatDriver {
         return peer.publicKey().filter(chain.members()::contains).isPresent();
     }
 
-    /** Standbys get no attestations: there are three for each heartbeat, and they would be most of a voter's traffic. */
+    /**
+     * Standbys get no attestations: there are three for each heartbeat, and they would be most of a voter's traffic.
+     */
     private void attest(Attestation.Signed attestation) {
-        send(
-                peers.ready(peer -> peer.publicKey().filter(key -> !isStandby(key)).isPresent()),
-                toWire(attestation));
+        send(peers.ready(peer -> peer.publicKey().filter(key -> !isStandby(key)).isPresent()), toWire(attestation));
     }
 
     private void send(List<ConnectionId> to, MasternodeMessage message) {

@@ -16,9 +16,7 @@ import java.util.stream.Collectors;
 /** Builds the masternode activity and per-tier statistics of the node's status. */
 public record HeartbeatStatus(HeartbeatDriver heartbeats, VoterActivity activity) {
     public List<NodeStatus.MemberActivity> members(Instant now) {
-        return heartbeats.view().stream()
-                .map(view -> activity.status(view.member(), isActive(view, now)))
-                .toList();
+        return heartbeats.view().stream().map(view -> activity.status(view.member(), isActive(view, now))).toList();
     }
 
     public List<TierActivity> tiers(Instant now) {
@@ -29,9 +27,7 @@ public record HeartbeatStatus(HeartbeatDriver heartbeats, VoterActivity activity
                                         view -> view.member().tier(),
                                         () -> new EnumMap<>(MasternodeTier.class),
                                         Collectors.toList()));
-        return tiers.entrySet().stream()
-                .map(tier -> tier(tier.getKey(), tier.getValue(), now))
-                .toList();
+        return tiers.entrySet().stream().map(tier -> tier(tier.getKey(), tier.getValue(), now)).toList();
     }
 
     private TierActivity tier(MasternodeTier tier, List<HeartbeatView> views, Instant now) {
@@ -44,15 +40,12 @@ public record HeartbeatStatus(HeartbeatDriver heartbeats, VoterActivity activity
                 (int) views.stream().filter(view -> !view.meetsTier()).count());
     }
 
-    private static double mean(
-            Collection<HeartbeatView> views, ToDoubleFunction<HeartbeatView> figure) {
+    private static double mean(Collection<HeartbeatView> views, ToDoubleFunction<HeartbeatView> figure) {
         return views.stream().mapToDouble(figure).average().orElse(0);
     }
 
     /** Uses verified heartbeats, or the masternode's signatures until the first one, an interval after startup. */
     private boolean isActive(HeartbeatView view, Instant now) {
-        return view.verifiedAt().isPresent()
-                ? view.isActive(now)
-                : activity.isActive(view.member(), now);
+        return view.verifiedAt().isPresent() ? view.isActive(now) : activity.isActive(view.member(), now);
     }
 }

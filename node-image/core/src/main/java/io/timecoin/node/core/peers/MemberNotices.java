@@ -63,12 +63,8 @@ public final class MemberNotices {
             return;
         }
         String address = peers.ownAddress().map(PeerAddress::toString).orElse("");
-        if (said.filter(last -> last.address().equals(address) && last.rules() == rules)
-                .isEmpty()) {
-            long number =
-                    Math.max(
-                            step.now().toEpochMilli(),
-                            said.map(MemberNotice::number).orElse(0L) + 1);
+        if (said.filter(last -> last.address().equals(address) && last.rules() == rules).isEmpty()) {
+            long number = Math.max(step.now().toEpochMilli(), said.map(MemberNotice::number).orElse(0L) + 1);
             said = Optional.of(MemberNotice.sign(chain.chainId(), number, address, rules, own));
         }
         repeat();
@@ -90,18 +86,15 @@ public final class MemberNotices {
 
     /** Handles a notice and returns whether it is new. */
     public boolean received(ConnectionId from, MemberNotice notice) {
-        Optional<MemberNotice> known =
-                Optional.ofNullable(heard.get(notice.author())).map(Received::notice);
+        Optional<MemberNotice> known = Optional.ofNullable(heard.get(notice.author())).map(Received::notice);
         boolean isNews = known.filter(last -> last.number() >= notice.number()).isEmpty();
-        if (!chain.members().contains(notice.author())
-                || !(isNews || known.equals(Optional.of(notice)))) {
+        if (!chain.members().contains(notice.author()) || !(isNews || known.equals(Optional.of(notice)))) {
             return false;
         }
         if (isNews && !notice.hasValidSignature(chain.chainId(), signatures)) {
             step.add(
                     new NodeReport.MessageRefused(
-                            from,
-                            "the notice of " + notice.author() + " has an invalid signature"));
+                            from, "the notice of " + notice.author() + " has an invalid signature"));
             return false;
         }
         heard.put(notice.author(), new Received(notice, step.now()));
@@ -113,9 +106,7 @@ public final class MemberNotices {
     /** Returns the rule set number that a voter has signalled recently, or that of the first rule set. */
     public int signalledRules(PublicKey member) {
         Optional<MemberNotice> notice =
-                member.equals(own.publicKey())
-                        ? said
-                        : Optional.ofNullable(heard.get(member)).map(Received::notice);
+                member.equals(own.publicKey()) ? said : Optional.ofNullable(heard.get(member)).map(Received::notice);
         return notice.map(MemberNotice::rules).orElse(RuleSet.FIRST.number());
     }
 }

@@ -110,8 +110,7 @@ public final class MessageRelay {
                         .map(Map.Entry::getKey)
                         .filter(connection -> !connection.equals(from))
                         .filter(connection ->
-                                !(message instanceof MasternodeMessage.HeartbeatAttestation
-                                        && isStandby(connection)))
+                                !(message instanceof MasternodeMessage.HeartbeatAttestation && isStandby(connection)))
                         .toList();
         if (!to.isEmpty() && isDue(signature, dedupWindow(from, author, message))) {
             step.add(new NodeAction.Send(to, message));
@@ -173,13 +172,11 @@ public final class MessageRelay {
         }
         List<ConnectionId> relays =
                 peers.ready(peer ->
-                        peer.hasCapability(Capability.RELAY)
-                                && peer.publicKey().filter(chain::isVoter).isPresent());
+                        peer.hasCapability(Capability.RELAY) && peer.publicKey().filter(chain::isVoter).isPresent());
         SortedMap<ConnectionId, SortedSet<PublicKey>> now = new TreeMap<>();
         rotateIfDue(relays.size());
         for (PublicKey author : missing) {
-            relaysOf(author, relays)
-                    .forEach(relay -> now.computeIfAbsent(relay, _ -> new TreeSet<>()).add(author));
+            relaysOf(author, relays).forEach(relay -> now.computeIfAbsent(relay, _ -> new TreeSet<>()).add(author));
         }
         Set<ConnectionId> told = new TreeSet<>(asked.keySet());
         told.addAll(now.keySet());
@@ -202,10 +199,7 @@ public final class MessageRelay {
     }
 
     private void rotateIfDue(int relays) {
-        long millis =
-                Math.max(
-                        MIN_ROTATION_INTERVAL.toMillis(),
-                        ROTATION_INTERVAL_PER_PEER.toMillis() * relays);
+        long millis = Math.max(MIN_ROTATION_INTERVAL.toMillis(), ROTATION_INTERVAL_PER_PEER.toMillis() * relays);
         if (step.now().isBefore(turnBegan) || !step.now().isBefore(turnBegan.plusMillis(millis))) {
             turnBegan = step.now();
             turn++;
@@ -215,17 +209,13 @@ public final class MessageRelay {
 
     /** Returns an author's relays for this turn, and chooses again if one is gone or there were too few. */
     private List<ConnectionId> relaysOf(PublicKey author, List<ConnectionId> candidates) {
-        int count =
-                Math.min(
-                        chain.membership().standby(own).isPresent() ? STANDBY_RELAYS : RELAYS,
-                        candidates.size());
+        int count = Math.min(chain.membership().standby(own).isPresent() ? STANDBY_RELAYS : RELAYS, candidates.size());
         List<ConnectionId> relays = chosen.getOrDefault(author, List.of());
         if (relays.size() != count || !candidates.containsAll(relays)) {
             long first = author.hashCode() + turn * count;
             relays =
                     IntStream.range(0, count)
-                            .mapToObj(i ->
-                                    candidates.get(Math.floorMod(first + i, candidates.size())))
+                            .mapToObj(i -> candidates.get(Math.floorMod(first + i, candidates.size())))
                             .toList();
             chosen.put(author, relays);
         }

@@ -53,8 +53,7 @@ public final class PresenceTracker {
     private final NavigableMap<PublicKey, Relayed> relayed = new TreeMap<>();
     private boolean armed;
 
-    public PresenceTracker(
-            PublicKey own, LocalChain chain, PeerTable peers, Step<NodeEffect> step) {
+    public PresenceTracker(PublicKey own, LocalChain chain, PeerTable peers, Step<NodeEffect> step) {
         this.own = own;
         this.chain = chain;
         this.peers = peers;
@@ -79,9 +78,7 @@ public final class PresenceTracker {
         if (gap.abs().compareTo(DEDUP_WINDOW) >= 0) {
             long millis =
                     Math.clamp(
-                            gap.toMillis(),
-                            noticeInterval(chain.members()).toMillis(),
-                            MAX_NOTICE_INTERVAL.toMillis());
+                            gap.toMillis(), noticeInterval(chain.members()).toMillis(), MAX_NOTICE_INTERVAL.toMillis());
             relayed.put(member, new Relayed(step.now(), Duration.ofMillis(millis)));
         }
     }
@@ -96,9 +93,7 @@ public final class PresenceTracker {
     public void armTimer() {
         if (!armed) {
             armed = true;
-            step.add(
-                    new NodeEffect.Arm(
-                            new NodeTimer.PresenceDue(), noticeInterval(chain.members())));
+            step.add(new NodeEffect.Arm(new NodeTimer.PresenceDue(), noticeInterval(chain.members())));
         }
     }
 
@@ -106,9 +101,7 @@ public final class PresenceTracker {
     public boolean timerFired() {
         armed = false;
         relayed.keySet().removeIf(key -> !chain.members().contains(key));
-        boolean lacksOne =
-                chain.members().contains(own)
-                        && others().anyMatch(other -> connection(other).isEmpty());
+        boolean lacksOne = chain.members().contains(own) && others().anyMatch(other -> connection(other).isEmpty());
         if (lacksOne) {
             armTimer();
         }
@@ -117,15 +110,12 @@ public final class PresenceTracker {
 
     /** Counts the other voters whose connections answer pings. */
     public long connected() {
-        return others().flatMap(other -> connection(other).stream())
-                .filter(PresenceTracker::answersPings)
-                .count();
+        return others().flatMap(other -> connection(other).stream()).filter(PresenceTracker::answersPings).count();
     }
 
     /** Counts the other voters that are heard only through relays. */
     public long relayed(Instant now) {
-        return others().filter(other -> connection(other).isEmpty() && isRelayed(other, now))
-                .count();
+        return others().filter(other -> connection(other).isEmpty() && isRelayed(other, now)).count();
     }
 
     /**
@@ -133,8 +123,7 @@ public final class PresenceTracker {
      * blocks, or the connections and votes that would bring it to a later round.
      */
     public boolean cannotPropose(ConsensusView view) {
-        return !isAtHead(view.leader(), step.now())
-                || (view.round() > 0 && !isSettled(view.leader()));
+        return !isAtHead(view.leader(), step.now()) || (view.round() > 0 && !isSettled(view.leader()));
     }
 
     private boolean isSettled(PublicKey voter) {
@@ -147,15 +136,13 @@ public final class PresenceTracker {
     public boolean isAtHead(PublicKey voter, Instant now) {
         return voter.equals(own)
                 || connection(voter)
-                        .map(peer ->
-                                answersPings(peer) && peer.height().orElse(0) >= chain.height() - 1)
+                        .map(peer -> answersPings(peer) && peer.height().orElse(0) >= chain.height() - 1)
                         .orElseGet(() -> isRelayed(voter, now));
     }
 
     private boolean isRelayed(PublicKey member, Instant now) {
         Relayed last = relayed.get(member);
-        return last != null
-                && now.isBefore(last.at().plus(last.pace().multipliedBy(MAX_MISSED_NOTICES)));
+        return last != null && now.isBefore(last.at().plus(last.pace().multipliedBy(MAX_MISSED_NOTICES)));
     }
 
     private static boolean answersPings(PeerStatus peer) {
@@ -167,8 +154,6 @@ public final class PresenceTracker {
     }
 
     private Stream<PublicKey> others() {
-        return chain.members().members().stream()
-                .map(Member::publicKey)
-                .filter(key -> !key.equals(own));
+        return chain.members().members().stream().map(Member::publicKey).filter(key -> !key.equals(own));
     }
 }

@@ -50,8 +50,7 @@ public final class RulesDriver {
             SeatMonitor seats,
             MemberNotices notices,
             Step<NodeEffect> step) {
-        this.agreesAt =
-                Instant.ofEpochMilli(node.local().startMillis()).plus(node.rules().agreeAfter());
+        this.agreesAt = Instant.ofEpochMilli(node.local().startMillis()).plus(node.rules().agreeAfter());
         this.beganEmpty = chain.height() == 0;
         this.own = node.local().signer().publicKey();
         this.chain = chain;
@@ -61,8 +60,7 @@ public final class RulesDriver {
         this.step = step;
         this.backoff =
                 new ProposalBackoff(
-                        Duration.ofSeconds(node.genesis().blockIntervalSeconds()),
-                        node.rules().awayAfter());
+                        Duration.ofSeconds(node.genesis().blockIntervalSeconds()), node.rules().awayAfter());
         this.reported = chain.rules();
     }
 
@@ -100,11 +98,7 @@ public final class RulesDriver {
             return unchanged;
         }
         Optional<BlockTerms> change =
-                seats.motions(step.now())
-                        .proposals()
-                        .filter(this::isAgreed)
-                        .filter(this::isDue)
-                        .findFirst();
+                seats.motions(step.now()).proposals().filter(this::isAgreed).filter(this::isDue).findFirst();
         change.ifPresent(terms -> backoff.proposed(terms, step.now()));
         return change.orElse(unchanged);
     }
@@ -124,8 +118,7 @@ public final class RulesDriver {
     }
 
     private boolean isAgreed(BlockTerms terms) {
-        return terms.rules() == chain.rules()
-                || terms.rules().number() <= notices.signalledRules(own);
+        return terms.rules() == chain.rules() || terms.rules().number() <= notices.signalledRules(own);
     }
 
     public void committed(Block block) {
@@ -134,9 +127,7 @@ public final class RulesDriver {
             reported = terms.rules();
             step.add(new NodeReport.RuleSetActivated(block.height(), reported.number()));
         }
-        terms.motion()
-                .ifPresent(
-                        motion -> step.add(new NodeReport.MotionCarried(block.height(), motion)));
+        terms.motion().ifPresent(motion -> step.add(new NodeReport.MotionCarried(block.height(), motion)));
         backoff.carried(terms);
         if (block.height() == chain.height()) {
             seats.blockCommitted();

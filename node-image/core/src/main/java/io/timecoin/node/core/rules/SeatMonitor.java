@@ -156,8 +156,7 @@ public final class SeatMonitor {
     private Seats.Standby status(Motions.Standby standby, Motions motions) {
         Member member = standby.member();
         String quorum =
-                "the support of %d of the %d voters"
-                        .formatted(chain.members().quorum(), chain.members().size());
+                "the support of %d of the %d voters".formatted(chain.members().quorum(), chain.members().size());
         return new Seats.Standby(
                 member.nodeId().toHex(),
                 member.name(),

@@ -54,9 +54,7 @@ public final class BlockBudget {
      * @param sinceSlot the time since the height's slot opened
      */
     public long bytes(int round, Duration sinceSlot) {
-        return isLate(sinceSlot)
-                ? Math.max(capacity.minBlockBytes(), bytes >> Math.min(round, Long.SIZE - 1))
-                : bytes;
+        return isLate(sinceSlot) ? Math.max(capacity.minBlockBytes(), bytes >> Math.min(round, Long.SIZE - 1)) : bytes;
     }
 
     /**
@@ -83,7 +81,6 @@ public final class BlockBudget {
     /** Returns the binary size of a block's transactions, without the coinbase. */
     public static long bytes(Block block) {
         List<Transaction> coinbase = block.transactions().stream().limit(1).toList();
-        return Bincode.size(block)
-                - Bincode.size(new Block(block.header(), coinbase, block.masternodeRewards()));
+        return Bincode.size(block) - Bincode.size(new Block(block.header(), coinbase, block.masternodeRewards()));
     }
 }

@@ -14,8 +14,7 @@ final class BlockValidation {
     private BlockRules.Check check;
     private Optional<Membership> membership = Optional.empty();
 
-    BlockValidation(
-            Block block, BlockRules.Check check, Function<Block, Membership> membershipAfter) {
+    BlockValidation(Block block, BlockRules.Check check, Function<Block, Membership> membershipAfter) {
         this.block = block;
         this.check = check;
         this.membershipAfter = membershipAfter;

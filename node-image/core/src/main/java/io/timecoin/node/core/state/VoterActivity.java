@@ -72,9 +72,7 @@ public final class VoterActivity {
 
     /** Records the certificate's height for each of its signers. */
     public void signedHeight(CommitCertificate certificate) {
-        certificate
-                .signatures()
-                .forEach(signed -> signedHeight(signed.voter(), certificate.height()));
+        certificate.signatures().forEach(signed -> signedHeight(signed.voter(), certificate.height()));
     }
 
     /** Returns the highest height that the voter was seen to sign, or 0. */
@@ -94,9 +92,7 @@ public final class VoterActivity {
 
     /** Whether a vote or heartbeat from the voter arrived in the last three minutes. */
     public boolean isActive(Member member, Instant now) {
-        return last(signsOfLife, member.publicKey())
-                .filter(last -> !last.isBefore(now.minus(ACTIVE_FOR)))
-                .isPresent();
+        return last(signsOfLife, member.publicKey()).filter(last -> !last.isBefore(now.minus(ACTIVE_FOR))).isPresent();
     }
 
     /** Returns the voter's entry in the node's status. */

@@ -10,7 +10,10 @@ import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.masternode.Branch;
 import java.util.Optional;
 
-/** Verifies the certificates of backfilled blocks. The hash chain proves such a block, but this node will serve its certificate to others. */
+/**
+ * Verifies the certificates of backfilled blocks. The hash chain proves such a block, but this node will serve its
+ * certificate to others.
+ */
 final class BackfillCheck {
     private final Genesis genesis;
     private final StoredChain found;
@@ -33,9 +36,7 @@ final class BackfillCheck {
     Optional<String> faultOf(CertifiedBlock block) {
         if (!hasRead) {
             hasRead = true;
-            past =
-                    PastVoters.read(
-                            genesis, found.blocks(), found.head().height(), found.membership());
+            past = PastVoters.read(genesis, found.blocks(), found.head().height(), found.membership());
         }
         CommitCertificate certificate = block.certificate();
         if (past.isEmpty()) {
@@ -43,8 +44,7 @@ final class BackfillCheck {
         }
         // A node that began above a recovery need not have its ID.
         boolean lacksRecovery = past.get().recoveries() > chain.recovery().reached().size();
-        if (chain.recovery().certifies(certificate)
-                || (lacksRecovery && certificate.round() == RecoveryId.ROUND)) {
+        if (chain.recovery().certifies(certificate) || (lacksRecovery && certificate.round() == RecoveryId.ROUND)) {
             return Optional.empty();
         }
         PastVoters.Era era = past.get().at(block.height());

@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The voters of every height up to a head, as they follow from the stored blocks that changed the membership. Pruning keeps those. */
+/**
+ * The voters of every height up to a head, as they follow from the stored blocks that changed the membership. Pruning
+ * keeps those.
+ */
 final class PastVoters {
     /** The voters of a height, and the branch of the block below it. */
     record Era(MemberSet voters, Branch branch) {}
@@ -30,9 +33,11 @@ final class PastVoters {
         eras.put(1L, new Era(membership.set(), membership.branch()));
     }
 
-    /** Reads each change once. Returns empty if the stored ones do not lead to the head's membership, as after an older release has pruned them. */
-    static Optional<PastVoters> read(
-            Genesis genesis, BlockSource stored, long head, Membership atHead) {
+    /**
+     * Reads each change once. Returns empty if the stored ones do not lead to the head's membership, as after an older
+     * release has pruned them.
+     */
+    static Optional<PastVoters> read(Genesis genesis, BlockSource stored, long head, Membership atHead) {
         PastVoters past = new PastVoters(genesis);
         for (long change : stored.membershipChanges(0, Integer.MAX_VALUE)) {
             if (change > head) {
@@ -44,15 +49,11 @@ final class PastVoters {
             }
             past.passQuietBlocks(change - 1);
             past.recoveries += RecoveryMark.of(block.get()).isPresent() ? 1 : 0;
-            past.reach(
-                    change,
-                    past.membership.after(block.get(), genesis.type(), genesis.admission()));
+            past.reach(change, past.membership.after(block.get(), genesis.type(), genesis.admission()));
         }
         past.passQuietBlocks(head);
         return Optional.of(past)
-                .filter(_ ->
-                        past.membership.number() == atHead.number()
-                                && past.membership.set().equals(atHead.set()));
+                .filter(_ -> past.membership.number() == atHead.number() && past.membership.set().equals(atHead.set()));
     }
 
     /** Returns the era of a height from 1 up to the head. */

@@ -50,8 +50,7 @@ public final class PeerHeights {
             if (next < known.size() && known.get(next).equals(signed)) {
                 next++;
             } else {
-                peers.connection(signed.voter())
-                        .ifPresent(peer -> peers.updateHeight(peer, certificate.height()));
+                peers.connection(signed.voter()).ifPresent(peer -> peers.updateHeight(peer, certificate.height()));
             }
         }
     }
@@ -60,8 +59,7 @@ public final class PeerHeights {
     public void pollNonVoters() {
         List<ConnectionId> followers =
                 peers.ready(peer ->
-                        peer.hasCapability(Capability.CONSENSUS)
-                                && peer.publicKey().filter(chain::isVoter).isEmpty());
+                        peer.hasCapability(Capability.CONSENSUS) && peer.publicKey().filter(chain::isVoter).isEmpty());
         NodeAction.Send.toAll(followers, new GetChainStatus()).ifPresent(step::add);
     }
 }

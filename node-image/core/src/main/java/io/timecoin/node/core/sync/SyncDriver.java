@@ -163,19 +163,22 @@ public final class SyncDriver {
         return reported.isLeftBehind();
     }
 
-    /** Whether peers get this node's blocks and certificates: not from a {@linkplain SyncSettings#mirror mirror}, and not of a dropped branch. */
+    /**
+     * Whether peers get this node's blocks and certificates: not from a {@linkplain SyncSettings#mirror mirror}, and
+     * not of a dropped branch.
+     */
     public boolean offersChain() {
         return !mirror && conflict().isEmpty();
     }
 
     /**
-     * Returns what this node tells peers about its chain. A mirror serves no blocks. A node on a dropped branch says that it has pruned
-     * them all, and proves no height. It still names its branch and height, or it would pass for a voter that is at the genesis.
+     * Returns what this node tells peers about its chain. A mirror serves no blocks. A node on a dropped branch says
+     * that it has pruned them all, and proves no height. It still names its branch and height, or it would pass for a
+     * voter that is at the genesis.
      */
     public ExtensionMessage.ChainStatus chainStatus(boolean needsProof) {
         if (mirror) {
-            return new ExtensionMessage.ChainStatus(
-                    0, chain.chainId(), Optional.empty(), Optional.empty());
+            return new ExtensionMessage.ChainStatus(0, chain.chainId(), Optional.empty(), Optional.empty());
         }
         boolean offers = offersChain();
         return new ExtensionMessage.ChainStatus(
@@ -184,8 +187,7 @@ public final class SyncDriver {
                 chain.block(chain.height())
                         .filter(block -> offers && needsProof && block.height() > 0)
                         .map(block -> ConsensusWire.toWire(block.certificate())),
-                Optional.of(offers ? chain.lowest() : chain.height() + 1)
-                        .filter(lowest -> lowest > 1),
+                Optional.of(offers ? chain.lowest() : chain.height() + 1).filter(lowest -> lowest > 1),
                 Optional.of(chain.membership().branch()).filter(Branch::isRewound),
                 chain.rewindingSince().map(Instant::toEpochMilli));
     }
@@ -200,7 +202,10 @@ public final class SyncDriver {
         return conflicting.votersToAsk();
     }
 
-    /** Asks the voters that once named another branch. One that has been repaired since must not add to the liars for good. */
+    /**
+     * Asks the voters that once named another branch. One that has been repaired since must not add to the liars for
+     * good.
+     */
     public void askWitnesses() {
         peers.ready().stream()
                 .filter(conflicting::mayRetract)
@@ -217,12 +222,11 @@ public final class SyncDriver {
     }
 
     /**
-     * Asks a peer for its height if the next block is overdue and this node casts no votes. A voter that has missed a block gets its
-     * certificate in reply to them; any other node would wait for a whole block interval.
+     * Asks a peer for its height if the next block is overdue and this node casts no votes. A voter that has missed a
+     * block gets its certificate in reply to them; any other node would wait for a whole block interval.
      */
     public void pollIfOverdue() {
-        boolean votes =
-                chain.members().contains(own) && driver.abstention().abstainsThrough().isEmpty();
+        boolean votes = chain.members().contains(own) && driver.abstention().abstainsThrough().isEmpty();
         if (!votes
                 && !driver.isProcessing()
                 && driver.hasWaited(OVERDUE_AFTER, step.now())
@@ -232,14 +236,14 @@ public final class SyncDriver {
         }
     }
 
-    /** Asks again while the node waits for a quorum's heights or for a recovery. It then sends no votes that would get it an answer. */
+    /**
+     * Asks again while the node waits for a quorum's heights or for a recovery. It then sends no votes that would get
+     * it an answer.
+     */
     private void repeatUnansweredQueries() {
         boolean waits =
-                driver.suspended().isPresent()
-                        || (driver.abstention().needsQuorum() && !sync.hasQuorumResponded());
-        if (waits
-                && !sync.isQueryingHeights()
-                && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
+                driver.suspended().isPresent() || (driver.abstention().needsQuorum() && !sync.hasQuorumResponded());
+        if (waits && !sync.isQueryingHeights() && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
             List<SyncEffect> requests = sync.requestMissingStatuses();
             if (!requests.isEmpty()) {
                 polledAt = step.now();
@@ -264,9 +268,7 @@ public final class SyncDriver {
     }
 
     private void watchMissingBlocks() {
-        Optional<Mark> expired =
-                lacking.filter(
-                        since -> !Cooldown.isRunning(since.at(), requestTimeout, step.now()));
+        Optional<Mark> expired = lacking.filter(since -> !Cooldown.isRunning(since.at(), requestTimeout, step.now()));
         if (!sync.lacksBlocks()) {
             lacking = Optional.empty();
         } else if (lacking.isEmpty() || expired.isPresent()) {
@@ -276,15 +278,17 @@ public final class SyncDriver {
     }
 
     /**
-     * Whether the node may begin the next height. A key without a record derives its abstention from the head, so that must be as high
-     * as the heads of a quorum.
+     * Whether the node may begin the next height. A key without a record derives its abstention from the head, so that
+     * must be as high as the heads of a quorum.
      */
     public boolean mayDecideNext() {
-        return sync.mayDecideNext()
-                && (!driver.abstention().needsQuorum() || sync.hasQuorumAtHead());
+        return sync.mayDecideNext() && (!driver.abstention().needsQuorum() || sync.hasQuorumAtHead());
     }
 
-    /** Whether the next block has been due for seconds, counted from the node's start or its last block if that is later. */
+    /**
+     * Whether the next block has been due for seconds, counted from the node's start or its last block if that is
+     * later.
+     */
     public boolean isNextOverdue(Instant now) {
         Instant since = now.minus(OVERDUE_AFTER);
         return reached.at().isBefore(since) && chain.nextSlot().isBefore(since);
@@ -320,12 +324,7 @@ public final class SyncDriver {
     }
 
     public NodeStatus.Sync status(Instant now) {
-        return progress.status(
-                sync.isQueryingHeights(),
-                chain.height(),
-                sync.target(),
-                sync.backfillRemaining(),
-                now);
+        return progress.status(sync.isQueryingHeights(), chain.height(), sync.target(), sync.backfillRemaining(), now);
     }
 
     /**
@@ -342,8 +341,7 @@ public final class SyncDriver {
         return switch (ConsensusWire.parse(certificate.get())) {
             case Verification.Ok<CommitCertificate>(CommitCertificate parsed) ->
                     consensus.faultOfProof(parsed, reported.branchOf(peer));
-            case Verification.Refused<CommitCertificate>(_, String sentence) ->
-                    Optional.of(sentence);
+            case Verification.Refused<CommitCertificate>(_, String sentence) -> Optional.of(sentence);
         };
     }
 
@@ -358,8 +356,7 @@ public final class SyncDriver {
     }
 
     /** Records that the peer has proved this height, with a certificate that {@link #faultOfHeight} has accepted. */
-    public void proved(
-            ConnectionId peer, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
+    public void proved(ConnectionId peer, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
         long syncable = reported.syncableHeight(peer, height, step.now());
         if (chain.recovery().awaited().isPresent() && height > chain.height()) {
             perform(sync.shown(peer, syncable));
@@ -369,35 +366,29 @@ public final class SyncDriver {
         if (isOwnBranch && height == chain.height() + 1) {
             certificate.ifPresent(this::checkRecordAgainstNext);
         }
-        perform(
-                isOwnBranch
-                        ? sync.proved(peer, syncable)
-                        : sync.provedOnLaterBranch(peer, syncable));
+        perform(isOwnBranch ? sync.proved(peer, syncable) : sync.provedOnLaterBranch(peer, syncable));
     }
 
     /**
-     * The node may vote on the next height without getting its block, so a stale record must show before that. A rewinding key has signed
-     * the dropped branch, which anybody can replay.
+     * The node may vote on the next height without getting its block, so a stale record must show before that. A
+     * rewinding key has signed the dropped branch, which anybody can replay.
      */
     private void checkRecordAgainstNext(ConsensusMessage.BlockCommit commit) {
         if (!chain.isRewinding()
-                && ConsensusWire.parse(commit)
-                        instanceof Verification.Ok<CommitCertificate>(var certificate)) {
+                && ConsensusWire.parse(commit) instanceof Verification.Ok<CommitCertificate>(var certificate)) {
             driver.abstention().checkRecordAgainst(certificate);
         }
     }
 
     /** Records a height that could not be verified. If it is far ahead, its voters may just be unknown to this node. */
     public void claimed(ConnectionId peer, long height) {
-        if ((chain.mayChangeMembers() || reported.branchOf(peer).isRewound())
-                && height > chain.height() + 1) {
+        if ((chain.mayChangeMembers() || reported.branchOf(peer).isRewound()) && height > chain.height() + 1) {
             perform(sync.claimed(peer, reported.syncableHeight(peer, height, step.now())));
         }
     }
 
     public void received(ConnectionId from, List<CertifiedBlockData> data) {
-        List<CertifiedBlock> blocks =
-                data.stream().flatMap(block -> certified(block).stream()).toList();
+        List<CertifiedBlock> blocks = data.stream().flatMap(block -> certified(block).stream()).toList();
         if (sync.hasRequestInFlight(from)) {
             blocks.forEach(block -> conflicting.check(from, block));
             if (conflicting.contains(from)) {
@@ -407,12 +398,9 @@ public final class SyncDriver {
             blocks.forEach(block -> consensus.expect(block.certificate()));
         }
         // Do not blame the peer: it may follow a recovery that this node's owner has yet to accept.
-        List<CertifiedBlock> usable =
-                blocks.stream().takeWhile(block -> !isUnaccepted(block)).toList();
+        List<CertifiedBlock> usable = blocks.stream().takeWhile(block -> !isUnaccepted(block)).toList();
         if (usable.size() < blocks.size()) {
-            step.add(
-                    new NodeReport.MessageRefused(
-                            from, faultOfCertificate(blocks.get(usable.size())).orElseThrow()));
+            step.add(new NodeReport.MessageRefused(from, faultOfCertificate(blocks.get(usable.size())).orElseThrow()));
         }
         if (!usable.isEmpty() || blocks.isEmpty()) {
             perform(sync.received(from, usable));
@@ -487,8 +475,7 @@ public final class SyncDriver {
 
     private Optional<String> faultOfCertificate(CertifiedBlock block) {
         return isOfBlock(block)
-                ? consensus.faultOf(
-                        block.certificate(), chain.membership().branch().after(block.block()))
+                ? consensus.faultOf(block.certificate(), chain.membership().branch().after(block.block()))
                 : Optional.of(WRONG_BLOCK);
     }
 
@@ -499,8 +486,7 @@ public final class SyncDriver {
 
     /** Returns why a backfilled block is invalid. Its header is already known to be correct. */
     private Optional<String> faultOfBackfilled(CertifiedBlock block) {
-        Optional<String> fault =
-                isOfBlock(block) ? backfilled.faultOf(block) : Optional.of(WRONG_BLOCK);
+        Optional<String> fault = isOfBlock(block) ? backfilled.faultOf(block) : Optional.of(WRONG_BLOCK);
         return fault.or(() -> BlockRules.faultOfBody(block.block()));
     }
 
@@ -532,8 +518,7 @@ public final class SyncDriver {
                     step.add(new NodeEffect.Arm(new NodeTimer.Sync(timer), delay));
             case SyncEffect.Disconnect(ConnectionId peer, String reason) -> {
                 if (!driver.isHalted()) {
-                    peerTable.accept(
-                            new PeerEvent.CloseRequested(peer, CloseReason.BAD_BLOCKS, reason));
+                    peerTable.accept(new PeerEvent.CloseRequested(peer, CloseReason.BAD_BLOCKS, reason));
                 }
             }
         }

@@ -39,7 +39,10 @@ public final class DustAllowance {
         this.store = store;
     }
 
-    /** Whether a transaction's coins, going by its outputs and the least fee, are worth less than the fee for this many bytes. */
+    /**
+     * Whether a transaction's coins, going by its outputs and the least fee, are worth less than the fee for this many
+     * bytes.
+     */
     public static boolean isDust(Transaction transaction, long bytes) {
         long lacking = Fees.forSize(bytes) - Fees.MINIMUM;
         Iterator<TxOutput> outputs = transaction.outputs().iterator();
@@ -62,8 +65,7 @@ public final class DustAllowance {
         // An older release may have stored any number, and one beyond the limit says as much.
         if (bytes <= MAX_BYTES
                 && isDust(transaction, size)
-                && undecided.putIfAbsent(transaction.txid(), new Locked(size, transaction.spends()))
-                        == null) {
+                && undecided.putIfAbsent(transaction.txid(), new Locked(size, transaction.spends())) == null) {
             bytes += size;
         }
     }

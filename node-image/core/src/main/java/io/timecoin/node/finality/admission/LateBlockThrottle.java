@@ -65,8 +65,7 @@ public final class LateBlockThrottle {
 
     /** Whether a new payment must wait. */
     public boolean holdsBackPayments() {
-        return isOverloaded()
-                || mempool.hasOrdinarySince(window, step.now().minus(IN_FLIGHT_TIMEOUT));
+        return isOverloaded() || mempool.hasOrdinarySince(window, step.now().minus(IN_FLIGHT_TIMEOUT));
     }
 
     /** Whether this {@link #tick} may add rebroadcasts to the queues. */
@@ -108,8 +107,7 @@ public final class LateBlockThrottle {
     }
 
     private Duration lateness() {
-        return Collections.max(
-                List.of(chain.blockInterval().dividedBy(LATE_DIVISOR), MIN_LATENESS));
+        return Collections.max(List.of(chain.blockInterval().dividedBy(LATE_DIVISOR), MIN_LATENESS));
     }
 
     private boolean isOverdueBy(Duration delay) {

@@ -93,8 +93,7 @@ public final class LeftoverSpace {
     /** Stops counting the payments that have not become final in time. */
     public void expire() {
         while (!inFlight.isEmpty()
-                && !Cooldown.isRunning(
-                        inFlight.firstEntry().getValue().since(), IN_FLIGHT_TIMEOUT, step.now())) {
+                && !Cooldown.isRunning(inFlight.firstEntry().getValue().since(), IN_FLIGHT_TIMEOUT, step.now())) {
             land(inFlight.firstEntry().getKey());
         }
     }
@@ -113,7 +112,6 @@ public final class LeftoverSpace {
     /** Half a block suffices for any payment, or one that is larger than a block would wait for an empty mempool. */
     private boolean fitsNextBlock(long ahead, long bytes) {
         long block = chain.blockBytes();
-        return mempool.backlogBytes(block) + inFlightBytes + ahead + Math.min(bytes, block / 2)
-                <= block;
+        return mempool.backlogBytes(block) + inFlightBytes + ahead + Math.min(bytes, block / 2) <= block;
     }
 }

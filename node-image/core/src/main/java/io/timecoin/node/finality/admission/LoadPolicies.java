@@ -13,8 +13,7 @@ import io.timecoin.node.step.Step;
  */
 public record LoadPolicies(LeftoverSpace leftover, DustAllowance dust, LateBlockThrottle throttle) {
     /** Creates the policies of a node that has just started. */
-    public LoadPolicies(
-            FinalityChain chain, Mempool mempool, BufferedStore store, Step<FinalityEffect> step) {
+    public LoadPolicies(FinalityChain chain, Mempool mempool, BufferedStore store, Step<FinalityEffect> step) {
         this(
                 new LeftoverSpace(chain, mempool, step),
                 new DustAllowance(store),

@@ -25,13 +25,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Decides whether a transaction may enter the mempool (finality.md, Admission). The first rule that refuses it gives the answer. */
+/**
+ * Decides whether a transaction may enter the mempool (finality.md, Admission). The first rule that refuses it gives
+ * the answer.
+ */
 public final class MempoolAdmission {
     /**
      * A transaction that asks to enter.
      *
-     * @param isFinal whether a quorum has approved it. If so, the only limit is that on orphans, because this node needs the transaction
-     *     to vote for its block
+     * @param isFinal whether a quorum has approved it. If so, the only limit is that on orphans, because this node
+     *     needs the transaction to vote for its block
      */
     public record Candidate(PendingTransaction pending, PaymentSource source, boolean isFinal) {
         Transaction transaction() {
@@ -40,16 +43,13 @@ public final class MempoolAdmission {
     }
 
     /** A check, and the sources of the payments that must pass it. */
-    private record Rule(
-            Predicate<Candidate> applies, Function<Candidate, Optional<Refused>> check) {
+    private record Rule(Predicate<Candidate> applies, Function<Candidate, Optional<Refused>> check) {
         static Rule always(Function<Candidate, Optional<Refused>> check) {
             return new Rule(_ -> true, check);
         }
 
-        static Rule unlessFinal(
-                Predicate<PaymentSource> from, Function<Candidate, Optional<Refused>> check) {
-            return new Rule(
-                    candidate -> !candidate.isFinal() && from.test(candidate.source()), check);
+        static Rule unlessFinal(Predicate<PaymentSource> from, Function<Candidate, Optional<Refused>> check) {
+            return new Rule(candidate -> !candidate.isFinal() && from.test(candidate.source()), check);
         }
     }
 
@@ -97,9 +97,7 @@ public final class MempoolAdmission {
     public Optional<Refused> check(Candidate candidate) {
         for (Rule rule : admission) {
             Optional<Refused> refusal =
-                    rule.applies().test(candidate)
-                            ? rule.check().apply(candidate)
-                            : Optional.empty();
+                    rule.applies().test(candidate) ? rule.check().apply(candidate) : Optional.empty();
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -120,7 +118,10 @@ public final class MempoolAdmission {
         return rules.faultOfForm(candidate.transaction()).map(MempoolAdmission::rejection);
     }
 
-    /** The first transaction seen wins, but an orphan is unchecked, so it yields to a payment whose inputs are all known. */
+    /**
+     * The first transaction seen wins, but an orphan is unchecked, so it yields to a payment whose inputs are all
+     * known.
+     */
     private Optional<Refused> checkConflicts(Candidate candidate) {
         List<PendingTransaction> conflicts =
                 mempool.conflicts(candidate.pending().txid(), candidate.transaction().spends());
@@ -128,8 +129,7 @@ public final class MempoolAdmission {
                         || (conflicts.stream().allMatch(this::isReplaceable)
                                 && !outputs.hasUnknownInput(candidate.transaction()))
                 ? Optional.empty()
-                : conflict(
-                        conflicts.getFirst().txid() + " spends one of its inputs and came first");
+                : conflict(conflicts.getFirst().txid() + " spends one of its inputs and came first");
     }
 
     private boolean isReplaceable(PendingTransaction conflicting) {
@@ -157,8 +157,7 @@ public final class MempoolAdmission {
     }
 
     private Optional<Refused> checkInputs(Candidate candidate) {
-        return switch (rules.under(chain.rules())
-                .checkInputs(candidate.transaction(), outputs::available)) {
+        return switch (rules.under(chain.rules()).checkInputs(candidate.transaction(), outputs::available)) {
             case Valid(_, long fee) -> {
                 candidate.pending().validate(fee, candidate.pending().arrivedAt());
                 yield Optional.empty();
@@ -173,14 +172,12 @@ public final class MempoolAdmission {
     /** A payment that waits for a parent holds its other inputs, so it is checked against all that is known of them. */
     private Optional<Refused> checkWaiting(Candidate candidate) {
         Transaction transaction = candidate.transaction();
-        return switch (rules.under(chain.rules())
-                .checkInputs(transaction, outputs::availableOrPending)) {
+        return switch (rules.under(chain.rules()).checkInputs(transaction, outputs::availableOrPending)) {
             case Valid _ -> Optional.empty();
             case Invalid invalid ->
                     invalid.code() == Violation.UNKNOWN_INPUT
                                     && mayBeOrphan(candidate)
-                                    && !rules.spendsForeign(
-                                            transaction, outputs::availableOrPending)
+                                    && !rules.spendsForeign(transaction, outputs::availableOrPending)
                             ? Optional.empty()
                             : Optional.of(rejection(invalid));
         };
@@ -200,8 +197,7 @@ public final class MempoolAdmission {
     private Optional<Refused> checkLeftoverSpace(Candidate candidate) {
         PendingTransaction pending = candidate.pending();
         return busyIf(
-                pending.priority() == Priority.CHEAP
-                        && !policies.leftover().hasSpaceFor(pending.bytes()),
+                pending.priority() == Priority.CHEAP && !policies.leftover().hasSpaceFor(pending.bytes()),
                 BusyCause.CHEAP);
     }
 
@@ -227,8 +223,7 @@ public final class MempoolAdmission {
     }
 
     private static Refused rejection(Invalid invalid) {
-        Reason reason =
-                invalid.code() == Violation.UNKNOWN_INPUT ? Reason.UNKNOWN_INPUT : Reason.INVALID;
+        Reason reason = invalid.code() == Violation.UNKNOWN_INPUT ? Reason.UNKNOWN_INPUT : Reason.INVALID;
         return new Refused(reason, invalid.code() + ": " + invalid.sentence());
     }
 }

@@ -6,8 +6,7 @@ import java.util.Optional;
 /** Why a node answers a payment with {@link SubmissionOutcome.Reason#BUSY}, and what helps (finality.md, Admission). */
 public enum BusyCause {
     BACKLOG("final transactions fill more than two blocks; try again after a block"),
-    LATE_BLOCK(
-            "payments have made a block late, so the masternodes take fewer; try again in a few seconds"),
+    LATE_BLOCK("payments have made a block late, so the masternodes take fewer; try again in a few seconds"),
     CHEAP(
             "payments below 0.001 TIME per 1,000 bytes get the space that is left in the next block, and none is;"
                     + " try again after a block, and pay by size in future"),
@@ -27,9 +26,7 @@ public enum BusyCause {
     /** Returns the cause of an outcome, if that is BUSY. */
     public static Optional<BusyCause> of(SubmissionOutcome outcome) {
         return outcome instanceof SubmissionOutcome.Refused refused
-                ? Arrays.stream(values())
-                        .filter(cause -> cause.refusal().equals(refused))
-                        .findFirst()
+                ? Arrays.stream(values()).filter(cause -> cause.refusal().equals(refused)).findFirst()
                 : Optional.empty();
     }
 

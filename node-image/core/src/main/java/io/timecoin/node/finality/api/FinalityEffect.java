@@ -33,7 +33,10 @@ public sealed interface FinalityEffect {
     /** Persist that {@link FinalityStore#adoptedBeforeRepair} no longer applies. */
     record RepairEnded() implements FinalityEffect {}
 
-    /** Delete {@link FinalityStore#certificatesBeforeRepair}, and {@link FinalityStore#repaired} too if the chain is on another branch. */
+    /**
+     * Delete {@link FinalityStore#certificatesBeforeRepair}, and {@link FinalityStore#repaired} too if the chain is on
+     * another branch.
+     */
     record RepairChecked(boolean isSameBranch) implements FinalityEffect {}
 
     /** Persist a final transaction without locking its inputs. */
@@ -60,15 +63,17 @@ public sealed interface FinalityEffect {
     /** Persist and report evidence that a masternode approved two transactions that spend the same output. */
     record FoundEvidence(Evidence evidence) implements FinalityEffect {}
 
-    /** Log that a reported payment, checked after the lock handover, spends an output that this node has locked for another. */
+    /**
+     * Log that a reported payment, checked after the lock handover, spends an output that this node has locked for
+     * another.
+     */
     record LateConflict(Hash reported, Hash locked) implements FinalityEffect {}
 
     /** Send the transaction to all peers. */
     record Relay(Transaction transaction) implements FinalityEffect {}
 
     /** Broadcast a certificate, because it is possible that no masternode has it. */
-    record Show(Transaction transaction, FinalityCertificate certificate)
-            implements FinalityEffect {}
+    record Show(Transaction transaction, FinalityCertificate certificate) implements FinalityEffect {}
 
     /** Broadcast this node's approvals. */
     record Approve(ApprovalBatch batch) implements FinalityEffect {}

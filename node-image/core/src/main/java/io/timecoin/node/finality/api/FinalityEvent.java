@@ -31,15 +31,14 @@ public sealed interface FinalityEvent {
     record Approved(ApprovalBatch batch) implements FinalityEvent {}
 
     /** A peer sent a certificate, with the transaction if it has it. */
-    record Certified(FinalityCertificate certificate, Optional<Transaction> transaction)
-            implements FinalityEvent {}
+    record Certified(FinalityCertificate certificate, Optional<Transaction> transaction) implements FinalityEvent {}
 
     /** A voter reported its locks in an ended set, or forwarded the locks that it has taken over. */
     record Reported(LockReport report) implements FinalityEvent {}
 
     /**
-     * The survivors of a lost quorum have stated their locks, which replace the lock reports of all earlier sets. Ignored
-     * before the chain has reached the set, and once this node has taken over.
+     * The survivors of a lost quorum have stated their locks, which replace the lock reports of all earlier sets.
+     * Ignored before the chain has reached the set, and once this node has taken over.
      *
      * @param set number of the set that the recovery began
      * @param locked the transactions of all statements

@@ -10,8 +10,7 @@ public sealed interface FinalityNotice {
     record Accepted(Transaction transaction) implements FinalityNotice {}
 
     /** A quorum approved the transaction: it will be in a block and its outputs can be spent. */
-    record Finalized(Transaction transaction, int votes, int masternodes)
-            implements FinalityNotice {}
+    record Finalized(Transaction transaction, int votes, int masternodes) implements FinalityNotice {}
 
     /** The transaction is in a block. */
     record Confirmed(Transaction transaction, long height) implements FinalityNotice {}
@@ -24,6 +23,5 @@ public sealed interface FinalityNotice {
      *
      * @param cause the transaction that spends or creates it
      */
-    record OutputChanged(OutPoint outpoint, UtxoState state, Transaction cause)
-            implements FinalityNotice {}
+    record OutputChanged(OutPoint outpoint, UtxoState state, Transaction cause) implements FinalityNotice {}
 }

@@ -50,18 +50,26 @@ public interface FinalityStore {
     /** Returns the latest voter set for which the lock handover is complete; the genesis set is 0. */
     long adopted();
 
-    /** Returns the last height at which the key must not approve payments because it lacks earlier locks or blocks, or 0. */
+    /**
+     * Returns the last height at which the key must not approve payments because it lacks earlier locks or blocks, or
+     * 0.
+     */
     long abstainsThrough();
 
     /**
-     * Returns the latest voter set whose lock handover the key had completed before a repair, or 0. It may have approved in that
-     * set, although it has to take the locks over again.
+     * Returns the latest voter set whose lock handover the key had completed before a repair, or 0. It may have
+     * approved in that set, although it has to take the locks over again.
      */
     long adoptedBeforeRepair();
 
-    /** Returns what the store had reached before its latest repair, unless the chain has turned out to be on another branch. */
+    /**
+     * Returns what the store had reached before its latest repair, unless the chain has turned out to be on another
+     * branch.
+     */
     Optional<RepairedStore> repaired();
 
-    /** Lazily reads the certificates that the pending transactions had before a repair. No other method returns them. */
+    /**
+     * Lazily reads the certificates that the pending transactions had before a repair. No other method returns them.
+     */
     Stream<FinalityCertificate> certificatesBeforeRepair();
 }

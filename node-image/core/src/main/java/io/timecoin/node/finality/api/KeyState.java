@@ -10,12 +10,7 @@ package io.timecoin.node.finality.api;
  * @param isSyncing it is fetching blocks or asking for heights, if only for a moment
  * @param isIntact for each earlier approval, its store holds the lock or the block that spent the coin
  */
-public record KeyState(
-        boolean isHalted,
-        boolean isRecovering,
-        boolean isBehind,
-        boolean isSyncing,
-        boolean isIntact) {
+public record KeyState(boolean isHalted, boolean isRecovering, boolean isBehind, boolean isSyncing, boolean isIntact) {
     /** Returns the state of a node that runs normally and has caught up. */
     public static KeyState caughtUp(boolean isIntact) {
         return new KeyState(false, false, false, false, isIntact);

@@ -9,8 +9,8 @@ import io.timecoin.node.crypto.Sha256;
 /**
  * A masternode's commitment to approve only this transaction as the spender of an output.
  *
- * @param lockedAt Unix time in seconds. A payment that was final in the backup of a rewind has the number of the branch's first voter set
- *     instead, which no clock reaches
+ * @param lockedAt Unix time in seconds. A payment that was final in the backup of a rewind has the number of the
+ *     branch's first voter set instead, which no clock reaches
  */
 public record OutputLock(Hash txid, long lockedAt) {
     private static final Bytes CONTESTED = Bytes.utf8("TIME contested/1\n");

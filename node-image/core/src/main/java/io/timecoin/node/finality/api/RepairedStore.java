@@ -13,13 +13,14 @@ import io.timecoin.node.crypto.Hash;
  * @param height of its head; 0 if that was unreadable
  * @param head the hash of the block at that height
  * @param adopted the latest voter set whose lock handover the kept locks reflect
- * @param isWhole whether every repair since has kept all that this handover left, and has not mixed it with another store's head. Releases
- *     before 1.6.0 do neither
+ * @param isWhole whether every repair since has kept all that this handover left, and has not mixed it with another
+ *     store's head. Releases before 1.6.0 do neither
  */
 public record RepairedStore(long height, Hash head, long adopted, boolean isWhole) {
     /**
-     * Returns what to keep if the store that has replaced this one is repaired in turn. One that is not back at this head, or at this
-     * handover, knows less. The two are never mixed, because only its own head can show that a handover is of the new chain.
+     * Returns what to keep if the store that has replaced this one is repaired in turn. One that is not back at this
+     * head, or at this handover, knows less. The two are never mixed, because only its own head can show that a
+     * handover is of the new chain.
      */
     public RepairedStore followedBy(RepairedStore next) {
         return next.height < height || next.adopted < adopted ? this : next;
@@ -30,7 +31,10 @@ public record RepairedStore(long height, Hash head, long adopted, boolean isWhol
         return new RepairedStore(height, head, 0, false);
     }
 
-    /** Returns the stored form, without {@link #isWhole}: older releases copy this row, and would vouch for what they drop. */
+    /**
+     * Returns the stored form, without {@link #isWhole}: older releases copy this row, and would vouch for what they
+     * drop.
+     */
     public Bytes toBytes() {
         return new BincodeWriter().u64(height).raw(head.bytes()).u64(adopted).toBytes();
     }
@@ -41,7 +45,6 @@ public record RepairedStore(long height, Hash head, long adopted, boolean isWhol
      * @throws IllegalArgumentException for anything else
      */
     public static RepairedStore fromBytes(Bytes image, boolean isWhole) {
-        return BincodeReader.readAll(
-                image, in -> new RepairedStore(in.u64(), in.hash(), in.u64(), isWhole));
+        return BincodeReader.readAll(image, in -> new RepairedStore(in.u64(), in.hash(), in.u64(), isWhole));
     }
 }

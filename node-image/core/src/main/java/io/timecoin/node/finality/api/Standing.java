@@ -9,7 +9,10 @@ public enum Standing {
     CURRENT,
     /** It lacks blocks, so its voters may have left and sold their keys. No further payment becomes final on it. */
     BEHIND,
-    /** It was rewound and awaits its rewind block. Until then it cannot tell the dropped branch's signatures from valid ones. */
+    /**
+     * It was rewound and awaits its rewind block. Until then it cannot tell the dropped branch's signatures from valid
+     * ones.
+     */
     REWINDING,
     /** Its voters have left its branch. */
     DROPPED;

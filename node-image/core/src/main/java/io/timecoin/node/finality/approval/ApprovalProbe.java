@@ -21,9 +21,9 @@ import java.util.Optional;
  * Lets a voter prove that it can approve payments while nobody is paying, which the operator checks after an upgrade
  * (finality.md, The approval probe).
  *
- * <p>The node validates a dummy payment of a coin that does not exist. It then signs an approval of the fixed ID
- * {@link #TXID}, which its peers verify like any other. Nothing is locked or stored, and the dummy payment never leaves
- * the node.
+ * <p>The node validates a dummy payment of a coin that does not exist. It then signs an approval of the fixed ID {@link
+ * #TXID}, which its peers verify like any other. Nothing is locked or stored, and the dummy payment never leaves the
+ * node.
  */
 public final class ApprovalProbe {
 
@@ -66,7 +66,6 @@ public final class ApprovalProbe {
                         0,
                         0);
         Transaction payment = SpendProof.sign(rules.chainId(), unsigned, signer);
-        return rules.under(inForce).check(payment, _ -> Optional.of(coin))
-                instanceof TransactionVerdict.Valid;
+        return rules.under(inForce).check(payment, _ -> Optional.of(coin)) instanceof TransactionVerdict.Valid;
     }
 }

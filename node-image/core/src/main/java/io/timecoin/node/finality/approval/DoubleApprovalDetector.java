@@ -54,9 +54,7 @@ public final class DoubleApprovalDetector {
                 conflicting
                         .approvalOf(voter)
                         .or(() ->
-                                certificate
-                                        .filter(kept -> kept.set() == set)
-                                        .flatMap(kept -> approvalOf(voter, kept)))
+                                certificate.filter(kept -> kept.set() == set).flatMap(kept -> approvalOf(voter, kept)))
                         .filter(_ -> convicted.add(voter))
                         .ifPresent(first -> reportEvidence(conflicting, first, transaction, entry));
             }
@@ -69,16 +67,11 @@ public final class DoubleApprovalDetector {
     }
 
     private static Optional<Approval> approvalOf(PublicKey voter, FinalityCertificate certificate) {
-        return certificate.approvals().stream()
-                .filter(approval -> approval.voter().equals(voter))
-                .findFirst();
+        return certificate.approvals().stream().filter(approval -> approval.voter().equals(voter)).findFirst();
     }
 
     private void reportEvidence(
-            PendingTransaction conflicting,
-            Approval first,
-            Transaction transaction,
-            ApprovalBatch.Entry second) {
+            PendingTransaction conflicting, Approval first, Transaction transaction, ApprovalBatch.Entry second) {
         OutPoint output =
                 transaction.spends().stream()
                         .filter(spend -> mempool.spender(spend).equals(Optional.of(conflicting)))
@@ -95,7 +88,6 @@ public final class DoubleApprovalDetector {
     }
 
     private static ApprovedSpend spend(Transaction transaction, long set, Approval approval) {
-        return new ApprovedSpend(
-                transaction, new FinalityCertificate(transaction.txid(), set, List.of(approval)));
+        return new ApprovedSpend(transaction, new FinalityCertificate(transaction.txid(), set, List.of(approval)));
     }
 }

@@ -38,8 +38,7 @@ public final class EarlyApprovals {
     }
 
     public void add(Hash txid, ApprovalBatch.Entry approval) {
-        byVoter.computeIfAbsent(approval.batch().voter(), _ -> new BoundedMap<>(limitPerVoter()))
-                .put(txid, approval);
+        byVoter.computeIfAbsent(approval.batch().voter(), _ -> new BoundedMap<>(limitPerVoter())).put(txid, approval);
     }
 
     /** Returns the voters known to have approved the transaction. */
@@ -103,9 +102,7 @@ public final class EarlyApprovals {
                 .map(first ->
                         new FinalityEffect.Ask(
                                 txids,
-                                voters(first).stream()
-                                        .filter(voter -> own.filter(voter::equals).isEmpty())
-                                        .toList()));
+                                voters(first).stream().filter(voter -> own.filter(voter::equals).isEmpty()).toList()));
     }
 
     /** Discards all approvals, which are valid in one voter set only. */

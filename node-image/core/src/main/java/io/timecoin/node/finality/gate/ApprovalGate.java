@@ -26,7 +26,9 @@ public final class ApprovalGate {
     private final Mempool mempool;
     private final BooleanSupplier hasUncheckedReports;
 
-    /** @param own this node's key, if it is a masternode */
+    /**
+     * @param own this node's key, if it is a masternode
+     */
     public ApprovalGate(
             FinalityChain chain,
             Optional<PublicKey> own,
@@ -40,7 +42,9 @@ public final class ApprovalGate {
         this.hasUncheckedReports = hasUncheckedReports;
     }
 
-    /** Returns all that keeps the key from approving, in the order of {@link ApprovalObstacle}; empty if it may approve. */
+    /**
+     * Returns all that keeps the key from approving, in the order of {@link ApprovalObstacle}; empty if it may approve.
+     */
     public List<ApprovalObstacle> obstacles() {
         KeyState key = chain.keyState();
         return OBSTACLES.stream().filter(obstacle -> applies(obstacle, key)).toList();

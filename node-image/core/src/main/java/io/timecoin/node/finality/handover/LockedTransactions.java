@@ -37,11 +37,7 @@ public final class LockedTransactions {
 
     /** Like {@link #txids()}, but includes the latest approvals. Loads one transaction at a time. */
     List<Hash> readTxids() {
-        return store.pending()
-                .filter(transaction -> !isDecided(transaction))
-                .map(Transaction::txid)
-                .sorted()
-                .toList();
+        return store.pending().filter(transaction -> !isDecided(transaction)).map(Transaction::txid).sorted().toList();
     }
 
     /** Returns a transaction that this node has locked, decided or not. */
@@ -82,7 +78,10 @@ public final class LockedTransactions {
         txids = Optional.empty();
     }
 
-    /** Stores a final transaction whose inputs this node has not locked. Reports list it, and the next takeover locks it. */
+    /**
+     * Stores a final transaction whose inputs this node has not locked. Reports list it, and the next takeover locks
+     * it.
+     */
     public void keep(Transaction transaction) {
         if (find(transaction.txid()).isEmpty()) {
             store.savePayment(transaction);
@@ -102,8 +101,7 @@ public final class LockedTransactions {
 
     /** Whether a block contains the transaction or spends one of its inputs. */
     boolean isDecided(Transaction transaction) {
-        return isDecided(transaction.txid())
-                || transaction.spends().stream().anyMatch(store::isSpent);
+        return isDecided(transaction.txid()) || transaction.spends().stream().anyMatch(store::isSpent);
     }
 
     /** Whether this node has a certificate for the transaction from any set. */
@@ -126,9 +124,7 @@ public final class LockedTransactions {
     /** Stores the certificate of an ended set, unless it would replace a newer one, which peers may request. */
     void storeOldCertificate(FinalityCertificate old) {
         if (mempool.find(old.txid()).filter(PendingTransaction::isCertified).isEmpty()
-                && store.certificate(old.txid())
-                        .filter(kept -> kept.set() >= old.set())
-                        .isEmpty()) {
+                && store.certificate(old.txid()).filter(kept -> kept.set() >= old.set()).isEmpty()) {
             store.saveCertificate(old);
         }
     }

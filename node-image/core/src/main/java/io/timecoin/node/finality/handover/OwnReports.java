@@ -67,12 +67,8 @@ final class OwnReports {
         }
         // The locks of all voters do not fit. A slower voter still needs this one's own.
         return before.filter(held -> held.set() == set)
-                .map(held ->
-                        held.txids().stream()
-                                .filter(txid -> Collections.binarySearch(all, txid) >= 0)
-                                .toList())
-                .map(undecided ->
-                        LockReport.sign(chainId, set, undecided, false, own.orElseThrow()))
+                .map(held -> held.txids().stream().filter(txid -> Collections.binarySearch(all, txid) >= 0).toList())
+                .map(undecided -> LockReport.sign(chainId, set, undecided, false, own.orElseThrow()))
                 .orElse(List.of());
     }
 
@@ -86,32 +82,25 @@ final class OwnReports {
     }
 
     /**
-     * Returns the latest set for which this node's locks include those of all earlier sets. A repair keeps the locks, so it does not
-     * lower this once the chain is back at the old head.
+     * Returns the latest set for which this node's locks include those of all earlier sets. A repair keeps the locks,
+     * so it does not lower this once the chain is back at the old head.
      */
     long coveredSet() {
         long kept =
-                store.repaired()
-                        .filter(old -> old.height() <= chain.height())
-                        .map(RepairedStore::adopted)
-                        .orElse(0L);
+                store.repaired().filter(old -> old.height() <= chain.height()).map(RepairedStore::adopted).orElse(0L);
         return Math.max(store.adopted(), kept);
     }
 
     /** Whether this node may report on the set now. */
     boolean covers(long set) {
-        return set <= coveredSet()
-                && set < chain.set()
-                && gate.allowsReports()
-                && (wasVoterIn(set) || handsOn(set));
+        return set <= coveredSet() && set < chain.set() && gate.allowsReports() && (wasVoterIn(set) || handsOn(set));
     }
 
     /** Whether its report on the set counts as that of a current voter that has taken over. */
     boolean handsOn(long set) {
         return set < coveredSet()
                 && gate.allowsReports()
-                && own.filter(signer -> reporters.mayForwardLocks(set, signer.publicKey()))
-                        .isPresent();
+                && own.filter(signer -> reporters.mayForwardLocks(set, signer.publicKey())).isPresent();
     }
 
     /** Returns about how many payments the next report would list. */

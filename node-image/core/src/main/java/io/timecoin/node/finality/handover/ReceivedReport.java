@@ -64,7 +64,9 @@ final class ReceivedReport {
                 || (truncated && received.get(part.part()));
     }
 
-    /** @param limit maximum number of missing txids to keep */
+    /**
+     * @param limit maximum number of missing txids to keep
+     */
     void add(LockReport part, Predicate<Hash> isHeld, int limit) {
         if (received.get(part.part())) {
             return;

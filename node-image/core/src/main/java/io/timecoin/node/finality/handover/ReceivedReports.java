@@ -26,8 +26,7 @@ final class ReceivedReports {
 
     /** Adds a part and returns its report. */
     ReceivedReport add(LockReport part, Predicate<Hash> isHeld) {
-        Map<PublicKey, ReceivedReport> ofSet =
-                bySet.computeIfAbsent(part.set(), _ -> new TreeMap<>());
+        Map<PublicKey, ReceivedReport> ofSet = bySet.computeIfAbsent(part.set(), _ -> new TreeMap<>());
         ReceivedReport report = ofSet.get(part.voter());
         if (report == null || report.isReplacedBy(part)) {
             report = new ReceivedReport(part);
@@ -48,9 +47,7 @@ final class ReceivedReports {
 
     /** Returns the reports that name this payment and still miss it. Called for every gossiped payment. */
     List<ReceivedReport> lacking(Hash txid) {
-        return bySet.isEmpty()
-                ? List.of()
-                : all().stream().filter(report -> report.lacks(txid)).toList();
+        return bySet.isEmpty() ? List.of() : all().stream().filter(report -> report.lacks(txid)).toList();
     }
 
     /** Discards the reports of sets before this one, and of sets that the chain no longer retains. */

@@ -17,7 +17,10 @@ final class ReportedPayments {
     /** Serialized bytes per reporter that any disk must hold: a full mempool, and more that has expired. */
     private static final long MIN_QUOTA_BYTES = 64_000_000;
 
-    /** A reporter gets a voter's share of the free disk, divided by this, because the takeover copies its payments into locks. */
+    /**
+     * A reporter gets a voter's share of the free disk, divided by this, because the takeover copies its payments into
+     * locks.
+     */
     private static final int DISK_DIVISOR = 2;
 
     /** Maximum serialized bytes waiting to be written. A payment beyond the limit is requested again. */
@@ -66,7 +69,10 @@ final class ReportedPayments {
         return fits;
     }
 
-    /** Locks that never become final add up without bound, so a handover that waits for them may use a share of the disk. */
+    /**
+     * Locks that never become final add up without bound, so a handover that waits for them may use a share of the
+     * disk.
+     */
     private boolean isWithinQuota(long bytes) {
         return bytes <= MIN_QUOTA_BYTES
                 || (store.adopted() < chain.set()

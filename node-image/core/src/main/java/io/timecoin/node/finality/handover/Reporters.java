@@ -31,8 +31,7 @@ record Reporters(FinalityChain chain) {
     /** Whether these reporters include an honest voter of every quorum of the set, even if f of them lie. */
     boolean coverEveryQuorum(long set, List<PublicKey> reporters) {
         return chain.setOf(set)
-                .filter(members ->
-                        countOf(set, reporters) >= members.faulty() + members.honestWitness())
+                .filter(members -> countOf(set, reporters) >= members.faulty() + members.honestWitness())
                 .isPresent();
     }
 
@@ -53,7 +52,6 @@ record Reporters(FinalityChain chain) {
 
     /** Returns the numbers of the sets whose voters this node knows, newest first. */
     LongStream knownSets() {
-        return LongStream.iterate(
-                chain.set(), set -> set >= 0 && chain.setOf(set).isPresent(), set -> set - 1);
+        return LongStream.iterate(chain.set(), set -> set >= 0 && chain.setOf(set).isPresent(), set -> set - 1);
     }
 }

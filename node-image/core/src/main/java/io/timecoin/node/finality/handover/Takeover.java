@@ -96,8 +96,7 @@ final class Takeover {
     void run(long bytes, boolean isApproving) {
         long left = bytes;
         while (left > 0 && !isIdle()) {
-            Optional<Transaction> done =
-                    ownLocks.isEmpty() ? checkNext(isApproving) : takeOwn(isApproving);
+            Optional<Transaction> done = ownLocks.isEmpty() ? checkNext(isApproving) : takeOwn(isApproving);
             left -= Math.max(STEP_BYTES, done.map(Bincode::size).orElse(0L));
         }
         if (isIdle()) {
@@ -131,9 +130,7 @@ final class Takeover {
         reported.remove(payment);
         Transaction transaction = payment.transaction();
         Map<OutPoint, Utxo> known = new TreeMap<>();
-        transaction
-                .spends()
-                .forEach(spend -> output(spend).ifPresent(utxo -> known.put(spend, utxo)));
+        transaction.spends().forEach(spend -> output(spend).ifPresent(utxo -> known.put(spend, utxo)));
         UtxoSource inputs = spend -> Optional.ofNullable(known.get(spend));
         if (locked.isDecided(transaction) || rules.spendsForeign(transaction, inputs)) {
             return;
@@ -166,8 +163,7 @@ final class Takeover {
     }
 
     private boolean isValid(Transaction transaction, UtxoSource inputs, RuleSet ruleSet) {
-        return rules.under(ruleSet).checkInputs(transaction, inputs)
-                instanceof TransactionVerdict.Valid;
+        return rules.under(ruleSet).checkInputs(transaction, inputs) instanceof TransactionVerdict.Valid;
     }
 
     private Optional<Utxo> output(OutPoint outpoint) {

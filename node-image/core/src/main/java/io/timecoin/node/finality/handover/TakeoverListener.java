@@ -3,9 +3,7 @@ package io.timecoin.node.finality.handover;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 
-/**
- * Receives the lock handover's decision about each payment of an earlier voter set, so that the mempool can follow.
- */
+/** Receives the lock handover's decision about each payment of an earlier voter set, so that the mempool can follow. */
 public interface TakeoverListener {
     /** An earlier set approved the transaction, or may have, and the current set must approve it again. */
     void locked(Transaction transaction);

@@ -16,8 +16,7 @@ public final class AbandonedPayments {
      * As many txids as a full mempool has, about 5 MB of heap. A payment that is forgotten can enter the mempool once
      * more.
      */
-    private final Set<Hash> txids =
-            Collections.newSetFromMap(new BoundedMap<>(Capacity.DEFAULT.mempoolTransactions()));
+    private final Set<Hash> txids = Collections.newSetFromMap(new BoundedMap<>(Capacity.DEFAULT.mempoolTransactions()));
 
     public void add(Hash txid) {
         txids.add(txid);

@@ -244,12 +244,14 @@ public final class Mempool {
         evictable.update(pending);
         for (OutPoint outpoint : pending.transaction().spends()) {
             spenders.put(outpoint, pending);
-            children.computeIfAbsent(outpoint.txid(), _ -> LinkedHashSet.newLinkedHashSet(1))
-                    .add(pending);
+            children.computeIfAbsent(outpoint.txid(), _ -> LinkedHashSet.newLinkedHashSet(1)).add(pending);
         }
     }
 
-    /** Records that the last input of a waiting transaction has become available; see {@link PendingTransaction#validate}. */
+    /**
+     * Records that the last input of a waiting transaction has become available; see {@link
+     * PendingTransaction#validate}.
+     */
     public void validated(PendingTransaction pending, long fee, Instant now) {
         pending.validate(fee, now);
         evictable.update(pending);

@@ -6,7 +6,9 @@ import io.timecoin.node.crypto.Hash;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Tracks mempool transactions that spend unknown outputs, whose parents may still be in transit, and their descendants. */
+/**
+ * Tracks mempool transactions that spend unknown outputs, whose parents may still be in transit, and their descendants.
+ */
 public final class Orphans {
     /** Orphans cost their sender nothing, so they get a small part of the mempool. */
     private static final int MAX_TRANSACTIONS = 2_000;
@@ -46,8 +48,7 @@ public final class Orphans {
     }
 
     public boolean hasRoomForFinal(PendingTransaction candidate) {
-        return txids.size() < MAX_FINAL_TRANSACTIONS
-                && bytes + candidate.bytes() <= MAX_FINAL_BYTES;
+        return txids.size() < MAX_FINAL_TRANSACTIONS && bytes + candidate.bytes() <= MAX_FINAL_BYTES;
     }
 
     public boolean hasRoom(PendingTransaction candidate) {

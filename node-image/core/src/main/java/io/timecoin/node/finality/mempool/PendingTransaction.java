@@ -84,7 +84,9 @@ public final class PendingTransaction {
         return fee() < Fees.forSize(bytes) ? Priority.CHEAP : Priority.ORDINARY;
     }
 
-    /** Whether a peer has brought it back after this node gave up on it. It then stays briefly, and is not rebroadcast. */
+    /**
+     * Whether a peer has brought it back after this node gave up on it. It then stays briefly, and is not rebroadcast.
+     */
     public boolean isReturned() {
         return isReturned && !isFinal();
     }
@@ -93,7 +95,9 @@ public final class PendingTransaction {
         isReturned = returned;
     }
 
-    /** Whether it was final in the backup of a rewind. It is not called final, but it is neither evicted nor expires. */
+    /**
+     * Whether it was final in the backup of a rewind. It is not called final, but it is neither evicted nor expires.
+     */
     public boolean awaitsReapproval() {
         return awaitsReapproval;
     }
@@ -285,7 +289,6 @@ public final class PendingTransaction {
         Optional<Proof> proof = state.proof();
         return proof.isPresent()
                 ? new UtxoState.SpentFinalized(txid, proof.get().since().getEpochSecond(), votes())
-                : new UtxoState.SpentPending(
-                        txid, votes(), masternodes, arrivedAt.getEpochSecond());
+                : new UtxoState.SpentPending(txid, votes(), masternodes, arrivedAt.getEpochSecond());
     }
 }

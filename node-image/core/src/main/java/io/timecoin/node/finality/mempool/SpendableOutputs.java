@@ -20,8 +20,7 @@ public final class SpendableOutputs {
     private final Orphans orphans;
     private final BufferedStore store;
 
-    public SpendableOutputs(
-            FinalityChain chain, Mempool mempool, Orphans orphans, BufferedStore store) {
+    public SpendableOutputs(FinalityChain chain, Mempool mempool, Orphans orphans, BufferedStore store) {
         this.chain = chain;
         this.mempool = mempool;
         this.orphans = orphans;
@@ -59,7 +58,10 @@ public final class SpendableOutputs {
         return transaction.spends().stream().allMatch(spend -> available(spend).isPresent());
     }
 
-    /** Returns an output that is available, or will be once its mempool transaction is certified. Outputs of orphans are excluded, because their inputs are unchecked and anyone can forge them. */
+    /**
+     * Returns an output that is available, or will be once its mempool transaction is certified. Outputs of orphans are
+     * excluded, because their inputs are unchecked and anyone can forge them.
+     */
     public Optional<Utxo> availableOrPending(OutPoint outpoint) {
         return mempool.uncertifiedOutput(outpoint)
                 .filter(_ -> !orphans.contains(outpoint.txid()))

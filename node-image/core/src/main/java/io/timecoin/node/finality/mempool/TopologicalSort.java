@@ -26,8 +26,7 @@ public final class TopologicalSort {
                             .distinct()
                             .toList();
             unsortedParents.put(transaction.txid(), parents.size());
-            parents.forEach(parent ->
-                    children.computeIfAbsent(parent, _ -> new ArrayList<>()).add(transaction));
+            parents.forEach(parent -> children.computeIfAbsent(parent, _ -> new ArrayList<>()).add(transaction));
             if (parents.isEmpty()) {
                 sorted.add(transaction);
             }

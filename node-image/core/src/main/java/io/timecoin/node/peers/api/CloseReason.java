@@ -32,7 +32,10 @@ public enum CloseReason {
     BANNED,
     /** No connection slot is free for this peer. */
     NO_SLOT,
-    /** The peer sent blocks that do not extend the chain, or none of the blocks it advertised. After a rewind, honest nodes do. */
+    /**
+     * The peer sent blocks that do not extend the chain, or none of the blocks it advertised. After a rewind, honest
+     * nodes do.
+     */
     BAD_BLOCKS,
     /** The peer or the network closed the connection. */
     CONNECTION_LOST,
@@ -44,8 +47,7 @@ public enum CloseReason {
     /** Whether this node declined the connection, as opposed to the handshake failing. */
     public boolean isRefusal() {
         return switch (this) {
-            case SELF_CONNECTION, DUPLICATE, EARLIER_START, BANNED, NO_SLOT, ENCRYPTION_REQUIRED ->
-                    true;
+            case SELF_CONNECTION, DUPLICATE, EARLIER_START, BANNED, NO_SLOT, ENCRYPTION_REQUIRED -> true;
             case HANDSHAKE_TIMEOUT,
                     MESSAGE_BEFORE_HANDSHAKE,
                     GARBAGE,
@@ -68,8 +70,7 @@ public enum CloseReason {
     /** Whether this counts towards a ban: no honest node, however old or misconfigured, causes it. */
     public boolean isFault() {
         return switch (this) {
-            case MESSAGE_BEFORE_HANDSHAKE, GARBAGE, LINE_TOO_LONG, WRONG_MAGIC, BAD_SIGNATURE ->
-                    true;
+            case MESSAGE_BEFORE_HANDSHAKE, GARBAGE, LINE_TOO_LONG, WRONG_MAGIC, BAD_SIGNATURE -> true;
             case HANDSHAKE_TIMEOUT,
                     WRONG_VERSION,
                     WRONG_NETWORK,

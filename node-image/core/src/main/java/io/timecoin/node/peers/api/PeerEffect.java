@@ -31,16 +31,14 @@ public sealed interface PeerEffect
      *
      * @param lastInTheClear the last plaintext message to send, after which the peer starts TLS
      */
-    record Encrypt(ConnectionId connection, Optional<Message> lastInTheClear)
-            implements PeerEffect {}
+    record Encrypt(ConnectionId connection, Optional<Message> lastInTheClear) implements PeerEffect {}
 
     /**
      * Flush queued messages, then close the connection without a reset. The table has already removed it.
      *
      * @param detail human-readable explanation
      */
-    record Close(ConnectionId connection, CloseReason reason, String detail)
-            implements PeerEffect {}
+    record Close(ConnectionId connection, CloseReason reason, String detail) implements PeerEffect {}
 
     /** Schedule {@link PeerEvent.TimerFired} after the delay, replacing an equal timer. */
     record Arm(PeerTimer timer, Duration delay) implements PeerEffect {}
@@ -52,8 +50,7 @@ public sealed interface PeerEffect
      * The connection must no longer be used. If another connection replaces it, its {@link PeerReady} follows in the
      * same list, so a peer has one connection at a time.
      */
-    record PeerGone(ConnectionId connection, PeerInfo peer, CloseReason reason)
-            implements PeerEffect {}
+    record PeerGone(ConnectionId connection, PeerInfo peer, CloseReason reason) implements PeerEffect {}
 
     /** A message for another part of the node, attributed to its sender's active connection. */
     record Deliver(ConnectionId connection, Message message) implements PeerEffect {}

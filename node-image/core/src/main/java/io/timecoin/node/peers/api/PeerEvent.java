@@ -19,8 +19,7 @@ public sealed interface PeerEvent {
      *     address for an inbound one
      * @param nonce 32 random bytes, unique to this connection
      */
-    record ConnectionOpened(
-            ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce)
+    record ConnectionOpened(ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce)
             implements PeerEvent {}
 
     /**
@@ -37,8 +36,7 @@ public sealed interface PeerEvent {
      *
      * @param detail human-readable explanation
      */
-    record LineRefused(ConnectionId connection, LineFault fault, String detail)
-            implements PeerEvent {}
+    record LineRefused(ConnectionId connection, LineFault fault, String detail) implements PeerEvent {}
 
     /**
      * The peer or the network closed a connection.
@@ -56,8 +54,7 @@ public sealed interface PeerEvent {
      *
      * @param detail human-readable explanation
      */
-    record CloseRequested(ConnectionId connection, CloseReason reason, String detail)
-            implements PeerEvent {}
+    record CloseRequested(ConnectionId connection, CloseReason reason, String detail) implements PeerEvent {}
 
     /**
      * The host refused a {@link PeerEffect.Dial}.

@@ -6,28 +6,21 @@ import java.time.Duration;
 
 /** A connection event to record in logs and metrics. */
 public sealed interface PeerReport extends PeerEffect {
-    record HandshakeBegun(ConnectionId connection, Direction direction, PeerAddress remote)
-            implements PeerReport {}
+    record HandshakeBegun(ConnectionId connection, Direction direction, PeerAddress remote) implements PeerReport {}
 
     /**
      * The handshake completed.
      *
      * @param took time since the connection was opened
      */
-    record HandshakeCompleted(ConnectionId connection, PeerInfo peer, Duration took)
-            implements PeerReport {}
+    record HandshakeCompleted(ConnectionId connection, PeerInfo peer, Duration took) implements PeerReport {}
 
     record HandshakeFailed(
-            ConnectionId connection,
-            Direction direction,
-            PeerAddress remote,
-            CloseReason reason,
-            String detail)
+            ConnectionId connection, Direction direction, PeerAddress remote, CloseReason reason, String detail)
             implements PeerReport {}
 
     /** This node declined a connection for a reason other than a failed handshake. */
-    record ConnectionRefused(
-            ConnectionId connection, PeerAddress remote, CloseReason reason, String detail)
+    record ConnectionRefused(ConnectionId connection, PeerAddress remote, CloseReason reason, String detail)
             implements PeerReport {}
 
     /**
@@ -37,8 +30,7 @@ public sealed interface PeerReport extends PeerEffect {
      * @param detail the peer's own words, in printable ASCII
      * @param advice what this node's owner can do
      */
-    record RefusedByPeer(PeerAddress address, String reason, String detail, String advice)
-            implements PeerReport {
+    record RefusedByPeer(PeerAddress address, String reason, String detail, String advice) implements PeerReport {
         /** Describes the refusal without the peer's own words, because programs act on the text of a status. */
         public String summary() {
             return "%s refuses it with %s: %s".formatted(address, reason, advice);
@@ -46,12 +38,10 @@ public sealed interface PeerReport extends PeerEffect {
     }
 
     /** Two connections to the same peer were found, and one of them is being closed. */
-    record DuplicateResolved(PeerInfo peer, ConnectionId kept, ConnectionId ended)
-            implements PeerReport {}
+    record DuplicateResolved(PeerInfo peer, ConnectionId kept, ConnectionId ended) implements PeerReport {}
 
     /** A ready peer disconnected. */
-    record PeerLost(ConnectionId connection, PeerInfo peer, CloseReason reason, String detail)
-            implements PeerReport {}
+    record PeerLost(ConnectionId connection, PeerInfo peer, CloseReason reason, String detail) implements PeerReport {}
 
     /**
      * A ping interval passed without any traffic.
@@ -71,6 +61,5 @@ public sealed interface PeerReport extends PeerEffect {
      * @param name name of the configured peer; may be empty
      * @param attempts number of consecutive failures
      */
-    record DialFailed(PeerAddress address, String name, int attempts, String reason)
-            implements PeerReport {}
+    record DialFailed(PeerAddress address, String name, int attempts, String reason) implements PeerReport {}
 }

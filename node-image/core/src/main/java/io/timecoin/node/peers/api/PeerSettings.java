@@ -28,8 +28,7 @@ public record PeerSettings(
         public Backoff {
             if (!initial.isPositive() || max.compareTo(initial) < 0) {
                 throw new IllegalArgumentException(
-                        "the initial backoff %s must be positive and at most the maximum %s"
-                                .formatted(initial, max));
+                        "the initial backoff %s must be positive and at most the maximum %s".formatted(initial, max));
             }
         }
     }

@@ -19,16 +19,16 @@ import java.util.function.Predicate;
  * @param knownAddresses number of addresses learned from peers
  */
 public record PeersSnapshot(
-        List<PeerStatus> peers,
-        List<MissingPeer> missing,
-        PeerCounters counters,
-        int knownAddresses) {
+        List<PeerStatus> peers, List<MissingPeer> missing, PeerCounters counters, int knownAddresses) {
     public PeersSnapshot {
         peers = List.copyOf(peers);
         missing = List.copyOf(missing);
     }
 
-    /** Returns the median of how far the voters' clocks are ahead. Anyone can connect, so others count only if no voter has answered. */
+    /**
+     * Returns the median of how far the voters' clocks are ahead. Anyone can connect, so others count only if no voter
+     * has answered.
+     */
     public Duration clockOffset(Predicate<PublicKey> isVoter) {
         return medianClockOffset(peer -> peer.publicKey().filter(isVoter).isPresent())
                 .or(() -> medianClockOffset(_ -> true))

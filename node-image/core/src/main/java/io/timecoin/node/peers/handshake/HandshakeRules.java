@@ -19,10 +19,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Builds and validates the three messages of a handshake (protocol.md, Handshake): the dialer's
- * {@linkplain #opening opening}, the acceptor's signed {@linkplain #answer answer}, and the dialer's signed
- * {@linkplain #proof proof}. It rejects a peer of another network, chain or protocol version, and one that cannot prove
- * its identity.
+ * Builds and validates the three messages of a handshake (protocol.md, Handshake): the dialer's {@linkplain #opening
+ * opening}, the acceptor's signed {@linkplain #answer answer}, and the dialer's signed {@linkplain #proof proof}. It
+ * rejects a peer of another network, chain or protocol version, and one that cannot prove its identity.
  *
  * <p>It keeps no state. {@code HandshakeDriver} tracks each connection, and calls these methods in order.
  */
@@ -33,8 +32,7 @@ public final class HandshakeRules {
     private static final String ENCRYPT = "Encrypt";
 
     /** Network names that reference nodes may send, whichever network they are on (protocol.md, Reference nodes). */
-    private static final List<String> REFERENCE_NETWORKS =
-            List.of("mainnet", "testnet", "Testnet", "Mainnet");
+    private static final List<String> REFERENCE_NETWORKS = List.of("mainnet", "testnet", "Testnet", "Mainnet");
 
     private final LocalNode local;
     private final Supplier<Optional<PeerAddress>> address;
@@ -65,16 +63,13 @@ public final class HandshakeRules {
     public HandshakeResult checkOpening(Handshake handshake, LinkState link) {
         return switch (checkHeader(handshake)) {
             case Accepted accepted when link instanceof LinkState.Plain ->
-                    applyEncryptionPolicy(
-                            accepted, EncryptionOffer.isPresentIn(accepted.hello().nonce()));
-            case Reference reference when link instanceof LinkState.Plain ->
-                    applyEncryptionPolicy(reference, false);
+                    applyEncryptionPolicy(accepted, EncryptionOffer.isPresentIn(accepted.hello().nonce()));
+            case Reference reference when link instanceof LinkState.Plain -> applyEncryptionPolicy(reference, false);
             case HandshakeResult other -> other;
         };
     }
 
-    private HandshakeResult applyEncryptionPolicy(
-            HandshakeResult result, boolean offersEncryption) {
+    private HandshakeResult applyEncryptionPolicy(HandshakeResult result, boolean offersEncryption) {
         if (offersEncryption && encryption.isOffered()) {
             return new Encrypt();
         }
@@ -98,9 +93,7 @@ public final class HandshakeRules {
                     "protocol version " + Integer.toUnsignedString(handshake.protocolVersion()));
         }
         if (handshake.node().isEmpty()) {
-            return REFERENCE_NETWORKS.contains(handshake.network())
-                    ? new Reference()
-                    : wrongNetwork(handshake);
+            return REFERENCE_NETWORKS.contains(handshake.network()) ? new Reference() : wrongNetwork(handshake);
         }
         return handshake.network().equals(local.network())
                 ? checkHello(handshake.node().get())
@@ -129,8 +122,7 @@ public final class HandshakeRules {
      *
      * @param expected the identity that should answer, if known
      */
-    public HandshakeResult checkAnswer(
-            Ack ack, Bytes nonce, LinkState link, Optional<NodeId> expected) {
+    public HandshakeResult checkAnswer(Ack ack, Bytes nonce, LinkState link, Optional<NodeId> expected) {
         if (ack.messageType().equals(ENCRYPT)) {
             return link instanceof LinkState.Plain && encryption.isOffered()
                     ? new Encrypt()
@@ -145,16 +137,14 @@ public final class HandshakeRules {
             return expected.isEmpty()
                     ? new Reference()
                     : new Refused(
-                            CloseReason.WRONG_IDENTITY,
-                            "a node without an identity answered for " + expected.get());
+                            CloseReason.WRONG_IDENTITY, "a node without an identity answered for " + expected.get());
         }
         NodeHello acceptor = ack.node().get();
         if (checkHello(acceptor) instanceof Refused refused) {
             return refused;
         }
         if (expected.isPresent() && !expected.get().equals(acceptor.id())) {
-            return new Refused(
-                    CloseReason.WRONG_IDENTITY, acceptor.id() + " answered for " + expected.get());
+            return new Refused(CloseReason.WRONG_IDENTITY, acceptor.id() + " answered for " + expected.get());
         }
         Bytes proof = proofOf(local.hello(nonce, address.get()), acceptor, link).ofAcceptor();
         return checkSignature(ack, acceptor, proof)
@@ -195,8 +185,7 @@ public final class HandshakeRules {
     private HandshakeResult checkHello(NodeHello hello) {
         if (!hello.genesis().equals(local.genesis())) {
             return new Refused(
-                    CloseReason.WRONG_GENESIS,
-                    "genesis %s, expected %s".formatted(hello.genesis(), local.genesis()));
+                    CloseReason.WRONG_GENESIS, "genesis %s, expected %s".formatted(hello.genesis(), local.genesis()));
         }
         if (hello.publicKey().equals(local.signer().publicKey())) {
             return new Refused(CloseReason.SELF_CONNECTION, "the peer has this node's own key");

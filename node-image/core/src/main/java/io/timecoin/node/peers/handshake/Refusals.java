@@ -40,8 +40,7 @@ public final class Refusals {
         return opening.node()
                 .filter(dialer -> dialer.capabilities().contains(Capability.REFUSALS))
                 .filter(_ -> ADVICE.containsKey(refusal.reason()))
-                .map(_ ->
-                        new Ack(REFUSED, Optional.empty(), Optional.empty(), Optional.of(refusal)));
+                .map(_ -> new Ack(REFUSED, Optional.empty(), Optional.empty(), Optional.of(refusal)));
     }
 
     /** Returns what the answer from this address says, if it is a refusal. */
@@ -55,7 +54,6 @@ public final class Refusals {
                         from,
                         ADVICE.containsKey(said.reason()) ? said.reason() : "UNKNOWN",
                         UNPRINTABLE.matcher(said.detail()).replaceAll("?"),
-                        ADVICE.getOrDefault(
-                                said.reason(), "read this node's log, or ask that peer's owner")));
+                        ADVICE.getOrDefault(said.reason(), "read this node's log, or ask that peer's owner")));
     }
 }

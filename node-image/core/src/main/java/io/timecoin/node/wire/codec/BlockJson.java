@@ -32,10 +32,7 @@ import java.util.List;
 /** Defines the JSON encoding of {@link BlockMessage}. */
 final class BlockJson {
     private static final JsonType<GetBlocks> GET_BLOCKS =
-            struct(
-                    GetBlocks::new,
-                    element(U64, GetBlocks::startHeight),
-                    element(U64, GetBlocks::endHeight));
+            struct(GetBlocks::new, element(U64, GetBlocks::startHeight), element(U64, GetBlocks::endHeight));
 
     private static final JsonType<GetBlockRange> GET_BLOCK_RANGE =
             struct(
@@ -52,38 +49,18 @@ final class BlockJson {
     static final List<Variant<? extends Message>> KINDS =
             List.of(
                     unit(new GetBlockHeight()),
-                    variant(
-                            BlockHeightResponse.class,
-                            U64,
-                            BlockHeightResponse::new,
-                            BlockHeightResponse::height),
+                    variant(BlockHeightResponse.class, U64, BlockHeightResponse::new, BlockHeightResponse::height),
                     variant(GetBlocks.class, GET_BLOCKS),
-                    variant(
-                            BlocksResponse.class,
-                            BLOCKS,
-                            BlocksResponse::new,
-                            BlocksResponse::blocks),
+                    variant(BlocksResponse.class, BLOCKS, BlocksResponse::new, BlocksResponse::blocks),
                     variant(GetBlockRange.class, GET_BLOCK_RANGE),
-                    variant(
-                            BlockRangeResponse.class,
-                            BLOCKS,
-                            BlockRangeResponse::new,
-                            BlockRangeResponse::blocks),
-                    variant(
-                            BlockAnnouncement.class,
-                            BLOCK,
-                            BlockAnnouncement::new,
-                            BlockAnnouncement::block),
+                    variant(BlockRangeResponse.class, BLOCKS, BlockRangeResponse::new, BlockRangeResponse::blocks),
+                    variant(BlockAnnouncement.class, BLOCK, BlockAnnouncement::new, BlockAnnouncement::block),
                     variant(BlockRequest.class, U64, BlockRequest::new, BlockRequest::height),
                     variant(BlockResponse.class, BLOCK, BlockResponse::new, BlockResponse::block),
                     variant(GetBlockHash.class, U64, GetBlockHash::new, GetBlockHash::height),
                     variant(BlockHashResponse.class, BLOCK_HASH),
                     unit(new GetGenesisHash()),
-                    variant(
-                            GenesisHashResponse.class,
-                            HASH,
-                            GenesisHashResponse::new,
-                            GenesisHashResponse::hash));
+                    variant(GenesisHashResponse.class, HASH, GenesisHashResponse::new, GenesisHashResponse::hash));
 
     private BlockJson() {}
 }

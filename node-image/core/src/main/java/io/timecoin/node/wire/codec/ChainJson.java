@@ -36,10 +36,7 @@ final class ChainJson {
     private static final JsonType<Bytes> SCRIPT = JsonBytes.atMost(WireLimits.SCRIPT_BYTES);
 
     static final JsonType<OutPoint> OUT_POINT =
-            struct(
-                    OutPoint::new,
-                    field("txid", HASH, OutPoint::txid),
-                    field("vout", U32, OutPoint::vout));
+            struct(OutPoint::new, field("txid", HASH, OutPoint::txid), field("vout", U32, OutPoint::vout));
 
     private static final JsonType<TxInput> TX_INPUT =
             struct(
@@ -83,14 +80,8 @@ final class ChainJson {
             struct(
                     Block::new,
                     field("header", BLOCK_HEADER, Block::header),
-                    field(
-                            "transactions",
-                            list(TRANSACTION, WireLimits.ELEMENTS),
-                            Block::transactions),
-                    field(
-                            "masternode_rewards",
-                            list(REWARD, WireLimits.MASTERNODES),
-                            Block::masternodeRewards));
+                    field("transactions", list(TRANSACTION, WireLimits.ELEMENTS), Block::transactions),
+                    field("masternode_rewards", list(REWARD, WireLimits.MASTERNODES), Block::masternodeRewards));
 
     static final JsonType<List<Block>> BLOCKS = list(BLOCK, WireLimits.BLOCKS);
 
@@ -103,10 +94,7 @@ final class ChainJson {
                     field("address", text(WireLimits.TEXT), Utxo::address));
 
     private static final JsonType<Locked> LOCKED =
-            struct(
-                    Locked::new,
-                    field("txid", HASH, Locked::txid),
-                    field("locked_at", I64, Locked::lockedAt));
+            struct(Locked::new, field("txid", HASH, Locked::txid), field("locked_at", I64, Locked::lockedAt));
 
     private static final JsonType<SpentPending> SPENT_PENDING =
             struct(

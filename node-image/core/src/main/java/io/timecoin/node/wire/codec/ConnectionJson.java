@@ -44,10 +44,7 @@ final class ConnectionJson {
                     field("start", I64, NodeHello::startMillis),
                     field("version", NAME, NodeHello::version),
                     field("genesis", JsonTypes.HASH_HEX, NodeHello::genesis),
-                    field(
-                            "capabilities",
-                            list(NAME, WireLimits.CAPABILITIES),
-                            NodeHello::capabilities),
+                    field("capabilities", list(NAME, WireLimits.CAPABILITIES), NodeHello::capabilities),
                     field("nonce", JsonTypes.hex(NodeHello.NONCE_LENGTH), NodeHello::nonce),
                     field("name", NAME, NodeHello::name),
                     field("listen", ADDRESS, NodeHello::listenAddress));
@@ -75,16 +72,10 @@ final class ConnectionJson {
                     extra("refusal", REFUSAL, Ack::refusal));
 
     private static final JsonType<Ping> PING =
-            struct(
-                    Ping::new,
-                    field("nonce", U64, Ping::nonce),
-                    field("timestamp", I64, Ping::timestamp));
+            struct(Ping::new, field("nonce", U64, Ping::nonce), field("timestamp", I64, Ping::timestamp));
 
     private static final JsonType<Pong> PONG =
-            struct(
-                    Pong::new,
-                    field("nonce", U64, Pong::nonce),
-                    field("timestamp", I64, Pong::timestamp));
+            struct(Pong::new, field("nonce", U64, Pong::nonce), field("timestamp", I64, Pong::timestamp));
 
     private static final JsonType<Version> VERSION =
             struct(
@@ -96,10 +87,7 @@ final class ConnectionJson {
                     field("network", NAME, Version::network),
                     field("listen_addr", ADDRESS, Version::listenAddr),
                     field("timestamp", I64, Version::timestamp),
-                    field(
-                            "capabilities",
-                            list(NAME, WireLimits.CAPABILITIES),
-                            Version::capabilities),
+                    field("capabilities", list(NAME, WireLimits.CAPABILITIES), Version::capabilities),
                     optional("wallet_address", ADDRESS, Version::walletAddress),
                     optional("genesis_hash", ADDRESS, Version::genesisHash));
 
@@ -129,8 +117,7 @@ final class ConnectionJson {
             Bytes nonce,
             String name,
             String listen) {
-        NodeHello hello =
-                new NodeHello(key, start, version, genesis, capabilities, nonce, name, listen);
+        NodeHello hello = new NodeHello(key, start, version, genesis, capabilities, nonce, name, listen);
         if (!hello.id().equals(id)) {
             throw new IllegalArgumentException("the id is not the hash of the public key");
         }

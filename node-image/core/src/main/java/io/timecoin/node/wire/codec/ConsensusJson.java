@@ -38,10 +38,8 @@ import java.util.stream.Stream;
 /** Defines the JSON encoding of {@link ConsensusMessage}. */
 final class ConsensusJson {
     private static final JsonType<String> MASTERNODE = text(WireLimits.ADDRESS);
-    private static final JsonType<Bytes> SIGNATURE =
-            JsonBytes.atMost(WireLimits.LOOSE_SIGNATURE_BYTES);
-    private static final JsonType<VotePhase> PHASE =
-            JsonTypes.constant(VotePhase.class, VotePhase::wireName);
+    private static final JsonType<Bytes> SIGNATURE = JsonBytes.atMost(WireLimits.LOOSE_SIGNATURE_BYTES);
+    private static final JsonType<VotePhase> PHASE = JsonTypes.constant(VotePhase.class, VotePhase::wireName);
     private static final JsonType<OptionalInt> OPTIONAL_ROUND =
             JsonTypes.optional(ROUND).map(ConsensusJson::toInt, ConsensusJson::toInteger);
 
@@ -68,10 +66,7 @@ final class ConsensusJson {
                     ConsensusJson::commit,
                     field("block_hash", HASH, BlockCommit::blockHash),
                     field("height", U64, BlockCommit::height),
-                    field(
-                            "signatures",
-                            list(COMMIT_SIGNATURE, WireLimits.MASTERNODES),
-                            BlockCommit::signatures),
+                    field("signatures", list(COMMIT_SIGNATURE, WireLimits.MASTERNODES), BlockCommit::signatures),
                     extra("round", ROUND, m -> m.extension().map(CommitExtension::round)),
                     extra("utxo", HASH_HEX, m -> m.extension().map(CommitExtension::utxo)));
 
@@ -82,10 +77,7 @@ final class ConsensusJson {
                     field("proposer", MASTERNODE, BlockProposal::proposer),
                     field("signature", SIGNATURE, BlockProposal::signature),
                     field("round", U64, BlockProposal::round),
-                    extra(
-                            "valid_round",
-                            OPTIONAL_ROUND,
-                            m -> m.extension().map(ProposalExtension::validRound)),
+                    extra("valid_round", OPTIONAL_ROUND, m -> m.extension().map(ProposalExtension::validRound)),
                     extra(
                             "justification",
                             list(BLOCK_VOTE, WireLimits.MASTERNODES),
@@ -122,8 +114,7 @@ final class ConsensusJson {
             Optional<OptionalInt> validRound,
             Optional<List<BlockVote>> justification) {
         requireAllOrNone(validRound, justification);
-        var extension =
-                validRound.map(valid -> new ProposalExtension(valid, justification.orElseThrow()));
+        var extension = validRound.map(valid -> new ProposalExtension(valid, justification.orElseThrow()));
         return new BlockProposal(block, proposer, signature, round, extension);
     }
 
@@ -137,17 +128,12 @@ final class ConsensusJson {
             Optional<VotePhase> phase,
             Optional<Hash> utxo) {
         requireAllOrNone(round, phase, utxo);
-        var extension =
-                round.map(r -> new VoteExtension(r, phase.orElseThrow(), utxo.orElseThrow()));
+        var extension = round.map(r -> new VoteExtension(r, phase.orElseThrow(), utxo.orElseThrow()));
         return new BlockVote(hash, height, voter, signature, approve, extension);
     }
 
     private static BlockCommit commit(
-            Hash hash,
-            long height,
-            List<CommitSignature> signatures,
-            Optional<Integer> round,
-            Optional<Hash> utxo) {
+            Hash hash, long height, List<CommitSignature> signatures, Optional<Integer> round, Optional<Hash> utxo) {
         requireAllOrNone(round, utxo);
         var extension = round.map(r -> new CommitExtension(r, utxo.orElseThrow()));
         return new BlockCommit(hash, height, signatures, extension);

@@ -33,16 +33,10 @@ final class ExtensionJson {
             struct(
                     CertifiedBlockData::new,
                     field("block", ChainJson.BLOCK, CertifiedBlockData::block),
-                    field(
-                            "certificate",
-                            ConsensusJson.BLOCK_COMMIT,
-                            CertifiedBlockData::certificate));
+                    field("certificate", ConsensusJson.BLOCK_COMMIT, CertifiedBlockData::certificate));
 
     private static final JsonType<Branch> BRANCH =
-            struct(
-                    Branch::new,
-                    field("height", U64, Branch::height),
-                    field("first_set", U64, Branch::firstSet));
+            struct(Branch::new, field("height", U64, Branch::height), field("first_set", U64, Branch::firstSet));
 
     private static final JsonType<ChainStatus> CHAIN_STATUS =
             struct(
@@ -70,10 +64,7 @@ final class ExtensionJson {
             struct(
                     CompactProposal::new,
                     field("outline", ConsensusJson.BLOCK_PROPOSAL, CompactProposal::outline),
-                    field(
-                            "txids",
-                            list(HASH, WireLimits.BLOCK_TRANSACTIONS),
-                            CompactProposal::txids));
+                    field("txids", list(HASH, WireLimits.BLOCK_TRANSACTIONS), CompactProposal::txids));
 
     static final List<Variant<? extends Message>> KINDS =
             List.of(

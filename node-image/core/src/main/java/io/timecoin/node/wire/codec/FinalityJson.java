@@ -32,10 +32,7 @@ import java.util.List;
 /** Defines the JSON encoding of {@link FinalityMessage}. */
 final class FinalityJson {
     private static final JsonType<PathStep> PATH_STEP =
-            struct(
-                    PathStep::new,
-                    element(BOOL, PathStep::left),
-                    element(HASH_HEX, PathStep::sibling));
+            struct(PathStep::new, element(BOOL, PathStep::left), element(HASH_HEX, PathStep::sibling));
 
     private static final JsonType<ApprovalData> APPROVAL =
             struct(
@@ -48,10 +45,7 @@ final class FinalityJson {
             struct(
                     CertificateData::new,
                     field("set", U64, CertificateData::set),
-                    field(
-                            "approvals",
-                            list(APPROVAL, WireLimits.MASTERNODES),
-                            CertificateData::approvals));
+                    field("approvals", list(APPROVAL, WireLimits.MASTERNODES), CertificateData::approvals));
 
     private static final JsonType<FinalityProof> PROOF =
             struct(
@@ -75,10 +69,7 @@ final class FinalityJson {
             struct(
                     TransactionApprovals::new,
                     field("set", U64, TransactionApprovals::set),
-                    field(
-                            "txids",
-                            list(HASH_HEX, WireLimits.APPROVALS),
-                            TransactionApprovals::txids),
+                    field("txids", list(HASH_HEX, WireLimits.APPROVALS), TransactionApprovals::txids),
                     field("voter", MEMBER_KEY_HEX, TransactionApprovals::voter),
                     field("signature", SIGNATURE_HEX, TransactionApprovals::signature));
 

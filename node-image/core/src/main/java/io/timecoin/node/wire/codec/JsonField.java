@@ -28,18 +28,15 @@ record JsonField<R, T>(
     }
 
     /** A protocol v1 field that may be missing or null; an absent value is written as null. */
-    static <R, T> JsonField<R, Optional<T>> optional(
-            String name, JsonType<T> type, Function<R, Optional<T>> get) {
+    static <R, T> JsonField<R, Optional<T>> optional(String name, JsonType<T> type, Function<R, Optional<T>> get) {
         JsonType<Optional<T>> nullable = JsonTypes.optional(type);
         return new JsonField<>(name, nullable, get, false, Optional.empty(), _ -> true);
     }
 
     /** An extension field, which reference nodes ignore; it is written only when present. */
-    static <R, T> JsonField<R, Optional<T>> extra(
-            String name, JsonType<T> type, Function<R, Optional<T>> get) {
+    static <R, T> JsonField<R, Optional<T>> extra(String name, JsonType<T> type, Function<R, Optional<T>> get) {
         JsonType<Optional<T>> present = type.map(Optional::of, Optional::orElseThrow);
-        return new JsonField<>(
-                name, present, get, true, Optional.empty(), owner -> get.apply(owner).isPresent());
+        return new JsonField<>(name, present, get, true, Optional.empty(), owner -> get.apply(owner).isPresent());
     }
 
     /** A tuple element. A record of elements is encoded as an array of exactly that length. */

@@ -38,8 +38,7 @@ final class JsonStruct<R> implements JsonType<R> {
         } else if (in.currentToken() == JsonToken.START_OBJECT && !tuple) {
             readObject(in, values);
         } else {
-            throw MessageParseException.badField(
-                    in, tuple ? "an array is needed here" : "an object is needed here");
+            throw MessageParseException.badField(in, tuple ? "an array is needed here" : "an object is needed here");
         }
         return build(in, values);
     }

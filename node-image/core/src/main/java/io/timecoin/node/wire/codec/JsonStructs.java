@@ -10,15 +10,13 @@ import java.util.function.BiFunction;
 final class JsonStructs {
     private JsonStructs() {}
 
-    static <R, A, B> JsonType<R> struct(
-            BiFunction<A, B, R> create, JsonField<R, A> a, JsonField<R, B> b) {
+    static <R, A, B> JsonType<R> struct(BiFunction<A, B, R> create, JsonField<R, A> a, JsonField<R, B> b) {
         return new JsonStruct<>(List.of(a, b), v -> create.apply(a.cast(v[0]), b.cast(v[1])));
     }
 
     static <R, A, B, C> JsonType<R> struct(
             Function3<A, B, C, R> create, JsonField<R, A> a, JsonField<R, B> b, JsonField<R, C> c) {
-        return new JsonStruct<>(
-                List.of(a, b, c), v -> create.apply(a.cast(v[0]), b.cast(v[1]), c.cast(v[2])));
+        return new JsonStruct<>(List.of(a, b, c), v -> create.apply(a.cast(v[0]), b.cast(v[1]), c.cast(v[2])));
     }
 
     static <R, A, B, C, D> JsonType<R> struct(
@@ -28,8 +26,7 @@ final class JsonStructs {
             JsonField<R, C> c,
             JsonField<R, D> d) {
         return new JsonStruct<>(
-                List.of(a, b, c, d),
-                v -> create.apply(a.cast(v[0]), b.cast(v[1]), c.cast(v[2]), d.cast(v[3])));
+                List.of(a, b, c, d), v -> create.apply(a.cast(v[0]), b.cast(v[1]), c.cast(v[2]), d.cast(v[3])));
     }
 
     static <R, A, B, C, D, E> JsonType<R> struct(
@@ -41,13 +38,7 @@ final class JsonStructs {
             JsonField<R, E> e) {
         return new JsonStruct<>(
                 List.of(a, b, c, d, e),
-                v ->
-                        create.apply(
-                                a.cast(v[0]),
-                                b.cast(v[1]),
-                                c.cast(v[2]),
-                                d.cast(v[3]),
-                                e.cast(v[4])));
+                v -> create.apply(a.cast(v[0]), b.cast(v[1]), c.cast(v[2]), d.cast(v[3]), e.cast(v[4])));
     }
 
     static <R, A, B, C, D, E, F> JsonType<R> struct(
@@ -60,14 +51,7 @@ final class JsonStructs {
             JsonField<R, F> f) {
         return new JsonStruct<>(
                 List.of(a, b, c, d, e, f),
-                v ->
-                        create.apply(
-                                a.cast(v[0]),
-                                b.cast(v[1]),
-                                c.cast(v[2]),
-                                d.cast(v[3]),
-                                e.cast(v[4]),
-                                f.cast(v[5])));
+                v -> create.apply(a.cast(v[0]), b.cast(v[1]), c.cast(v[2]), d.cast(v[3]), e.cast(v[4]), f.cast(v[5])));
     }
 
     static <R, A, B, C, D, E, F, G, H> JsonType<R> struct(

@@ -26,9 +26,7 @@ final class JsonTypes {
                     return switch (in.currentToken()) {
                         case VALUE_TRUE -> true;
                         case VALUE_FALSE -> false;
-                        case null, default ->
-                                throw MessageParseException.badField(
-                                        in, "true or false is needed here");
+                        case null, default -> throw MessageParseException.badField(in, "true or false is needed here");
                     };
                 }
 
@@ -50,15 +48,13 @@ final class JsonTypes {
 
     static final JsonType<NodeId> NODE_ID_HEX = hex(NodeId.LENGTH).map(NodeId::new, NodeId::bytes);
 
-    static final JsonType<Signature> SIGNATURE_HEX =
-            hex(Signature.LENGTH).map(Signature::new, Signature::bytes);
+    static final JsonType<Signature> SIGNATURE_HEX = hex(Signature.LENGTH).map(Signature::new, Signature::bytes);
 
     static final JsonType<PublicKey> PUBLIC_KEY_HEX =
             hex(PublicKey.LENGTH).map(JsonTypes::curvePoint, PublicKey::bytes);
 
     /** A voter's key. It needs no curve check, because it is only used if it is in a voter set of valid keys. */
-    static final JsonType<PublicKey> MEMBER_KEY_HEX =
-            hex(PublicKey.LENGTH).map(PublicKey::new, PublicKey::bytes);
+    static final JsonType<PublicKey> MEMBER_KEY_HEX = hex(PublicKey.LENGTH).map(PublicKey::new, PublicKey::bytes);
 
     private JsonTypes() {}
 
@@ -91,9 +87,7 @@ final class JsonTypes {
                     in.nextToken();
                 }
                 E constant = named(in, object ? in.currentName() : in.getText());
-                if (object
-                        && (in.nextToken() != JsonToken.VALUE_NULL
-                                || in.nextToken() != JsonToken.END_OBJECT)) {
+                if (object && (in.nextToken() != JsonToken.VALUE_NULL || in.nextToken() != JsonToken.END_OBJECT)) {
                     throw MessageParseException.badField(in, "no content is allowed here");
                 }
                 return constant;
@@ -103,9 +97,7 @@ final class JsonTypes {
                 return constants.stream()
                         .filter(constant -> wireName.apply(constant).equals(name))
                         .findFirst()
-                        .orElseThrow(() ->
-                                MessageParseException.badField(
-                                        in, "one of " + names() + " is needed here"));
+                        .orElseThrow(() -> MessageParseException.badField(in, "one of " + names() + " is needed here"));
             }
 
             private String names() {
@@ -126,9 +118,7 @@ final class JsonTypes {
         return new JsonType<>() {
             @Override
             public Bytes read(JsonParser in) throws IOException {
-                return in.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT
-                        ? byteString.read(in)
-                        : digits.read(in);
+                return in.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT ? byteString.read(in) : digits.read(in);
             }
 
             @Override
@@ -147,8 +137,7 @@ final class JsonTypes {
                 List<T> elements = new ArrayList<>();
                 while (in.nextToken() != JsonToken.END_ARRAY) {
                     if (elements.size() == limit) {
-                        throw MessageParseException.at(
-                                in, LineFault.LIST_TOO_LONG, "at most " + limit + " elements");
+                        throw MessageParseException.at(in, LineFault.LIST_TOO_LONG, "at most " + limit + " elements");
                     }
                     elements.add(element.read(in));
                 }
@@ -171,9 +160,7 @@ final class JsonTypes {
         return new JsonType<>() {
             @Override
             public Optional<T> read(JsonParser in) throws IOException {
-                return in.currentToken() == JsonToken.VALUE_NULL
-                        ? Optional.empty()
-                        : Optional.of(type.read(in));
+                return in.currentToken() == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(type.read(in));
             }
 
             @Override
@@ -196,14 +183,11 @@ final class JsonTypes {
     /** Rejects a string that is too long or has an unpaired surrogate, which UTF-8 cannot encode. */
     static String requireText(JsonParser in, String text, int limit) {
         if (text.length() > limit) {
-            throw MessageParseException.at(
-                    in, LineFault.TOO_LONG, "at most " + limit + " characters");
+            throw MessageParseException.at(in, LineFault.TOO_LONG, "at most " + limit + " characters");
         }
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
-                boolean pair =
-                        i + 1 < text.length()
-                                && Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1));
+                boolean pair = i + 1 < text.length() && Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1));
                 if (!pair) {
                     throw MessageParseException.badField(in, "half of a surrogate pair");
                 }

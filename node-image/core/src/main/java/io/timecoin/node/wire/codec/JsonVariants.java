@@ -33,15 +33,13 @@ final class JsonVariants<B> implements JsonType<B> {
             return lookUp(in, in.getText()).readBare(in);
         }
         if (in.currentToken() != JsonToken.START_OBJECT || in.nextToken() != JsonToken.FIELD_NAME) {
-            throw MessageParseException.badField(
-                    in, "a name, or an object with one field, is needed here");
+            throw MessageParseException.badField(in, "a name, or an object with one field, is needed here");
         }
         Variant<? extends B> variant = lookUp(in, in.currentName());
         in.nextToken();
         B value = variant.content().read(in);
         if (in.nextToken() != JsonToken.END_OBJECT) {
-            throw MessageParseException.badField(
-                    in, "nothing may follow the content of " + variant.name());
+            throw MessageParseException.badField(in, "nothing may follow the content of " + variant.name());
         }
         return value;
     }
@@ -78,8 +76,7 @@ final class JsonVariants<B> implements JsonType<B> {
         }
 
         private V readBare(JsonParser in) {
-            return bare.orElseThrow(
-                    () -> MessageParseException.badField(in, name() + " needs content"));
+            return bare.orElseThrow(() -> MessageParseException.badField(in, name() + " needs content"));
         }
 
         private void write(JsonGenerator out, Object value) throws IOException {
@@ -102,8 +99,7 @@ final class JsonVariants<B> implements JsonType<B> {
     }
 
     /** A record with one unnamed value. */
-    static <V, T> Variant<V> variant(
-            Class<V> type, JsonType<T> content, Function<T, V> make, Function<V, T> get) {
+    static <V, T> Variant<V> variant(Class<V> type, JsonType<T> content, Function<T, V> make, Function<V, T> get) {
         return variant(type, content.map(make, get));
     }
 

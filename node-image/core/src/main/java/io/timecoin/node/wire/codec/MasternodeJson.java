@@ -45,10 +45,7 @@ final class MasternodeJson {
                     field("public_key", PUBLIC_KEY, MasternodeInfo::publicKey));
 
     private static final JsonType<SlotCount> SLOT_COUNT =
-            struct(
-                    SlotCount::new,
-                    field("height", U64, SlotCount::height),
-                    field("missed", U64, SlotCount::missed));
+            struct(SlotCount::new, field("height", U64, SlotCount::height), field("missed", U64, SlotCount::missed));
 
     private static final JsonType<MasternodeAnnouncement> ANNOUNCEMENT =
             struct(

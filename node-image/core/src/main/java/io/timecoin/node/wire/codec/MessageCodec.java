@@ -110,8 +110,7 @@ public final class MessageCodec {
      */
     public Parsed parse(byte[] line) {
         if (line.length > WireLimits.LINE_BYTES) {
-            return refused(
-                    LineFault.TOO_LONG, "a line has at most " + WireLimits.LINE_BYTES + " bytes");
+            return refused(LineFault.TOO_LONG, "a line has at most " + WireLimits.LINE_BYTES + " bytes");
         }
         Encoding encoding = encoding(line);
         if (encoding == Encoding.JSON && !isUtf8(line)) {
@@ -161,16 +160,11 @@ public final class MessageCodec {
         int limit = WireLimits.lineBytes(message);
         return lineBytes <= limit
                 ? new Parsed.Ok(message)
-                : refused(
-                        LineFault.TOO_LONG,
-                        "a line of " + message.name() + " has at most " + limit + " bytes");
+                : refused(LineFault.TOO_LONG, "a line of " + message.name() + " has at most " + limit + " bytes");
     }
 
     private static Parsed refused(LineFault fault, String detail) {
         return new Parsed.Refused(
-                fault,
-                detail.length() <= WireLimits.DETAIL
-                        ? detail
-                        : detail.substring(0, WireLimits.DETAIL));
+                fault, detail.length() <= WireLimits.DETAIL ? detail : detail.substring(0, WireLimits.DETAIL));
     }
 }

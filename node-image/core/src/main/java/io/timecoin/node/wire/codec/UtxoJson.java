@@ -71,11 +71,7 @@ final class UtxoJson {
 
     static final List<Variant<? extends Message>> KINDS =
             List.of(
-                    variant(
-                            UTXOStateQuery.class,
-                            OUT_POINTS,
-                            UTXOStateQuery::new,
-                            UTXOStateQuery::outpoints),
+                    variant(UTXOStateQuery.class, OUT_POINTS, UTXOStateQuery::new, UTXOStateQuery::outpoints),
                     variant(
                             UTXOStateResponse.class,
                             list(OUT_POINT_STATE, WireLimits.ELEMENTS),

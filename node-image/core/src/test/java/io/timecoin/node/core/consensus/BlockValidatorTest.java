@@ -31,8 +31,7 @@ class BlockValidatorTest {
 
         node.approve(payments.getLast(), 6);
 
-        assertThat(verdicts(validator.takeResults()))
-                .hasExactlyElementsOfTypes(Validity.Valid.class);
+        assertThat(verdicts(validator.takeResults())).hasExactlyElementsOfTypes(Validity.Valid.class);
         assertThat(validator.takeResults()).isEmpty();
     }
 
@@ -52,13 +51,10 @@ class BlockValidatorTest {
     @Test
     void aBlockThatAQuorumHasCommittedNeedsNoCertificatesButMustBeValid() {
         Block doubleSpend =
-                block(
-                        RuleSet.FIRST,
-                        List.of(payments.getFirst(), node.conflictingWith(payments.getFirst())));
+                block(RuleSet.FIRST, List.of(payments.getFirst(), node.conflictingWith(payments.getFirst())));
 
         assertThat(verdictsOnceCommitted(block)).hasExactlyElementsOfTypes(Validity.Valid.class);
-        assertThat(verdictsOnceCommitted(doubleSpend))
-                .hasExactlyElementsOfTypes(Validity.Invalid.class);
+        assertThat(verdictsOnceCommitted(doubleSpend)).hasExactlyElementsOfTypes(Validity.Invalid.class);
     }
 
     @Test
@@ -71,23 +67,19 @@ class BlockValidatorTest {
         assertThat(validator.rejectForged())
                 .containsExactly(
                         new ConsensusEvent.BlockChecked(
-                                forged,
-                                new Validity.Invalid(
-                                        "its transactions do not match its Merkle root")));
+                                forged, new Validity.Invalid("its transactions do not match its Merkle root")));
 
         assertThat(validator.rejectForged()).isEmpty();
         assertThat(validator.takeResults()).isEmpty();
         payments.forEach(payment -> node.approve(payment, 4, 5, 6));
-        assertThat(verdicts(validator.takeResults()))
-                .hasExactlyElementsOfTypes(Validity.Valid.class);
+        assertThat(verdicts(validator.takeResults())).hasExactlyElementsOfTypes(Validity.Valid.class);
     }
 
     @Test
     void aBlockOfRulesThatThisNodeHasNotAgreedToIsOpposed() {
         validator.add(block(RuleSet.SECOND, List.of()));
 
-        assertThat(verdicts(validator.takeResults()))
-                .hasExactlyElementsOfTypes(Validity.Opposed.class);
+        assertThat(verdicts(validator.takeResults())).hasExactlyElementsOfTypes(Validity.Opposed.class);
     }
 
     @Test
@@ -112,13 +104,10 @@ class BlockValidatorTest {
     }
 
     private Block block(RuleSet rules, List<Transaction> content) {
-        return node.chain.buildNext(
-                new BlockTerms(rules), new BlockContent(content, content.size() * Fees.MINIMUM));
+        return node.chain.buildNext(new BlockTerms(rules), new BlockContent(content, content.size() * Fees.MINIMUM));
     }
 
     private static List<Validity> verdicts(List<ConsensusEvent> events) {
-        return events.stream()
-                .map(event -> ((ConsensusEvent.BlockChecked) event).validity())
-                .toList();
+        return events.stream().map(event -> ((ConsensusEvent.BlockChecked) event).validity()).toList();
     }
 }

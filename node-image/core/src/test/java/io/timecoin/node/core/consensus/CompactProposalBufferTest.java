@@ -34,10 +34,7 @@ class CompactProposalBufferTest {
     private List<Hash> fetched = List.of();
     private final CompactProposalBuffer proposals =
             new CompactProposalBuffer(
-                    txid -> Optional.ofNullable(mempool.get(txid)),
-                    txids -> fetched = txids,
-                    Slices.DEFAULT,
-                    step);
+                    txid -> Optional.ofNullable(mempool.get(txid)), txids -> fetched = txids, Slices.DEFAULT, step);
     private final Transaction held = transaction(1);
     private final Transaction lacked = transaction(2);
 
@@ -51,17 +48,13 @@ class CompactProposalBufferTest {
         assertThat(proposals.takeComplete(6)).isEmpty();
         assertThat(fetched).containsExactly(lacked.txid());
         hold(lacked);
-        assertThat(proposals.takeComplete(6))
-                .containsExactly(new CompactProposalBuffer.Rebuilt(LEADER, whole));
+        assertThat(proposals.takeComplete(6)).containsExactly(new CompactProposalBuffer.Rebuilt(LEADER, whole));
         assertThat(fetched).isEmpty();
     }
 
     @Test
     void aProposalOfManyInventedPaymentsDoesNotHoldUpTheFetchingForAnother() {
-        proposals.add(
-                LEADER,
-                CompactProposal.of(
-                        proposal(List.of(transaction(3), transaction(4), transaction(5)))));
+        proposals.add(LEADER, CompactProposal.of(proposal(List.of(transaction(3), transaction(4), transaction(5)))));
 
         proposals.add(new ConnectionId(2), CompactProposal.of(proposal(List.of(lacked))));
 
@@ -70,8 +63,7 @@ class CompactProposalBufferTest {
 
     @Test
     void aLargeProposalIsRebuiltInALaterStep() {
-        BlockProposal whole =
-                proposal(Collections.nCopies(Slices.DEFAULT.deferredTransactions(), held));
+        BlockProposal whole = proposal(Collections.nCopies(Slices.DEFAULT.deferredTransactions(), held));
         hold(held);
         proposals.add(LEADER, CompactProposal.of(whole));
 
@@ -80,8 +72,7 @@ class CompactProposalBufferTest {
 
         proposals.resume();
 
-        assertThat(proposals.takeComplete(6))
-                .containsExactly(new CompactProposalBuffer.Rebuilt(LEADER, whole));
+        assertThat(proposals.takeComplete(6)).containsExactly(new CompactProposalBuffer.Rebuilt(LEADER, whole));
     }
 
     @Test
@@ -127,10 +118,7 @@ class CompactProposalBufferTest {
     private static CompactProposal padded(Transaction payment, int bytes) {
         Block plain = proposal(List.of(payment)).block();
         Block block =
-                new Block(
-                        plain.header(),
-                        plain.transactions(),
-                        List.of(new MasternodeReward("x".repeat(bytes), 0)));
+                new Block(plain.header(), plain.transactions(), List.of(new MasternodeReward("x".repeat(bytes), 0)));
         return CompactProposal.of(new BlockProposal(block, "", Bytes.EMPTY, 0, Optional.empty()));
     }
 

@@ -32,12 +32,7 @@ class ConsensusRouterTest {
     @Test
     void fewerThanAQuorumCertifyABlockOnlyOnceTheirRecoveryIsAccepted() {
         CommitCertificate recovered = certificate(1, RecoveryId.ROUND, 4);
-        Hash seal =
-                RecoveryId.seal(
-                        node.chain.chainId(),
-                        1,
-                        recovered.block(),
-                        List.of(node.key(4).publicKey()));
+        Hash seal = RecoveryId.seal(node.chain.chainId(), 1, recovered.block(), List.of(node.key(4).publicKey()));
         assertThat(router.faultOf(recovered, Branch.ORIGINAL)).isPresent();
 
         node.chain.recovery().configure(List.of(new RecoveryId(1, List.of(seal))));
@@ -63,12 +58,7 @@ class ConsensusRouterTest {
         Hash block = Sha256.hash(Bytes.utf8("block"));
         Bytes precommit =
                 SignedBytes.vote(
-                        node.chain.chainId(),
-                        height,
-                        round,
-                        VoteStep.PRECOMMIT,
-                        Optional.of(block),
-                        Hash.ZERO);
+                        node.chain.chainId(), height, round, VoteStep.PRECOMMIT, Optional.of(block), Hash.ZERO);
         return new CommitCertificate(
                 height,
                 round,

@@ -105,14 +105,12 @@ class DoubleSignProtectionTest {
     void aRestartDoesNotEndTheAbstentionFromApprovals() {
         disk.abstain(APPROVES_ABOVE);
 
-        assertThat(start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD))).isIntact())
-                .isFalse();
+        assertThat(start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD))).isIntact()).isFalse();
     }
 
     @Test
     void aKeyDoesNotSignBelowTheHeightOfItsRecord() {
-        DoubleSignProtection guard =
-                start(voter, voter, Optional.of(locked(HEAD + 2, Optional.empty())));
+        DoubleSignProtection guard = start(voter, voter, Optional.of(locked(HEAD + 2, Optional.empty())));
 
         assertThat(guard.allows(HEAD + 1)).isFalse();
         assertThat(guard.isIntact()).isFalse();
@@ -122,8 +120,7 @@ class DoubleSignProtectionTest {
 
     @Test
     void aKeyApprovesNothingUntilItHasTheBlockBelowItsRecord() {
-        DoubleSignProtection guard =
-                start(voter, voter, Optional.of(locked(HEAD + 5, Optional.empty())));
+        DoubleSignProtection guard = start(voter, voter, Optional.of(locked(HEAD + 5, Optional.empty())));
 
         assertThat(guard.isBehindRecord()).isTrue();
         assertThat(guard.allowsApprovals(HEAD + 3)).isFalse();
@@ -133,8 +130,7 @@ class DoubleSignProtectionTest {
     @Test
     void aRepairedKeyWhoseRecordIsBelowItsOldHeadVotesButApprovesOnlyFromThatHead() {
         disk.abstain(Abstention.afterRepair(0, HEAD + 5));
-        DoubleSignProtection guard =
-                start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+        DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
 
         assertThat(guard.isBehindRecord()).isFalse();
         assertThat(guard.allows(HEAD + 1)).isTrue();
@@ -172,8 +168,7 @@ class DoubleSignProtectionTest {
                         locked(HEAD, Optional.of(new ConsensusRecord.Lock(ROUND - 1, BLOCK))),
                         locked(HEAD, Optional.of(new ConsensusRecord.Lock(ROUND, Hash.ZERO))));
 
-        assertThat(stale)
-                .noneMatch(record -> start(voter, voter, Optional.of(record)).allows(HEAD + 1));
+        assertThat(stale).noneMatch(record -> start(voter, voter, Optional.of(record)).allows(HEAD + 1));
         assertThat(stale)
                 .as("unless only others signed")
                 .allMatch(record -> start(voter, other, Optional.of(record)).isIntact());
@@ -193,9 +188,7 @@ class DoubleSignProtectionTest {
     @Test
     void anUnrecordedSignatureAboveTheHeadIsRecent() {
         for (Optional<ConsensusRecord> record :
-                List.of(
-                        Optional.of(ConsensusRecord.committed(HEAD)),
-                        Optional.<ConsensusRecord>empty())) {
+                List.of(Optional.of(ConsensusRecord.committed(HEAD)), Optional.<ConsensusRecord>empty())) {
             DoubleSignProtection guard = start(voter, other, record);
 
             guard.checkRecordAgainst(certificate(HEAD + 1, ROUND, voter));
@@ -208,8 +201,7 @@ class DoubleSignProtectionTest {
 
     @Test
     void aRecordedSignatureAboveTheHeadStopsNothing() {
-        ConsensusRecord record =
-                locked(HEAD + 1, Optional.of(new ConsensusRecord.Lock(ROUND, BLOCK)));
+        ConsensusRecord record = locked(HEAD + 1, Optional.of(new ConsensusRecord.Lock(ROUND, BLOCK)));
         DoubleSignProtection guard = start(voter, voter, Optional.of(record));
 
         guard.checkRecordAgainst(certificate(HEAD + 1, ROUND, voter));
@@ -220,8 +212,7 @@ class DoubleSignProtectionTest {
 
     @Test
     void theSignatureOfARecoveryIsInNoRecord() {
-        DoubleSignProtection guard =
-                start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+        DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
 
         guard.checkRecordAgainst(certificate(HEAD + 1, RecoveryId.ROUND, voter));
 
@@ -238,20 +229,16 @@ class DoubleSignProtectionTest {
         assertThat(guard.allows(HEAD + 1)).isTrue();
         assertThat(guard.isIntact()).isTrue();
         assertThat(step.end())
-                .endsWith(
-                        new Write.Abstain(0),
-                        new Write.SaveRecord(ConsensusRecord.committed(HEAD).toBytes()));
+                .endsWith(new Write.Abstain(0), new Write.SaveRecord(ConsensusRecord.committed(HEAD).toBytes()));
     }
 
-    /** @param signedHead the only key in the certificate of the head, which is the only stored block */
-    private DoubleSignProtection start(
-            PublicKey key, PublicKey signedHead, Optional<ConsensusRecord> record) {
+    /**
+     * @param signedHead the only key in the certificate of the head, which is the only stored block
+     */
+    private DoubleSignProtection start(PublicKey key, PublicKey signedHead, Optional<ConsensusRecord> record) {
         CertifiedBlock head =
                 new CertifiedBlock(
-                        new Block(
-                                new BlockHeader(1, HEAD, Hash.ZERO, Hash.ZERO, 0, 0),
-                                List.of(),
-                                List.of()),
+                        new Block(new BlockHeader(1, HEAD, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of()),
                         certificate(HEAD, ROUND, signedHead));
         StoredChain found =
                 new StoredChain(
@@ -271,25 +258,16 @@ class DoubleSignProtectionTest {
         step.begin(genesis.slotTime(HEAD));
         StubSignatures keys = new StubSignatures();
         NodeSettings settings = UnconnectedNode.settings(genesis, keys.signer("node"));
-        return new DoubleSignProtection(
-                new LocalChain(settings, keys, found, step), key, found, step);
+        return new DoubleSignProtection(new LocalChain(settings, keys, found, step), key, found, step);
     }
 
     private static CommitCertificate certificate(long height, int round, PublicKey signer) {
         Signature unchecked = new Signature(Bytes.of(new byte[Signature.LENGTH]));
-        return new CommitCertificate(
-                height, round, BLOCK, Hash.ZERO, List.of(new CommitSignature(signer, unchecked)));
+        return new CommitCertificate(height, round, BLOCK, Hash.ZERO, List.of(new CommitSignature(signer, unchecked)));
     }
 
     private static ConsensusRecord locked(long height, Optional<ConsensusRecord.Lock> lock) {
         return new ConsensusRecord(
-                height,
-                ROUND + 1,
-                ConsensusStep.PREVOTE,
-                lock,
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of());
+                height, ROUND + 1, ConsensusStep.PREVOTE, lock, Optional.empty(), List.of(), List.of(), List.of());
     }
 }

@@ -91,11 +91,7 @@ class FutureMessageBufferTest {
     }
 
     private static BlockProposal proposal(long height) {
-        Block block =
-                new Block(
-                        new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0),
-                        List.of(),
-                        List.of());
+        Block block = new Block(new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
         return new BlockProposal(block, "", Bytes.EMPTY, 0, Optional.empty());
     }
 }

@@ -50,8 +50,7 @@ class ResendBackoffTest {
             backoff.admits(new ConnectionId(other), proposal(5, 0, 1));
         }
 
-        assertThat(sendTimes(90_000, proposal(5, 0, 1)))
-                .containsExactly(0, 11_500, 34_500, 59_500, 84_500);
+        assertThat(sendTimes(90_000, proposal(5, 0, 1))).containsExactly(0, 11_500, 34_500, 59_500, 84_500);
     }
 
     @Test
@@ -96,11 +95,7 @@ class ResendBackoffTest {
         Transaction spend =
                 new Transaction(
                         1,
-                        List.of(
-                                new TxInput(
-                                        new OutPoint(Hash.ZERO, 0),
-                                        Bytes.utf8("x".repeat(SCRIPT_BYTES)),
-                                        0)),
+                        List.of(new TxInput(new OutPoint(Hash.ZERO, 0), Bytes.utf8("x".repeat(SCRIPT_BYTES)), 0)),
                         List.of(),
                         0,
                         0);

@@ -34,8 +34,7 @@ class CertificateFetcherTest {
         }
 
         assertThat(asked).extracting(Page::to).containsExactlyInAnyOrder(one, other);
-        assertThat(asked)
-                .allSatisfy(page -> assertThat(page.txids()).hasSize(CertificateFetcher.PAGE_SIZE));
+        assertThat(asked).allSatisfy(page -> assertThat(page.txids()).hasSize(CertificateFetcher.PAGE_SIZE));
     }
 
     @Test
@@ -43,9 +42,7 @@ class CertificateFetcherTest {
         requests.setMissing(txids(2 * CertificateFetcher.PAGE_SIZE));
 
         List<Hash> asked =
-                requests.next(List.of(one, other), START).stream()
-                        .flatMap(page -> page.txids().stream())
-                        .toList();
+                requests.next(List.of(one, other), START).stream().flatMap(page -> page.txids().stream()).toList();
 
         assertThat(asked).doesNotHaveDuplicates().hasSize(2 * CertificateFetcher.PAGE_SIZE);
     }
@@ -71,8 +68,7 @@ class CertificateFetcherTest {
         requests.answered(one);
 
         assertThat(requests.next(List.of(one), START)).isEmpty();
-        assertThat(requests.next(List.of(one), START.plus(CertificateFetcher.REQUEST_TIMEOUT)))
-                .hasSize(1);
+        assertThat(requests.next(List.of(one), START.plus(CertificateFetcher.REQUEST_TIMEOUT))).hasSize(1);
     }
 
     @Test
@@ -80,17 +76,14 @@ class CertificateFetcherTest {
         requests.setMissing(txids(1));
         PublicKey first = requests.next(List.of(one, other), START).getFirst().to();
 
-        Page again =
-                requests.next(List.of(one, other), START.plus(CertificateFetcher.REQUEST_TIMEOUT))
-                        .getFirst();
+        Page again = requests.next(List.of(one, other), START.plus(CertificateFetcher.REQUEST_TIMEOUT)).getFirst();
 
         assertThat(again.to()).isNotEqualTo(first);
     }
 
     @Test
     void everyVoterIsAskedInTurnWhileRequestsTimeOut() {
-        List<PublicKey> voters =
-                List.of(one, other, new StubSignatures().signer("third").publicKey());
+        List<PublicKey> voters = List.of(one, other, new StubSignatures().signer("third").publicKey());
         requests.setMissing(txids(1));
 
         List<PublicKey> asked = new ArrayList<>();
@@ -109,8 +102,7 @@ class CertificateFetcherTest {
         requests.setMissing(txids);
 
         List<Page> pages = new ArrayList<>(requests.next(List.of(one, other), START));
-        pages.addAll(
-                requests.next(List.of(one, other), START.plus(CertificateFetcher.REQUEST_TIMEOUT)));
+        pages.addAll(requests.next(List.of(one, other), START.plus(CertificateFetcher.REQUEST_TIMEOUT)));
 
         assertThat(pages)
                 .filteredOn(page -> page.txids().contains(txids.getFirst()))
@@ -127,8 +119,7 @@ class CertificateFetcherTest {
 
         requests.answered(one);
 
-        assertThat(requests.next(List.of(one, other), START))
-                .containsExactly(new Page(one, txids.subList(1, 2)));
+        assertThat(requests.next(List.of(one, other), START)).containsExactly(new Page(one, txids.subList(1, 2)));
     }
 
     @Test
@@ -137,10 +128,7 @@ class CertificateFetcherTest {
         requests.next(List.of(one, other), START);
         requests.setMissing(txids(2).subList(1, 2));
 
-        assertThat(
-                        requests.next(
-                                List.of(one, other),
-                                START.plus(CertificateFetcher.REQUEST_TIMEOUT)))
+        assertThat(requests.next(List.of(one, other), START.plus(CertificateFetcher.REQUEST_TIMEOUT)))
                 .extracting(Page::to)
                 .containsExactly(other);
     }
@@ -160,9 +148,7 @@ class CertificateFetcherTest {
         requests.setMissing(txids(1));
         requests.next(List.of(one), START);
 
-        assertThat(requests.next(List.of(other), START))
-                .extracting(Page::to)
-                .containsExactly(other);
+        assertThat(requests.next(List.of(other), START)).extracting(Page::to).containsExactly(other);
     }
 
     @Test
@@ -174,8 +160,6 @@ class CertificateFetcherTest {
     }
 
     private static List<Hash> txids(int count) {
-        return IntStream.range(0, count)
-                .mapToObj(i -> Sha256.hash(Bytes.utf8("transaction " + i)))
-                .toList();
+        return IntStream.range(0, count).mapToObj(i -> Sha256.hash(Bytes.utf8("transaction " + i))).toList();
     }
 }

@@ -41,16 +41,10 @@ class FinalityDriverTest {
         node.receive(FinalityWire.toWire(node.approval(payment, 0, 3)));
         node.receive(
                 new TransactionApprovals(
-                        1,
-                        List.of(payment.txid()),
-                        node.key(6).publicKey(),
-                        node.approval(payment, 1, 5).signature()));
+                        1, List.of(payment.txid()), node.key(6).publicKey(), node.approval(payment, 1, 5).signature()));
         node.receive(
                 new TransactionApprovals(
-                        1,
-                        List.of(),
-                        node.key(6).publicKey(),
-                        node.approval(payment, 1, 6).signature()));
+                        1, List.of(), node.key(6).publicKey(), node.approval(payment, 1, 6).signature()));
         assertThat(finality.isCertified(payment.txid())).isFalse();
         assertThat(refusals()).isEqualTo(2);
 
@@ -88,14 +82,7 @@ class FinalityDriverTest {
         node.receive(FinalityWire.toWire(report(2, 2)));
         node.receive(
                 new LockReports(
-                        0,
-                        valid.whole(),
-                        0,
-                        1,
-                        List.of(),
-                        valid.voter(),
-                        report(0, 1).signature(),
-                        Optional.empty()));
+                        0, valid.whole(), 0, 1, List.of(), valid.voter(), report(0, 1).signature(), Optional.empty()));
         assertThat(hasTakenOver()).isFalse();
         assertThat(refusals()).isEqualTo(2);
 
@@ -107,15 +94,8 @@ class FinalityDriverTest {
     void locksCertificatesAndTheTakeoverBecomeWrites() {
         Transaction reported = node.payment(1);
         LockReport listing =
-                LockReport.sign(
-                                node.chain.chainId(),
-                                0,
-                                List.of(reported.txid()),
-                                false,
-                                node.key(2))
-                        .getFirst();
-        List.of(report(0, 0), report(0, 1), listing)
-                .forEach(report -> node.receive(FinalityWire.toWire(report)));
+                LockReport.sign(node.chain.chainId(), 0, List.of(reported.txid()), false, node.key(2)).getFirst();
+        List.of(report(0, 0), report(0, 1), listing).forEach(report -> node.receive(FinalityWire.toWire(report)));
         node.receive(new FinalityProofs(List.of(FinalityWire.toWire(reported, Optional.empty()))));
         assertThat(hasTakenOver()).isTrue();
         show(1, 4, 5, 6);
@@ -134,8 +114,7 @@ class FinalityDriverTest {
     void aContestedOutputBecomesAWrite() {
         Transaction conflicting = node.conflictingWith(payment);
 
-        node.finality.recovered(
-                new FinalityEvent.Recovered(1, List.of(payment, conflicting), List.of()));
+        node.finality.recovered(new FinalityEvent.Recovered(1, List.of(payment, conflicting), List.of()));
 
         assertThat(node.step.end()).hasAtLeastOneElementOfType(Write.Contest.class);
     }
@@ -154,17 +133,10 @@ class FinalityDriverTest {
     void aLockReportOfASetWhoseVotersAreUnknownStoresNothing() {
         UnconnectedNode forgetful = new UnconnectedNode(false);
         LockReport report =
-                LockReport.sign(
-                                node.chain.chainId(),
-                                0,
-                                List.of(payment.txid()),
-                                false,
-                                node.key(9))
-                        .getFirst();
+                LockReport.sign(node.chain.chainId(), 0, List.of(payment.txid()), false, node.key(9)).getFirst();
 
         forgetful.receive(FinalityWire.toWire(report));
-        forgetful.receive(
-                new FinalityProofs(List.of(FinalityWire.toWire(payment, Optional.empty()))));
+        forgetful.receive(new FinalityProofs(List.of(FinalityWire.toWire(payment, Optional.empty()))));
 
         assertThat(NodeEffect.writes(forgetful.step.end())).isEmpty();
     }
@@ -176,9 +148,7 @@ class FinalityDriverTest {
         node.approve(payment);
 
         node.finality.committed(
-                node.chain.buildNext(
-                        new BlockTerms(RuleSet.FIRST),
-                        new BlockContent(List.of(payment), Fees.MINIMUM)));
+                node.chain.buildNext(new BlockTerms(RuleSet.FIRST), new BlockContent(List.of(payment), Fees.MINIMUM)));
 
         assertThat(finality.size().transactions()).isZero();
     }
@@ -200,21 +170,16 @@ class FinalityDriverTest {
     }
 
     private LockReport report(long set, int voter) {
-        return LockReport.sign(node.chain.chainId(), set, List.of(), false, node.key(voter))
-                .getFirst();
+        return LockReport.sign(node.chain.chainId(), set, List.of(), false, node.key(voter)).getFirst();
     }
 
     private void show(long set, int... voters) {
         List<Approval> approvals =
                 IntStream.of(voters)
-                        .mapToObj(voter ->
-                                new ApprovalBatch.Entry(node.approval(payment, set, voter), 0)
-                                        .approval())
+                        .mapToObj(voter -> new ApprovalBatch.Entry(node.approval(payment, set, voter), 0).approval())
                         .toList();
         FinalityCertificate certificate = new FinalityCertificate(payment.txid(), set, approvals);
-        node.receive(
-                new FinalityProofs(
-                        List.of(FinalityWire.toWire(payment, Optional.of(certificate)))));
+        node.receive(new FinalityProofs(List.of(FinalityWire.toWire(payment, Optional.of(certificate)))));
     }
 
     private long refusals() {

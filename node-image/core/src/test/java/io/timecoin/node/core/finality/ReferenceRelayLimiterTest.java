@@ -44,10 +44,6 @@ class ReferenceRelayLimiterTest {
 
     private static Transaction transaction(int outputs) {
         return new Transaction(
-                1,
-                List.of(),
-                Collections.nCopies(outputs, new TxOutput(1, Bytes.utf8("TIME0somebody"))),
-                0,
-                0);
+                1, List.of(), Collections.nCopies(outputs, new TxOutput(1, Bytes.utf8("TIME0somebody"))), 0, 0);
     }
 }

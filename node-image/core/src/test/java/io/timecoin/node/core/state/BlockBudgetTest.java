@@ -72,24 +72,15 @@ class BlockBudgetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "1, 262144",
-        "2, 262144",
-        "30, 3932160",
-        "32, 4000000",
-        "60, 4000000",
-        "600, 4000000"
-    })
+    @CsvSource({"1, 262144", "2, 262144", "30, 3932160", "32, 4000000", "60, 4000000", "600, 4000000"})
     void theFirstBlockAfterAStartIsAsLargeAsTheIntervalAllows(int seconds, long bytes) {
-        assertThat(new BlockBudget(Duration.ofSeconds(seconds), Capacity.DEFAULT).bytes())
-                .isEqualTo(bytes);
+        assertThat(new BlockBudget(Duration.ofSeconds(seconds), Capacity.DEFAULT).bytes()).isEqualTo(bytes);
     }
 
     @Test
     void onlyThePaymentsOfABlockCount() {
         Transaction coinbase = new Transaction(1, List.of(), List.of(), 0, 0);
-        Transaction payment =
-                new Transaction(1, List.of(), List.of(new TxOutput(1, Bytes.utf8("owner"))), 0, 0);
+        Transaction payment = new Transaction(1, List.of(), List.of(new TxOutput(1, Bytes.utf8("owner"))), 0, 0);
         Block block =
                 new Block(
                         new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0),

@@ -9,11 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class VoterActivityTest {
     private final Member member =
-            new Member(
-                    new StubSignatures().signer("member").publicKey(),
-                    MasternodeTier.FREE,
-                    "",
-                    "member");
+            new Member(new StubSignatures().signer("member").publicKey(), MasternodeTier.FREE, "", "member");
     private final VoterActivity activity = new VoterActivity();
 
     /** Otherwise each masternode that joins an old chain would be reported as silent. */

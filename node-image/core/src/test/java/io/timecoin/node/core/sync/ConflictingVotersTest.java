@@ -70,10 +70,7 @@ class ConflictingVotersTest {
         assertThat(rehearsed.conflicting.reason()).isEmpty();
 
         rehearsed.hear(enough, at(HEAD, Branch.ORIGINAL));
-        assertThat(rehearsed.conflicting.reason())
-                .get()
-                .asString()
-                .endsWith("run time-node resync");
+        assertThat(rehearsed.conflicting.reason()).get().asString().endsWith("run time-node resync");
 
         rehearsed.disconnect(1);
         assertThat(rehearsed.conflicting.reason()).isEmpty();

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many voters a marked node needs before it takes their word (rewind.md, How a rewind works). A peer without a seat never counts. */
+/**
+ * How many voters a marked node needs before it takes their word (rewind.md, How a rewind works). A peer without a seat
+ * never counts.
+ */
 @ParameterizedClass(name = "{0} voters, with a seat: {1}")
 @CsvSource({
     "4, true, 2, 2, 2",
@@ -65,30 +68,18 @@ class ReportedChainsTest {
 
     @Test
     void itAcceptsABlockOfABranchThatEnoughReport() {
-        Block block =
-                new Block(
-                        new BlockHeader(1, HEAD + 1, Hash.ZERO, Hash.ZERO, 0, 0),
-                        List.of(),
-                        List.of());
+        Block block = new Block(new BlockHeader(1, HEAD + 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
         CertifiedBlock next =
-                new CertifiedBlock(
-                        block,
-                        new CommitCertificate(HEAD + 1, 0, block.hash(), Hash.ZERO, List.of()));
+                new CertifiedBlock(block, new CommitCertificate(HEAD + 1, 0, block.hash(), Hash.ZERO, List.of()));
         node.hearFirst(believed, at(HEAD + 1, new Branch(HEAD + 1, 1_000)));
         assertThat(node.reported.faultOf(next, NOW)).as("if they report another").isPresent();
 
-        assertThreshold(
-                believed,
-                at(HEAD + 1, Branch.ORIGINAL),
-                () -> node.reported.faultOf(next, NOW).isEmpty());
+        assertThreshold(believed, at(HEAD + 1, Branch.ORIGINAL), () -> node.reported.faultOf(next, NOW).isEmpty());
     }
 
     @Test
     void itAdoptsAnEarlierStartThatEnoughReport() {
-        assertThreshold(
-                believed,
-                waitingSince(NOW.minusSeconds(60)),
-                () -> node.reported.earlierStart().isPresent());
+        assertThreshold(believed, waitingSince(NOW.minusSeconds(60)), () -> node.reported.earlierStart().isPresent());
     }
 
     @Test

@@ -51,11 +51,7 @@ final class ReportingVoters {
                 new MemberSet(
                         IntStream.range(0, size)
                                 .mapToObj(number ->
-                                        new Member(
-                                                key(number),
-                                                MasternodeTier.FREE,
-                                                "address",
-                                                "voter-" + number))
+                                        new Member(key(number), MasternodeTier.FREE, "address", "voter-" + number))
                                 .toList());
         Genesis genesis =
                 new Genesis(
@@ -95,12 +91,8 @@ final class ReportingVoters {
                         RewindWitnesses.NONE);
         chain =
                 new LocalChain(
-                        UnconnectedNode.settings(genesis, parts.key(own)),
-                        new StubSignatures(),
-                        found,
-                        parts.step);
-        Function<ConnectionId, Optional<PublicKey>> keys =
-                connection -> Optional.of(key((int) connection.value()));
+                        UnconnectedNode.settings(genesis, parts.key(own)), new StubSignatures(), found, parts.step);
+        Function<ConnectionId, Optional<PublicKey>> keys = connection -> Optional.of(key((int) connection.value()));
         reported = new ReportedChains(key(own), chain, keys);
         conflicting = new ConflictingVoters(chain, keys, parts.router, reported);
     }

@@ -13,17 +13,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReceivedReportTest {
-    private final List<Hash> txids =
-            Stream.of("a", "b").map(Bytes::utf8).map(Sha256::hash).toList();
+    private final List<Hash> txids = Stream.of("a", "b").map(Bytes::utf8).map(Sha256::hash).toList();
     private final LockReport part =
-            LockReport.sign(Hash.ZERO, 0, txids, false, new StubSignatures().signer("voter"))
-                    .getFirst();
+            LockReport.sign(Hash.ZERO, 0, txids, false, new StubSignatures().signer("voter")).getFirst();
     private final ReceivedReport report = new ReceivedReport(part);
 
     @ParameterizedTest(name = "room for {0} of two")
     @CsvSource({"1, false", "2, true"})
-    void aReportWhoseMissingPaymentsDidNotFitNeverCompletesAndIsReplaced(
-            int room, boolean completes) {
+    void aReportWhoseMissingPaymentsDidNotFitNeverCompletesAndIsReplaced(int room, boolean completes) {
         report.add(part, _ -> false, room);
 
         txids.forEach(report::onHeld);

@@ -42,8 +42,7 @@ class EncryptionTest {
 
         /** Delivers messages until neither side sends more. */
         void talk() {
-            while (fromDialer < dialer.sent(out).size()
-                    || fromAcceptor < acceptor.sent(in).size()) {
+            while (fromDialer < dialer.sent(out).size() || fromAcceptor < acceptor.sent(in).size()) {
                 if (fromDialer < dialer.sent(out).size()) {
                     acceptor.receive(in, dialer.sent(out).get(fromDialer++));
                 } else {
@@ -65,17 +64,11 @@ class EncryptionTest {
     }
 
     private RunningTable table(LocalNode node, Encryption encryption) {
-        return actors.table(
-                node, new PeerSettingsBuilder().encryption(encryption).build(), actors.ids());
+        return actors.table(node, new PeerSettingsBuilder().encryption(encryption).build(), actors.ids());
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "PREFERRED, PREFERRED",
-        "PREFERRED, REQUIRED",
-        "REQUIRED, PREFERRED",
-        "REQUIRED, REQUIRED"
-    })
+    @CsvSource({"PREFERRED, PREFERRED", "PREFERRED, REQUIRED", "REQUIRED, PREFERRED", "REQUIRED, REQUIRED"})
     void twoThatOfferItEncryptAndThenShakeHands(Encryption ofDialer, Encryption ofAcceptor) {
         Pair pair = new Pair(ofDialer, ofAcceptor);
 

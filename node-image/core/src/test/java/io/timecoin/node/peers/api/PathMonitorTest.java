@@ -20,14 +20,12 @@ class PathMonitorTest {
         "a zero window with one lost probe, 0+ 0 1 1 1 1 1 1 1 1 0+, -1",
         "a full receiver that answers each retransmission, 3+ 4+ 4 4 4 4 4 4 5+ 5 5 5 5 5 5, -1",
     })
-    void aPathIsDeadOnlyAfterSeveralRetriesWithoutAnyAnswer(
-            String situation, String samples, int firstDead) {
+    void aPathIsDeadOnlyAfterSeveralRetriesWithoutAnyAnswer(String situation, String samples, int firstDead) {
         PathMonitor monitor = new PathMonitor();
         List<Boolean> verdicts = new ArrayList<>();
 
         for (String sample : samples.split(" ", -1)) {
-            verdicts.add(
-                    monitor.check(Integer.parseInt(sample.replace("+", "")), sample.endsWith("+")));
+            verdicts.add(monitor.check(Integer.parseInt(sample.replace("+", "")), sample.endsWith("+")));
         }
 
         assertThat(verdicts.indexOf(true)).as(situation).isEqualTo(firstDead);

@@ -20,8 +20,7 @@ class PeersSnapshotTest {
 
     @Test
     void guestsWithWrongClocksDoNotOutvoteAVoter() {
-        assertThat(offset(peer(voter, 1), peer(actors.middle, 60), peer(actors.highest, 60)))
-                .hasSeconds(1);
+        assertThat(offset(peer(voter, 1), peer(actors.middle, 60), peer(actors.highest, 60))).hasSeconds(1);
     }
 
     @Test

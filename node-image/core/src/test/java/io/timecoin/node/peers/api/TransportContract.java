@@ -24,7 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the core may assume of its transport (architecture.md). It runs against the real sockets and the simulated ones. */
+/**
+ * What the core may assume of its transport (architecture.md). It runs against the real sockets and the simulated ones.
+ */
 public abstract class TransportContract {
     /** Messages that a receiver takes in without its node; a close cannot overtake them. */
     private static final int READ_AHEAD = 10;
@@ -144,8 +146,7 @@ public abstract class TransportContract {
 
         assertThat(one.next())
                 .isInstanceOfSatisfying(
-                        DialFailed.class,
-                        failed -> assertThat(failed.address()).isEqualTo(gone.address()));
+                        DialFailed.class, failed -> assertThat(failed.address()).isEqualTo(gone.address()));
         assertThatNothingElseIsReported();
     }
 
@@ -256,9 +257,7 @@ public abstract class TransportContract {
         second.acceptor().send(3);
 
         long next = 1;
-        for (PeerEvent event = one.next();
-                !event.equals(second.dialer().message(3));
-                event = one.next()) {
+        for (PeerEvent event = one.next(); !event.equals(second.dialer().message(3)); event = one.next()) {
             assertThat(event).isEqualTo(dialer.message(next++));
         }
     }

@@ -51,14 +51,7 @@ public final class Actors {
 
     public LocalNode node(String name, long startMillis, PeerAddress announced) {
         return new LocalNode(
-                keys.signer(name),
-                name,
-                "1.0.0",
-                "Testnet",
-                GENESIS,
-                startMillis,
-                List.of(),
-                Optional.of(announced));
+                keys.signer(name), name, "1.0.0", "Testnet", GENESIS, startMillis, List.of(), Optional.of(announced));
     }
 
     public static LocalNode startedAt(LocalNode node, long startMillis) {
@@ -113,9 +106,7 @@ public final class Actors {
         table.sent(id, Ack.class).stream()
                 .findFirst()
                 .flatMap(Ack::node)
-                .ifPresent(answer ->
-                        table.receive(
-                                id, rulesOf(peer).proof(nonce, answer, new LinkState.Plain())));
+                .ifPresent(answer -> table.receive(id, rulesOf(peer).proof(nonce, answer, new LinkState.Plain())));
         return id;
     }
 
@@ -143,8 +134,7 @@ public final class Actors {
     }
 
     static Handshake referenceHandshake(String network) {
-        return new Handshake(
-                Handshake.MAGIC, Handshake.PROTOCOL_VERSION, network, Optional.empty());
+        return new Handshake(Handshake.MAGIC, Handshake.PROTOCOL_VERSION, network, Optional.empty());
     }
 
     public static Ack plainAck() {

@@ -57,10 +57,7 @@ class HandshakeTest {
         assertThat(acceptor.ready()).isEmpty();
 
         NodeHello answer = acceptor.sent(id, Ack.class).getFirst().node().orElseThrow();
-        acceptor.receive(
-                id,
-                actors.rulesOf(actors.lowest)
-                        .proof(Actors.peerNonce(id), answer, new LinkState.Plain()));
+        acceptor.receive(id, actors.rulesOf(actors.lowest).proof(Actors.peerNonce(id), answer, new LinkState.Plain()));
 
         assertThat(acceptor.ready()).containsExactly(id);
         assertThat(acceptor.peer(id).orElseThrow().nodeId()).contains(actors.lowest.id());
@@ -74,9 +71,7 @@ class HandshakeTest {
         ConnectionId id = actors.answerDial(dialer, actors.highest);
 
         assertThat(dialer.ready()).containsExactly(id);
-        assertThat(dialer.sent(id))
-                .extracting(Message::name)
-                .containsExactly("Handshake", "Ack", "Ping", "GetPeers");
+        assertThat(dialer.sent(id)).extracting(Message::name).containsExactly("Handshake", "Ack", "Ping", "GetPeers");
     }
 
     @Test
@@ -147,8 +142,7 @@ class HandshakeTest {
 
     @Test
     void referenceNodeOfAnUnknownNetworkIsRefused() {
-        assertThat(reasonAfter(Actors.referenceHandshake("othernet")))
-                .isEqualTo(CloseReason.WRONG_NETWORK);
+        assertThat(reasonAfter(Actors.referenceHandshake("othernet"))).isEqualTo(CloseReason.WRONG_NETWORK);
     }
 
     @Test
@@ -211,9 +205,7 @@ class HandshakeTest {
     void replayedProofIsRefused() {
         ConnectionId first = actors.dialIn(acceptor, actors.lowest);
         NodeHello firstAnswer = acceptor.sent(first, Ack.class).getFirst().node().orElseThrow();
-        Ack recorded =
-                actors.rulesOf(actors.lowest)
-                        .proof(Actors.peerNonce(first), firstAnswer, new LinkState.Plain());
+        Ack recorded = actors.rulesOf(actors.lowest).proof(Actors.peerNonce(first), firstAnswer, new LinkState.Plain());
 
         ConnectionId replay = acceptor.accept("10.0.0.66:50000");
         acceptor.receive(replay, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(first)));
@@ -325,8 +317,7 @@ class HandshakeTest {
         ConnectionId id = acceptor.accept("10.0.0.1:50000");
         acceptor.receive(id, handshake);
         assertThat(acceptor.sent(id)).isEmpty();
-        assertThat(acceptor.reported(report -> report instanceof PeerReport.HandshakeFailed))
-                .isTrue();
+        assertThat(acceptor.reported(report -> report instanceof PeerReport.HandshakeFailed)).isTrue();
         return acceptor.closed(id).orElseThrow();
     }
 

@@ -36,8 +36,7 @@ class RefusalsTest {
         answersTo(dialer.sent(id).getFirst()).forEach(answer -> dialer.receive(id, answer));
 
         assertThat(dialer.closed(id)).contains(CloseReason.REFUSED_BY_PEER);
-        assertThat(dialer.all(RefusedByPeer.class).getFirst().detail())
-                .endsWith("expected " + Actors.GENESIS);
+        assertThat(dialer.all(RefusedByPeer.class).getFirst().detail()).endsWith("expected " + Actors.GENESIS);
         assertThat(dialer.refusal().orElseThrow().summary())
                 .startsWith(SEED + " refuses it with WRONG_GENESIS: ")
                 .contains("join string");
@@ -121,10 +120,6 @@ class RefusalsTest {
     }
 
     private static Ack refusal(String reason, String detail) {
-        return new Ack(
-                "Refused",
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(new Refusal(reason, detail)));
+        return new Ack("Refused", Optional.empty(), Optional.empty(), Optional.of(new Refusal(reason, detail)));
     }
 }

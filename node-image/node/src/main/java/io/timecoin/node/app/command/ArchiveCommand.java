@@ -37,9 +37,7 @@ public final class ArchiveCommand implements Callable<Integer> {
     @Mixin private ConfigOptions options = new ConfigOptions();
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(
-            paramLabel = "DIR",
-            description = "The archive directory; use the same one each time.")
+    @Parameters(paramLabel = "DIR", description = "The archive directory; use the same one each time.")
     private Path directory = Path.of("archive");
 
     @Option(
@@ -70,16 +68,13 @@ public final class ArchiveCommand implements Callable<Integer> {
         if (made.verdict() instanceof CopyVerdict.Unproven unproven) {
             throw StoreException.unprovenBackup(made.directory(), unproven.describe());
         }
-        spec.commandLine()
-                .getOut()
-                .println(made.directory() + ": verified backup up to height " + height);
+        spec.commandLine().getOut().println(made.directory() + ": verified backup up to height " + height);
         return NodeExitCode.STOPPED;
     }
 
     /** A scheduled run keeps the log of the temporary node. A person gets its warnings, and one line for the rest. */
     private void configureLog(NodeConfig.Log log) {
-        boolean isWatched =
-                Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+        boolean isWatched = Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
         if (isWatched && log.level() == Level.INFO) {
             StartupLog.configure(new NodeConfig.Log(log.format(), Level.WARN));
             spec.commandLine().getErr().println("fetching new blocks from the peers");

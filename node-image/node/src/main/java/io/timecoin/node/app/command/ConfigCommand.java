@@ -21,8 +21,7 @@ import picocli.CommandLine.Spec;
 public final class ConfigCommand {
     @Command(
             name = "check",
-            description =
-                    "Validate the configuration, key, genesis and peers, and report all problems.",
+            description = "Validate the configuration, key, genesis and peers, and report all problems.",
             mixinStandardHelpOptions = true)
     static final class Check implements Callable<Integer> {
         @Mixin private ConfigOptions options = new ConfigOptions();
@@ -36,9 +35,7 @@ public final class ConfigCommand {
             String genesis =
                     GenesisLoader.find(config)
                             .map(found -> found.hash().toString())
-                            .orElseGet(() ->
-                                    config.genesisHash().orElseThrow()
-                                            + ", which it will ask its peers for");
+                            .orElseGet(() -> config.genesisHash().orElseThrow() + ", which it will ask its peers for");
             SetupFiles files = SetupFiles.read(config);
             files.warnings().forEach(this::warn);
             // After the key, at which a preflight ends: it has no data directory.

@@ -20,8 +20,7 @@ final class ConfigOptions {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description =
-                    "Override a setting, such as --set p2p.listen=127.0.0.1:24100. Repeatable.")
+            description = "Override a setting, such as --set p2p.listen=127.0.0.1:24100. Repeatable.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     Path file() {

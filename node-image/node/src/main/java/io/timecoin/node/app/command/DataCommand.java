@@ -72,8 +72,7 @@ public abstract class DataCommand implements Callable<Integer> {
 
     /** Opens the store, which first finishes an interrupted rebuild. */
     ChainStore open(NodeSetup setup) {
-        return ChainStore.open(
-                setup.config().dataDir(), setup.identity(), StoreMemory.DEFAULT, progress());
+        return ChainStore.open(setup.config().dataDir(), setup.identity(), StoreMemory.DEFAULT, progress());
     }
 
     /** Prints a line to standard error about a command that succeeds. */
@@ -84,9 +83,7 @@ public abstract class DataCommand implements Callable<Integer> {
     /** Returns the end of the summary of a command that has replaced the store; empty if the key approves at once. */
     static String describeAbstention(Path directory) {
         OptionalLong from = StoreSummary.read(directory).approvesFrom();
-        return from.isPresent()
-                ? "; as a voter it approves payments again at height " + from.getAsLong()
-                : "";
+        return from.isPresent() ? "; as a voter it approves payments again at height " + from.getAsLong() : "";
     }
 
     /** Runs the command and returns a one-line summary. */
@@ -112,16 +109,10 @@ public abstract class DataCommand implements Callable<Integer> {
         @Override
         String execute(NodeSetup setup, Path directory) {
             return switch (Backup.create(directory, target, setup.copyProof(), progress())) {
-                case CopyVerdict.Verified(long blocks) ->
-                        target + ": verified backup of " + blocks + " blocks";
+                case CopyVerdict.Verified(long blocks) -> target + ": verified backup of " + blocks + " blocks";
                 case CopyVerdict.NeedsTrustedBlock unproven ->
-                        target
-                                + ": backup of "
-                                + unproven.heights()
-                                + " blocks, "
-                                + unproven.describe();
-                case CopyVerdict.Refused refused ->
-                        throw StoreException.unprovenBackup(target, refused.describe());
+                        target + ": backup of " + unproven.heights() + " blocks, " + unproven.describe();
+                case CopyVerdict.Refused refused -> throw StoreException.unprovenBackup(target, refused.describe());
             };
         }
     }
@@ -173,17 +164,14 @@ public abstract class DataCommand implements Callable<Integer> {
             Backup.Restored restored = restore(source, setup, directory);
             restored.accepted()
                     .chain()
-                    .ifPresent(
-                            chain -> warnOfLimits(chain, restored.accepted().isUnproven(), setup));
+                    .ifPresent(chain -> warnOfLimits(chain, restored.accepted().isUnproven(), setup));
             StringBuilder told = new StringBuilder(directory + ": restored");
             if (!source.equals(backup)) {
                 told.append(" from ").append(source);
             }
             if (rewind) {
                 long height = Backup.rewind(directory, setup.identity());
-                told.append("; the chain continues from height ")
-                        .append(height)
-                        .append(REWIND_ADVICE);
+                told.append("; the chain continues from height ").append(height).append(REWIND_ADVICE);
             }
             told.append(describeAbstention(directory));
             restored.aside().ifPresent(old -> told.append("; the old data is in ").append(old));
@@ -194,21 +182,13 @@ public abstract class DataCommand implements Callable<Integer> {
         private Backup.Restored restore(Path source, NodeSetup setup, Path directory) {
             ChainVerifier verifier = setup.copyProof().withTrustedVoters(trustVoters);
             try {
-                return Backup.restore(
-                        source,
-                        directory,
-                        setup.identity(),
-                        verifier,
-                        votes.areForgotten(),
-                        progress());
+                return Backup.restore(source, directory, setup.identity(), verifier, votes.areForgotten(), progress());
             } catch (StoreException e) {
                 Optional<Path> proven =
                         source.equals(backup) || !BackupMark.isUnproven(source)
                                 ? Optional.empty()
                                 : Archive.findProven(backup, setup.genesis().hash());
-                throw proven.map(older ->
-                                e.withAlternative(source, "The newest proven backup is " + older))
-                        .orElse(e);
+                throw proven.map(older -> e.withAlternative(source, "The newest proven backup is " + older)).orElse(e);
             }
         }
 
@@ -219,9 +199,7 @@ public abstract class DataCommand implements Callable<Integer> {
                                 .formatted(chain.lowest()));
             }
             Membership members = chain.membership();
-            if (members.number() > members.branch().firstSet()
-                    && members.earlier().isEmpty()
-                    && !rewind) {
+            if (members.number() > members.branch().firstSet() && members.earlier().isEmpty() && !rewind) {
                 warn(
                         "it does not prove the previous voters, so a voter that has yet to take over their locks approves no payments until the voters change. If nobody else could have changed the backup, restore it with --trust-voters");
             }
@@ -238,8 +216,7 @@ public abstract class DataCommand implements Callable<Integer> {
     /** {@code time-node verify}: checks the integrity of a stopped node's data. */
     @Command(
             name = "verify",
-            description =
-                    "Verify a stopped node's checksums, blocks, signatures, coins and pending payments.",
+            description = "Verify a stopped node's checksums, blocks, signatures, coins and pending payments.",
             mixinStandardHelpOptions = true)
     public static final class Verify extends DataCommand {
         @Override
@@ -252,16 +229,13 @@ public abstract class DataCommand implements Callable<Integer> {
                                         setup.recoveries().current().stream(),
                                         store.ledger().recovery().completed().stream())
                                 .toList();
-                ChainVerifier verifier =
-                        setup.copyProof().withTrusted(Optional.empty()).withRecoveries(recoveries);
+                ChainVerifier verifier = setup.copyProof().withTrusted(Optional.empty()).withRecoveries(recoveries);
                 return switch (Backup.assess(directory, verifier, progress())) {
-                    case CopyVerdict.Verified(long blocks) ->
-                            directory + ": good; " + blocks + " blocks";
+                    case CopyVerdict.Verified(long blocks) -> directory + ": good; " + blocks + " blocks";
                     case CopyVerdict.NeedsTrustedBlock unproven ->
                             "%s: good; %d blocks. Its backups will be unproven: %s"
                                     .formatted(directory, unproven.heights(), unproven.problem());
-                    case CopyVerdict.Refused refused ->
-                            throw StoreException.corrupt(directory, refused.problem());
+                    case CopyVerdict.Refused refused -> throw StoreException.corrupt(directory, refused.problem());
                 };
             }
         }

@@ -32,11 +32,9 @@ final class DataOwner {
     }
 
     static void require(Path directory, String user, List<String> arguments) {
-        Optional<String> owner =
-                StoreFiles.owner(directory).filter(name -> user.equals(ROOT) && !name.equals(ROOT));
+        Optional<String> owner = StoreFiles.owner(directory).filter(name -> user.equals(ROOT) && !name.equals(ROOT));
         if (owner.isPresent()) {
-            String words =
-                    arguments.stream().map(DataOwner::quote).collect(Collectors.joining(" "));
+            String words = arguments.stream().map(DataOwner::quote).collect(Collectors.joining(" "));
             // For sudo, a user without a name is # and the number.
             String name = owner.get().matches("\\d+") ? "'#" + owner.get() + "'" : owner.get();
             throw StoreException.otherOwner(directory, name, "time-node " + words);

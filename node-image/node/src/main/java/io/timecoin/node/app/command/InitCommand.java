@@ -49,10 +49,7 @@ public final class InitCommand implements Callable<Integer> {
             })
     private Optional<String> join = Optional.empty();
 
-    @Option(
-            names = "--network",
-            paramLabel = "NETWORK",
-            description = "Testnet or Mainnet (default: Testnet).")
+    @Option(names = "--network", paramLabel = "NETWORK", description = "Testnet or Mainnet (default: Testnet).")
     private Optional<String> network = Optional.empty();
 
     @Option(
@@ -70,16 +67,10 @@ public final class InitCommand implements Callable<Integer> {
             description = "The network's genesis file, from `time-cli get-genesis -o json`.")
     private Optional<String> genesis = Optional.empty();
 
-    @Option(
-            names = "--peer",
-            paramLabel = "HOST:PORT",
-            description = "A bootstrap peer. Repeatable.")
+    @Option(names = "--peer", paramLabel = "HOST:PORT", description = "A bootstrap peer. Repeatable.")
     private List<String> peers = new ArrayList<>();
 
-    @Option(
-            names = "--name",
-            paramLabel = "NAME",
-            description = "The node's name (default: the host name).")
+    @Option(names = "--name", paramLabel = "NAME", description = "The node's name (default: the host name).")
     private Optional<String> name = Optional.empty();
 
     @Option(
@@ -108,8 +99,7 @@ public final class InitCommand implements Callable<Integer> {
             printNextSteps(node, answers.name());
             return NodeExitCode.STOPPED;
         } catch (IOException e) {
-            throw new ConfigException(
-                    FileErrors.describe(e) + "; run it with sudo, or choose another --directory");
+            throw new ConfigException(FileErrors.describe(e) + "; run it with sudo, or choose another --directory");
         }
     }
 
@@ -122,61 +112,44 @@ public final class InitCommand implements Callable<Integer> {
     private NodeInitializer.Answers answers() throws IOException, ConfigException {
         PrintWriter out = spec.commandLine().getOut();
         ConfigProblems problems = new ConfigProblems();
-        Optional<NetworkType> type =
-                network.flatMap(text -> problems.parse("--network", text, ConfigReader::network));
-        String known =
-                prompter.ask(
-                        out,
-                        join.or(() -> genesis),
-                        "Join string of the network, or its genesis file",
-                        "");
+        Optional<NetworkType> type = network.flatMap(text -> problems.parse("--network", text, ConfigReader::network));
+        String known = prompter.ask(out, join.or(() -> genesis), "Join string of the network, or its genesis file", "");
         boolean isFile = join.isEmpty() && (genesis.isPresent() || !JoinLine.isIn(known));
-        Optional<JoinLine> line =
-                isFile ? Optional.empty() : problems.parse("--join", known, JoinLine::parse);
+        Optional<JoinLine> line = isFile ? Optional.empty() : problems.parse("--join", known, JoinLine::parse);
         List<String> all = new ArrayList<>(peers);
         line.ifPresent(joined -> all.addAll(joined.addresses()));
         if (isFile && peers.isEmpty()) {
             all.add(prompter.ask(out, Optional.empty(), "Bootstrap peer, host:port", ""));
         }
         String called = prompter.ask(out, name, "Name of this node", hostName());
-        String reached =
-                prompter.ask(out, advertise, "Public address of this node, host:port, if any", "");
+        String reached = prompter.ask(out, advertise, "Public address of this node, host:port, if any", "");
         if (known.isEmpty()) {
-            problems.add(
-                    "--join",
-                    "is missing; get the join string from any node: time-cli get-join-line");
+            problems.add("--join", "is missing; get the join string from any node: time-cli get-join-line");
         }
-        List<PeerAddress> addresses =
-                all.stream().flatMap(text -> address(problems, "--peer", text).stream()).toList();
+        List<PeerAddress> addresses = all.stream().flatMap(text -> address(problems, "--peer", text).stream()).toList();
         Optional<PeerAddress> own = address(problems, "--advertise", reached);
         problems.parse("--name", called, ConfigReader::name);
         problems.throwIfAny();
         NodeInitializer.Chain chain =
-                line.isPresent()
-                        ? joined(line.get(), type)
-                        : genesis(Path.of(known), type.orElse(NetworkType.TESTNET));
+                line.isPresent() ? joined(line.get(), type) : genesis(Path.of(known), type.orElse(NetworkType.TESTNET));
         return new NodeInitializer.Answers(called, chain, addresses, own);
     }
 
-    private static NodeInitializer.Chain joined(JoinLine line, Optional<NetworkType> wanted)
-            throws ConfigException {
+    private static NodeInitializer.Chain joined(JoinLine line, Optional<NetworkType> wanted) throws ConfigException {
         NetworkType type = ConfigReader.network(line.network());
         if (wanted.filter(other -> other != type).isPresent()) {
             throw new ConfigException(
-                    "--join: is the join string of a %s; omit --network"
-                            .formatted(NodeConfig.nameOf(type)));
+                    "--join: is the join string of a %s; omit --network".formatted(NodeConfig.nameOf(type)));
         }
         return new NodeInitializer.Chain.Joined(type, line);
     }
 
-    private static Optional<PeerAddress> address(
-            ConfigProblems problems, String option, String text) {
+    private static Optional<PeerAddress> address(ConfigProblems problems, String option, String text) {
         Function<String, PeerAddress> parser = PeerAddress::parse;
         return text.isEmpty() ? Optional.empty() : problems.parse(option, text, parser);
     }
 
-    private static NodeInitializer.Chain genesis(Path file, NetworkType wanted)
-            throws ConfigException {
+    private static NodeInitializer.Chain genesis(Path file, NetworkType wanted) throws ConfigException {
         Genesis genesis = GenesisLoader.read(file);
         if (genesis.type() != wanted) {
             throw new ConfigException(
@@ -197,9 +170,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private void printNextSteps(NodeInitializer node, String called) {
-        boolean service =
-                directory.equals(DEFAULT_DIRECTORY)
-                        && Files.isDirectory(Path.of("/run/systemd/system"));
+        boolean service = directory.equals(DEFAULT_DIRECTORY) && Files.isDirectory(Path.of("/run/systemd/system"));
         spec.commandLine()
                 .getOut()
                 .printf(

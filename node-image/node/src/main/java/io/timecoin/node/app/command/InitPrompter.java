@@ -25,8 +25,7 @@ record InitPrompter(Optional<BufferedReader> answers) {
      *
      * @param proposal the default, used for an empty answer and when prompting is disabled
      */
-    String ask(PrintWriter out, Optional<String> given, String question, String proposal)
-            throws IOException {
+    String ask(PrintWriter out, Optional<String> given, String question, String proposal) throws IOException {
         if (given.isPresent() || answers.isEmpty()) {
             return given.orElse(proposal);
         }

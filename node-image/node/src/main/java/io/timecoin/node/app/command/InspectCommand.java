@@ -37,9 +37,7 @@ public final class InspectCommand implements Callable<Integer> {
         if (BackupMark.isVerified(directory) || BackupMark.isUnproven(directory)) {
             out.println("backup: " + (BackupMark.isVerified(directory) ? "verified" : "unproven"));
         }
-        out.println(
-                "signed: "
-                        + summary.consensusRecord().map(InspectCommand::describe).orElse("none"));
+        out.println("signed: " + summary.consensusRecord().map(InspectCommand::describe).orElse("none"));
         summary.approvesFrom().ifPresent(height -> out.println("approvesFrom: " + height));
         out.println("fileBytes:");
         summary.fileBytes().forEach((kind, bytes) -> out.printf("  %s: %d%n", kind, bytes));
@@ -47,8 +45,7 @@ public final class InspectCommand implements Callable<Integer> {
     }
 
     private static String describe(ChainState head) {
-        return "height %d, hash %s, %s"
-                .formatted(head.height(), head.hash(), Instant.ofEpochSecond(head.timestamp()));
+        return "height %d, hash %s, %s".formatted(head.height(), head.hash(), Instant.ofEpochSecond(head.timestamp()));
     }
 
     private static String describe(ConsensusRecord record) {

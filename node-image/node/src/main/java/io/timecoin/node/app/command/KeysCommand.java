@@ -34,8 +34,7 @@ public final class KeysCommand {
         @Option(
                 names = "--network",
                 paramLabel = "NETWORK",
-                description =
-                        "Testnet or Mainnet, which sets the address prefix (default: Testnet).")
+                description = "Testnet or Mainnet, which sets the address prefix (default: Testnet).")
         private String network = NodeConfig.nameOf(NetworkType.TESTNET);
 
         @Spec private CommandSpec spec = CommandSpec.create();

@@ -24,7 +24,9 @@ record NetworkDeletionDetector(NodeConfig.Peers peers, Predicate<String> resolve
         this(peers, NetworkDeletionDetector::hasAddress);
     }
 
-    /** @throws ConfigException if the peer list cannot be read */
+    /**
+     * @throws ConfigException if the peer list cannot be read
+     */
     boolean isDeleted() throws ConfigException {
         if (!resolves.test(CLUSTER_API_HOST)) {
             return false;
@@ -34,8 +36,7 @@ record NetworkDeletionDetector(NodeConfig.Peers peers, Predicate<String> resolve
                     case NodeConfig.Peers.Fixed(List<ConfiguredPeer> entries) -> entries;
                     case NodeConfig.Peers.InFile inFile -> PeerEntries.read(inFile.file());
                 };
-        return !current.isEmpty()
-                && current.stream().map(peer -> peer.address().host()).noneMatch(resolves);
+        return !current.isEmpty() && current.stream().map(peer -> peer.address().host()).noneMatch(resolves);
     }
 
     private static boolean hasAddress(String host) {

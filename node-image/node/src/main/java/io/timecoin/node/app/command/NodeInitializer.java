@@ -43,8 +43,7 @@ record NodeInitializer(Path directory, Path data) {
      * @param peers the bootstrap peers
      * @param advertised the node's public address
      */
-    record Answers(
-            String name, Chain chain, List<PeerAddress> peers, Optional<PeerAddress> advertised) {
+    record Answers(String name, Chain chain, List<PeerAddress> peers, Optional<PeerAddress> advertised) {
         Answers {
             peers = List.copyOf(peers);
         }
@@ -123,8 +122,7 @@ record NodeInitializer(Path directory, Path data) {
         Setting.NETWORK.putInto(settings, NodeConfig.nameOf(answers.chain().network()));
         Setting.DATA_DIR.putInto(settings, data().toString());
         switch (answers.chain()) {
-            case Chain.Known _ ->
-                    Setting.GENESIS_FILE.putInto(settings, genesis().toAbsolutePath().toString());
+            case Chain.Known _ -> Setting.GENESIS_FILE.putInto(settings, genesis().toAbsolutePath().toString());
             case Chain.Joined(_, JoinLine line) -> {
                 Setting.putJoinInto(settings, line.genesisHash(), line.height(), line.hash());
                 if (!line.recoveries().isEmpty()) {
@@ -133,8 +131,7 @@ record NodeInitializer(Path directory, Path data) {
             }
         }
         Setting.KEY_FILE.putInto(settings, key().toAbsolutePath().toString());
-        answers.advertised()
-                .ifPresent(address -> Setting.P2P_ADVERTISE.putInto(settings, address.toString()));
+        answers.advertised().ifPresent(address -> Setting.P2P_ADVERTISE.putInto(settings, address.toString()));
         if (!answers.peers().isEmpty()) {
             var peers = settings.putArray(Setting.PEERS.key());
             answers.peers().forEach(peer -> peers.addObject().put("address", peer.toString()));

@@ -26,20 +26,22 @@ import picocli.CommandLine.Mixin;
 /** {@code time-node run}: runs the node until it is stopped. */
 @Command(
         name = "run",
-        description =
-                "Run the node. On SIGTERM or Ctrl-C, it stops once the quorum can tolerate it.",
+        description = "Run the node. On SIGTERM or Ctrl-C, it stops once the quorum can tolerate it.",
         mixinStandardHelpOptions = true)
 public final class RunCommand implements Callable<Integer> {
     /** Time allowed for connections to close gracefully; all important state is always on disk. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * The time without a call after which a Pod counts as removed from its Services. Kubernetes starts that removal with
-     * the signal; kube-proxy needs a second or two, and longer on a busy cluster.
+     * The time without a call after which a Pod counts as removed from its Services. Kubernetes starts that removal
+     * with the signal; kube-proxy needs a second or two, and longer on a busy cluster.
      */
     private static final Duration DRAIN_QUIET = Duration.ofSeconds(3);
 
-    /** Together with {@link #CLOSE_TIMEOUT}, this fits the 30 seconds that a Pod's grace period adds to the stop timeout. */
+    /**
+     * Together with {@link #CLOSE_TIMEOUT}, this fits the 30 seconds that a Pod's grace period adds to the stop
+     * timeout.
+     */
     private static final Duration MAX_DRAIN = Duration.ofSeconds(15);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -75,8 +77,7 @@ public final class RunCommand implements Callable<Integer> {
         CountDownLatch closed = new CountDownLatch(1);
         try {
             NodeRunner node = new NodeRunner(setup, new SystemClock());
-            Runtime.getRuntime()
-                    .addShutdownHook(new Thread(() -> stop(node, setup, closed), "stop"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, setup, closed), "stop"));
             if (node.start()) {
                 new StopNowMarker(config.dataDir()).delete();
                 node.run();

@@ -17,11 +17,7 @@ import picocli.CommandLine.Parameters;
             "A node that starts from a snapshot follows the chain from that height and backfills older blocks."
         },
         mixinStandardHelpOptions = true,
-        subcommands = {
-            SnapshotCommand.Export.class,
-            SnapshotCommand.Verify.class,
-            SnapshotCommand.Import.class
-        })
+        subcommands = {SnapshotCommand.Export.class, SnapshotCommand.Verify.class, SnapshotCommand.Import.class})
 public final class SnapshotCommand {
     private static final String FILE = "FILE";
 
@@ -52,10 +48,7 @@ public final class SnapshotCommand {
         @Override
         String execute(NodeSetup setup, Path directory) {
             OptionalLong wanted = height == 0 ? OptionalLong.empty() : OptionalLong.of(height);
-            return file
-                    + ": "
-                    + describe(
-                            Snapshot.export(directory, file, setup.genesis(), wanted, progress()));
+            return file + ": " + describe(Snapshot.export(directory, file, setup.genesis(), wanted, progress()));
         }
     }
 
@@ -77,9 +70,7 @@ public final class SnapshotCommand {
 
         @Override
         String execute(NodeSetup setup, Path directory) {
-            return file
-                    + ": good; "
-                    + describe(Snapshot.verify(file, setup.copyProof(), progress()));
+            return file + ": good; " + describe(Snapshot.verify(file, setup.copyProof(), progress()));
         }
     }
 
@@ -100,12 +91,7 @@ public final class SnapshotCommand {
         String execute(NodeSetup setup, Path directory) {
             Snapshot.Restored restored =
                     Snapshot.restore(
-                            file,
-                            directory,
-                            setup.identity(),
-                            setup.copyProof(),
-                            votes.areForgotten(),
-                            progress());
+                            file, directory, setup.identity(), setup.copyProof(), votes.areForgotten(), progress());
             return directory
                     + ": "
                     + describe(restored.summary())

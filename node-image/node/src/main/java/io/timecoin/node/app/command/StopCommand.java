@@ -24,8 +24,7 @@ public final class StopCommand implements Callable<Integer> {
 
     @Option(
             names = "--now",
-            description =
-                    "Stop immediately, even if that halts the chain or a shutdown is already waiting.")
+            description = "Stop immediately, even if that halts the chain or a shutdown is already waiting.")
     private boolean now;
 
     @Spec private CommandSpec spec = CommandSpec.create();

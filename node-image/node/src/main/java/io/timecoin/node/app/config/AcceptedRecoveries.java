@@ -26,7 +26,9 @@ public final class AcceptedRecoveries {
         this.current = load();
     }
 
-    /** @throws ConfigException if the list exists but is invalid or unreadable */
+    /**
+     * @throws ConfigException if the list exists but is invalid or unreadable
+     */
     static AcceptedRecoveries read(NodeConfig config) throws ConfigException {
         return new AcceptedRecoveries(config);
     }
@@ -56,9 +58,7 @@ public final class AcceptedRecoveries {
 
     private static List<RecoveryId> listed(Path file) throws ConfigException {
         try {
-            return RecoveryList.parse(TextFile.read(file, MAX_FILE_BYTES)).stream()
-                    .map(RecoveryId::parse)
-                    .toList();
+            return RecoveryList.parse(TextFile.read(file, MAX_FILE_BYTES)).stream().map(RecoveryId::parse).toList();
         } catch (NoSuchFileException neverRecovered) {
             return List.of();
         } catch (IllegalArgumentException e) {

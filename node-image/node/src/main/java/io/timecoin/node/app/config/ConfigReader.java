@@ -46,8 +46,7 @@ public final class ConfigReader {
     private final Path file;
     private final String home;
 
-    private ConfigReader(Path file, Map<String, String> environment, Map<String, String> flags)
-            throws ConfigException {
+    private ConfigReader(Path file, Map<String, String> environment, Map<String, String> flags) throws ConfigException {
         this.file = file;
         this.home = environment.getOrDefault("HOME", System.getProperty("user.home"));
         given.addFile(file);
@@ -62,8 +61,7 @@ public final class ConfigReader {
      * @param flags the {@code --set} values by key
      * @throws ConfigException with every problem found
      */
-    public static NodeConfig read(
-            Path file, Map<String, String> environment, Map<String, String> flags)
+    public static NodeConfig read(Path file, Map<String, String> environment, Map<String, String> flags)
             throws ConfigException {
         ConfigReader reader = new ConfigReader(file, environment, flags);
         return reader.check(reader::rpc);
@@ -84,8 +82,7 @@ public final class ConfigReader {
                 Map.of(
                         Setting.NAME.key(), "mirror",
                         Setting.DATA_DIR.key(), directory.toAbsolutePath().toString(),
-                        Setting.KEY_FILE.key(),
-                                directory.toAbsolutePath().resolve("key.pem").toString(),
+                        Setting.KEY_FILE.key(), directory.toAbsolutePath().resolve("key.pem").toString(),
                         Setting.P2P_LISTEN.key(), ListenAddress.ANY_LOOPBACK_PORT.toString()));
         return reader.check(_ -> node.rpc().onLoopback());
     }
@@ -133,10 +130,7 @@ public final class ConfigReader {
 
     private void requireTogether(Setting one, Setting other) {
         if (given.get(other).isEmpty()) {
-            given.get(one)
-                    .ifPresent(text ->
-                            problems.add(
-                                    text.place(), "give " + other.key() + " of that block too"));
+            given.get(one).ifPresent(text -> problems.add(text.place(), "give " + other.key() + " of that block too"));
         }
     }
 
@@ -168,9 +162,7 @@ public final class ConfigReader {
     /** A mount at the default path is enough, so an operator need not write a setting that older nodes refuse. */
     private Optional<Path> givenOrPresent(Setting setting) {
         Path path = value(setting, this::path);
-        return path.equals(path(setting.standard())) && !Files.exists(path)
-                ? Optional.empty()
-                : Optional.of(path);
+        return path.equals(path(setting.standard())) && !Files.exists(path) ? Optional.empty() : Optional.of(path);
     }
 
     private NodeConfig.Peers peers() {
@@ -182,15 +174,12 @@ public final class ConfigReader {
         String place = list.map(RawSettings.RawValue::place).orElse(Setting.PEERS.key());
         return peersFile
                 .<NodeConfig.Peers>map(NodeConfig.Peers.InFile::new)
-                .orElseGet(() ->
-                        new NodeConfig.Peers.Fixed(
-                                PeerEntries.parse(given.peers(), place, problems)));
+                .orElseGet(() -> new NodeConfig.Peers.Fixed(PeerEntries.parse(given.peers(), place, problems)));
     }
 
     private Path endorsementsFile(NodeConfig.Peers peers) {
         Path sibling = peers instanceof NodeConfig.Peers.InFile(Path list) ? list : file;
-        return given(Setting.ENDORSEMENTS_FILE, this::path)
-                .orElse(sibling.resolveSibling(EndorsementsFile.NAME));
+        return given(Setting.ENDORSEMENTS_FILE, this::path).orElse(sibling.resolveSibling(EndorsementsFile.NAME));
     }
 
     private NodeConfig.Log log() {
@@ -208,9 +197,7 @@ public final class ConfigReader {
                         value(Setting.DIAL_BACKOFF_MAX, Durations::parse),
                         value(Setting.PING_INTERVAL, Durations::parse));
         if (times.dialBackoffInitial().compareTo(times.dialBackoffMax()) > 0) {
-            problems.add(
-                    Setting.DIAL_BACKOFF_INITIAL.key(),
-                    "is longer than " + Setting.DIAL_BACKOFF_MAX.key());
+            problems.add(Setting.DIAL_BACKOFF_INITIAL.key(), "is longer than " + Setting.DIAL_BACKOFF_MAX.key());
         }
         return times;
     }
@@ -224,9 +211,7 @@ public final class ConfigReader {
                         value(Setting.CONSENSUS_MAX, Durations::parse),
                         value(Setting.CONSENSUS_RESEND, Durations::parse));
         if (times.propose().compareTo(times.ceiling()) > 0) {
-            problems.add(
-                    Setting.CONSENSUS_PROPOSE.key(),
-                    "is longer than " + Setting.CONSENSUS_MAX.key());
+            problems.add(Setting.CONSENSUS_PROPOSE.key(), "is longer than " + Setting.CONSENSUS_MAX.key());
         }
         return times;
     }
@@ -236,8 +221,7 @@ public final class ConfigReader {
     }
 
     private <T> Optional<T> given(Setting setting, Function<String, T> parser) {
-        return given.get(setting)
-                .flatMap(text -> problems.parse(text.place(), text.text(), parser));
+        return given.get(setting).flatMap(text -> problems.parse(text.place(), text.text(), parser));
     }
 
     /** Parses a path, expanding a leading {@code ~} to the home directory. */
@@ -260,8 +244,7 @@ public final class ConfigReader {
         return Arrays.stream(NetworkType.values())
                 .filter(type -> NodeConfig.nameOf(type).equalsIgnoreCase(text))
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("\"" + text + "\" is not Testnet or Mainnet"));
+                .orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is not Testnet or Mainnet"));
     }
 
     static Set<String> commaSeparated(String text) {
@@ -280,8 +263,7 @@ public final class ConfigReader {
         List<String> known = OpenRpc.read().methods().stream().map(ApiMethod::name).toList();
         for (String name : names) {
             if (!known.contains(name)) {
-                throw new IllegalArgumentException(
-                        "no method \"" + name + "\": there are " + String.join(", ", known));
+                throw new IllegalArgumentException("no method \"" + name + "\": there are " + String.join(", ", known));
             }
         }
         return names;
@@ -290,8 +272,7 @@ public final class ConfigReader {
     private static int positive(String text) {
         String digits = withoutSeparators(text);
         if (!POSITIVE.matcher(digits).matches()) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a whole number from 1 to 999999999");
+            throw new IllegalArgumentException("\"" + text + "\" is not a whole number from 1 to 999999999");
         }
         return Integer.parseInt(digits);
     }
@@ -316,8 +297,7 @@ public final class ConfigReader {
 
     private static Hash hash(String text) {
         if (!HASH.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a hash of 64 hexadecimal digits");
+            throw new IllegalArgumentException("\"" + text + "\" is not a hash of 64 hexadecimal digits");
         }
         return Hash.fromHex(text.toLowerCase(Locale.ROOT));
     }
@@ -325,20 +305,16 @@ public final class ConfigReader {
     public static String name(String text) {
         if (!NAME.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "\""
-                            + text
-                            + "\" is not a name of 1 to 63 lower-case letters, digits, - and .");
+                    "\"" + text + "\" is not a name of 1 to 63 lower-case letters, digits, - and .");
         }
         return text;
     }
 
     private static <E extends Enum<E>> E constant(E[] constants, String text) {
-        List<String> names =
-                Stream.of(constants).map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
+        List<String> names = Stream.of(constants).map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
         int index = names.indexOf(text.toLowerCase(Locale.ROOT));
         if (index < 0) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not one of " + String.join(", ", names));
+            throw new IllegalArgumentException("\"" + text + "\" is not one of " + String.join(", ", names));
         }
         return constants[index];
     }

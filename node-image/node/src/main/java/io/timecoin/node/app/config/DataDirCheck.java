@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Keeps a node from starting a chain in a folder such as {@code $HOME}, where a start from elsewhere would not find it. */
+/**
+ * Keeps a node from starting a chain in a folder such as {@code $HOME}, where a start from elsewhere would not find it.
+ */
 public final class DataDirCheck {
     private DataDirCheck() {}
 
@@ -20,8 +22,7 @@ public final class DataDirCheck {
         Optional<String> mistake = PathText.mistakeInNew(folder);
         if (mistake.isPresent() && !holdsData(folder)) {
             throw new ConfigException(
-                    "dataDir: \"%s\" %s; write the full path, or begin it with ~/"
-                            .formatted(folder, mistake.get()));
+                    "dataDir: \"%s\" %s; write the full path, or begin it with ~/".formatted(folder, mistake.get()));
         }
     }
 

@@ -7,8 +7,7 @@ import java.util.regex.Pattern;
 
 /** Parses Kubernetes-style durations: {@code 600ms}, {@code 10s}, {@code 1m30s}, {@code 1.5 h}. */
 final class Durations {
-    private static final Pattern PART =
-            Pattern.compile("([0-9]{1,9}(?:[.][0-9]{1,3})?) ?(ms|s|m|h) ?");
+    private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:[.][0-9]{1,3})?) ?(ms|s|m|h) ?");
 
     private static final Pattern FORM = Pattern.compile("(" + PART + ")+");
 
@@ -21,14 +20,9 @@ final class Durations {
      */
     static Duration parse(String text) {
         if (!FORM.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a duration such as 600ms, 10s, 1m30s or 1h");
+            throw new IllegalArgumentException("\"" + text + "\" is not a duration such as 600ms, 10s, 1m30s or 1h");
         }
-        Duration length =
-                PART.matcher(text)
-                        .results()
-                        .map(Durations::part)
-                        .reduce(Duration.ZERO, Duration::plus);
+        Duration length = PART.matcher(text).results().map(Durations::part).reduce(Duration.ZERO, Duration::plus);
         if (length.isZero()) {
             throw new IllegalArgumentException("\"" + text + "\" is not longer than zero");
         }
@@ -43,7 +37,6 @@ final class Durations {
                     case "m" -> 60_000;
                     default -> 3_600_000;
                 };
-        return Duration.ofMillis(
-                new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)).longValue());
+        return Duration.ofMillis(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)).longValue());
     }
 }

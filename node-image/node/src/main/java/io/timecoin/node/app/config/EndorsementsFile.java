@@ -31,8 +31,7 @@ public final class EndorsementsFile {
         for (int i = 0; i < list.size(); i++) {
             String place = path + ": [" + i + "]";
             if (list.get(i).hasNonNull("id")) {
-                problems.parse(place + ".id", list.get(i).get("id").asText(), PeerEntries::id)
-                        .ifPresent(ids::add);
+                problems.parse(place + ".id", list.get(i).get("id").asText(), PeerEntries::id).ifPresent(ids::add);
             } else {
                 problems.add(place, "must be {id, name}");
             }

@@ -22,15 +22,11 @@ public final class KeyFile {
     /** In bytes; a PEM key takes 119. */
     private static final int MAX_SIZE = 4_096;
 
-    private static final Set<PosixFilePermission> OWNER_ONLY =
-            PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
 
     /** Group read access is allowed, because Kubernetes mounts Secrets that way. */
     private static final Set<PosixFilePermission> TOO_OPEN =
-            Set.of(
-                    PosixFilePermission.GROUP_WRITE,
-                    PosixFilePermission.OTHERS_READ,
-                    PosixFilePermission.OTHERS_WRITE);
+            Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
     private KeyFile() {}
 
@@ -76,17 +72,12 @@ public final class KeyFile {
     public static void create(Path file, Bytes seed) throws ConfigException {
         try {
             createEmpty(file);
-            Files.writeString(
-                    file,
-                    PrivateKeyText.format(seed),
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.SYNC);
+            Files.writeString(file, PrivateKeyText.format(seed), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             Fsync.nameOf(file);
         } catch (FileAlreadyExistsException e) {
             throw new ConfigException(file + ": exists already; a key is never overwritten");
         } catch (IOException e) {
-            throw new ConfigException(
-                    file + ": the key cannot be written: " + FileErrors.describe(e));
+            throw new ConfigException(file + ": the key cannot be written: " + FileErrors.describe(e));
         }
     }
 

@@ -20,17 +20,13 @@ final class NameSuggester {
         }
         int end = 0;
         while (end < shorter - start
-                && same(
-                        written.charAt(written.length() - 1 - end),
-                        meant.charAt(meant.length() - 1 - end))) {
+                && same(written.charAt(written.length() - 1 - end), meant.charAt(meant.length() - 1 - end))) {
             end++;
         }
         String wrong = written.substring(start, written.length() - end);
         String right = meant.substring(start, meant.length() - end);
         boolean oneLetter = Math.max(wrong.length(), right.length()) <= 1;
-        boolean swapped =
-                wrong.length() == 2
-                        && new StringBuilder(wrong).reverse().toString().equalsIgnoreCase(right);
+        boolean swapped = wrong.length() == 2 && new StringBuilder(wrong).reverse().toString().equalsIgnoreCase(right);
         return oneLetter || swapped;
     }
 

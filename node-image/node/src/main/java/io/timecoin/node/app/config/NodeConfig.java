@@ -69,8 +69,7 @@ public record NodeConfig(
         return new PeerSettings(
                 peerTimes.handshakeTimeout(),
                 usual.directionGrace(),
-                new PeerSettings.Backoff(
-                        peerTimes.dialBackoffInitial(), peerTimes.dialBackoffMax()),
+                new PeerSettings.Backoff(peerTimes.dialBackoffInitial(), peerTimes.dialBackoffMax()),
                 new PeerSettings.Pings(peerTimes.pingInterval(), usual.pings().maxMissed()),
                 usual.slots(),
                 usual.candidates(),
@@ -134,8 +133,5 @@ public record NodeConfig(
 
     /** The timeouts and intervals of peer connections (protocol.md, Handshake). */
     public record PeerTimes(
-            Duration handshakeTimeout,
-            Duration dialBackoffInitial,
-            Duration dialBackoffMax,
-            Duration pingInterval) {}
+            Duration handshakeTimeout, Duration dialBackoffInitial, Duration dialBackoffMax, Duration pingInterval) {}
 }

@@ -16,9 +16,7 @@ public enum NodeRole {
 
     /** Infers the role from what every operator release sets, because older nodes would reject a new setting. */
     static NodeRole of(NodeConfig config, Map<String, String> environment) {
-        boolean inPod =
-                environment.containsKey("KUBERNETES_SERVICE_HOST")
-                        && environment.containsKey("POD_NAME");
+        boolean inPod = environment.containsKey("KUBERNETES_SERVICE_HOST") && environment.containsKey("POD_NAME");
         return inPod && config.rpc().tokenFile().isPresent() ? POD : STANDALONE;
     }
 }

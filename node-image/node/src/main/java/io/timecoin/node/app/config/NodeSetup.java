@@ -45,8 +45,7 @@ public record NodeSetup(
     }
 
     /** Combines files that are already loaded with the genesis; see {@link #read}. */
-    public static NodeSetup of(NodeConfig config, SetupFiles files, NodeRole role)
-            throws ConfigException {
+    public static NodeSetup of(NodeConfig config, SetupFiles files, NodeRole role) throws ConfigException {
         Genesis genesis =
                 GenesisLoader.find(config)
                         .orElseThrow(() ->

@@ -19,8 +19,7 @@ public final class PeerEntries {
     /** Reads a file that contains only the list. */
     public static List<ConfiguredPeer> read(Path file) throws ConfigException {
         ConfigProblems problems = new ConfigProblems();
-        List<ConfiguredPeer> entries =
-                parse(YamlFile.read(file), file.toString() + ": peers", problems);
+        List<ConfiguredPeer> entries = parse(YamlFile.read(file), file.toString() + ": peers", problems);
         problems.throwIfAny();
         return entries;
     }
@@ -47,8 +46,7 @@ public final class PeerEntries {
         return entries;
     }
 
-    private static Optional<ConfiguredPeer> entry(
-            JsonNode node, String place, ConfigProblems problems) {
+    private static Optional<ConfiguredPeer> entry(JsonNode node, String place, ConfigProblems problems) {
         if (!node.isObject()) {
             problems.add(place, "must be {id, address, name}");
             return Optional.empty();
@@ -56,9 +54,7 @@ public final class PeerEntries {
         node.fieldNames()
                 .forEachRemaining(key -> {
                     if (!KEYS.contains(key)) {
-                        problems.add(
-                                place + "." + key,
-                                "unknown key; known keys: " + String.join(", ", KEYS));
+                        problems.add(place + "." + key, "unknown key; known keys: " + String.join(", ", KEYS));
                     }
                 });
         if (!node.hasNonNull("address")) {
@@ -69,8 +65,7 @@ public final class PeerEntries {
                 node.hasNonNull("id")
                         ? problems.parse(place + ".id", node.get("id").asText(), PeerEntries::id)
                         : Optional.empty();
-        return problems.parse(
-                        place + ".address", node.get("address").asText(), AddressSettings::parse)
+        return problems.parse(place + ".address", node.get("address").asText(), AddressSettings::parse)
                 .map(address -> new ConfiguredPeer(id, address, node.path("name").asText()));
     }
 
@@ -78,8 +73,7 @@ public final class PeerEntries {
         try {
             return NodeId.fromHex(text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a node id of 64 hexadecimal digits", e);
+            throw new IllegalArgumentException("\"" + text + "\" is not a node id of 64 hexadecimal digits", e);
         }
     }
 }

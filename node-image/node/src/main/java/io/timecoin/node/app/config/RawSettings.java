@@ -19,12 +19,10 @@ final class RawSettings {
             Pattern.compile("TIME_.*_(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT(_\\d+_(TCP|UDP).*)?)");
 
     /** Prefixes that no other program uses, unlike those of {@code TIME_ZONE} or {@code TIME_SYNC_SERVER}. */
-    private static final List<String> OWN_SECTIONS =
-            List.of("TIME_P2P_", "TIME_RPC_", "TIME_CONSENSUS_");
+    private static final List<String> OWN_SECTIONS = List.of("TIME_P2P_", "TIME_RPC_", "TIME_CONSENSUS_");
 
     /** Variables that {@code time-cli} reads. */
-    private static final Set<String> CLIENT_VARIABLES =
-            Set.of("TIME_RPC_URL", "TIME_RPC_COOKIE", "TIME_RPC_CA");
+    private static final Set<String> CLIENT_VARIABLES = Set.of("TIME_RPC_URL", "TIME_RPC_COOKIE", "TIME_RPC_CA");
 
     private static final String VERSION = "TIME_VERSION";
     private static final String COMMIT = "TIME_COMMIT";
@@ -58,8 +56,7 @@ final class RawSettings {
     }
 
     private void addSection(Path file, String prefix, JsonNode section) {
-        section.properties()
-                .forEach(field -> addField(file, prefix + field.getKey(), field.getValue()));
+        section.properties().forEach(field -> addField(file, prefix + field.getKey(), field.getValue()));
     }
 
     private void addField(Path file, String key, JsonNode value) {
@@ -91,10 +88,7 @@ final class RawSettings {
     }
 
     private static String unknownKey(String key) {
-        String meant =
-                NameSuggester.of(key, Setting.keys())
-                        .map(known -> "; do you mean " + known + "?")
-                        .orElse("");
+        String meant = NameSuggester.of(key, Setting.keys()).map(known -> "; do you mean " + known + "?").orElse("");
         return "unknown key" + meant + "; known keys: " + String.join(", ", Setting.keys());
     }
 
@@ -117,10 +111,8 @@ final class RawSettings {
                         setting -> addText(setting, new RawValue(place, variable.getValue())),
                         () ->
                                 suggestVariable(variable.getKey())
-                                        .ifPresent(meant ->
-                                                problems.add(
-                                                        place,
-                                                        "unknown; do you mean " + meant + "?")));
+                                        .ifPresent(
+                                                meant -> problems.add(place, "unknown; do you mean " + meant + "?")));
     }
 
     /** Suggests the node's variables that a name may be a typo of; empty for another program's variable. */

@@ -39,8 +39,8 @@ public final class RpcCredentials {
     }
 
     /**
-     * Reads the files for the first time. A bad token or an expired certificate is only one of the {@link #problems}: all nodes
-     * of a network read the same Secrets, and must not stop for them.
+     * Reads the files for the first time. A bad token or an expired certificate is only one of the {@link #problems}:
+     * all nodes of a network read the same Secrets, and must not stop for them.
      *
      * @throws ConfigException if the certificate cannot be read
      */
@@ -81,11 +81,7 @@ public final class RpcCredentials {
         certificate
                 .flatMap(inUse -> inUse.problemAt(now))
                 .ifPresent(problem ->
-                        found.add(
-                                config.tls().orElseThrow().certFile()
-                                        + ": "
-                                        + problem
-                                        + ", so clients refuse TLS"));
+                        found.add(config.tls().orElseThrow().certFile() + ": " + problem + ", so clients refuse TLS"));
         found.stream().filter(problem -> !problems.contains(problem)).forEach(LOG::warn);
         problems = List.copyOf(found);
     }
@@ -144,16 +140,14 @@ public final class RpcCredentials {
         try {
             ServerCertificate loaded = ServerCertificate.parse(texts.getFirst(), texts.getLast());
             Optional<String> problem = loaded.problemAt(now);
-            if (problem.isPresent()
-                    && certificate.filter(inUse -> inUse.problemAt(now).isEmpty()).isPresent()) {
+            if (problem.isPresent() && certificate.filter(inUse -> inUse.problemAt(now).isEmpty()).isPresent()) {
                 throw new ConfigException(files.certFile() + ": " + problem.get());
             }
             certificate = Optional.of(loaded);
             certificateTexts = texts;
             LOG.atInfo().addKeyValue("expires", loaded.expiry()).log("TLS certificate loaded");
         } catch (IllegalArgumentException e) {
-            throw new ConfigException(
-                    files.certFile() + " and " + files.keyFile() + ": " + e.getMessage());
+            throw new ConfigException(files.certFile() + " and " + files.keyFile() + ": " + e.getMessage());
         }
     }
 

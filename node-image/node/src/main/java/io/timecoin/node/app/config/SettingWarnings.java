@@ -15,8 +15,7 @@ final class SettingWarnings {
     /** Seconds have at most three decimals, so only this unit can lose a part. */
     private static final Pattern PART_OF_MILLISECOND = Pattern.compile("\\.0*[1-9][0-9]* ?ms");
 
-    private static final Pattern NOT_IN_ORIGIN =
-            Pattern.compile("[\\s\\p{Z}\\p{Cf}*;$\"'\\p{Pi}\\p{Pf}]");
+    private static final Pattern NOT_IN_ORIGIN = Pattern.compile("[\\s\\p{Z}\\p{Cf}*;$\"'\\p{Pi}\\p{Pf}]");
 
     private SettingWarnings() {}
 
@@ -33,8 +32,7 @@ final class SettingWarnings {
                 .toList();
     }
 
-    private static Optional<String> ofValid(
-            Setting setting, String text, Function<String, Path> paths) {
+    private static Optional<String> ofValid(Setting setting, String text, Function<String, Path> paths) {
         try {
             return mistake(setting, text, paths);
         } catch (IllegalArgumentException invalid) {
@@ -43,8 +41,7 @@ final class SettingWarnings {
         }
     }
 
-    private static Optional<String> mistake(
-            Setting setting, String text, Function<String, Path> paths) {
+    private static Optional<String> mistake(Setting setting, String text, Function<String, Path> paths) {
         return switch (setting) {
             case DATA_DIR -> PathText.mistake(paths.apply(text));
             case GENESIS_FILE,
@@ -69,20 +66,14 @@ final class SettingWarnings {
                     CONSENSUS_PRECOMMIT,
                     CONSENSUS_RESEND,
                     CONSENSUS_MAX ->
-                    when(
-                            PART_OF_MILLISECOND.matcher(text).find(),
-                            "is rounded down to whole milliseconds");
-            case P2P_LISTEN, P2P_ADVERTISE, RPC_LISTEN ->
-                    AddressSettings.mistake(AddressSettings.parse(text));
+                    when(PART_OF_MILLISECOND.matcher(text).find(), "is rounded down to whole milliseconds");
+            case P2P_LISTEN, P2P_ADVERTISE, RPC_LISTEN -> AddressSettings.mistake(AddressSettings.parse(text));
             case RPC_ORIGINS ->
                     when(
-                            ConfigReader.commaSeparated(text).stream()
-                                    .anyMatch(NOT_IN_ORIGIN.asPredicate()),
+                            ConfigReader.commaSeparated(text).stream().anyMatch(NOT_IN_ORIGIN.asPredicate()),
                             "has an entry that matches no origin; separate them with commas, without quotation marks or wildcards");
             case RPC_METHODS ->
-                    when(
-                            ConfigReader.commaSeparated(text).isEmpty(),
-                            "is empty, so all methods are served");
+                    when(ConfigReader.commaSeparated(text).isEmpty(), "is empty, so all methods are served");
             // These are read exactly or refused. The peers may be in a file, so SetupFiles checks
             // them.
             case NAME,

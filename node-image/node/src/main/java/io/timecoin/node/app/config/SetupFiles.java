@@ -39,15 +39,13 @@ public record SetupFiles(
         List<ConfiguredPeer> peers =
                 switch (config.peers()) {
                     case NodeConfig.Peers.Fixed(var entries) -> entries;
-                    case NodeConfig.Peers.InFile _ ->
-                            peersFile.orElseThrow().peers().readIfChanged().orElse(List.of());
+                    case NodeConfig.Peers.InFile _ -> peersFile.orElseThrow().peers().readIfChanged().orElse(List.of());
                 };
         Optional<BearerToken> token = Optional.empty();
         if (config.rpc().tokenFile().isPresent()) {
             token = Optional.of(token(config.rpc().tokenFile().get()));
         }
-        return new SetupFiles(
-                signatures, signer, peers, peersFile, token, RpcCredentials.read(config.rpc()));
+        return new SetupFiles(signatures, signer, peers, peersFile, token, RpcCredentials.read(config.rpc()));
     }
 
     /** Returns the peers and tokens that are accepted, but cannot work as they were meant. */
@@ -55,8 +53,7 @@ public record SetupFiles(
         List<String> found = new ArrayList<>();
         for (int i = 0; i < peers.size(); i++) {
             String place = "peers[" + i + "].address: ";
-            AddressSettings.mistake(peers.get(i).address())
-                    .ifPresent(mistake -> found.add(place + mistake));
+            AddressSettings.mistake(peers.get(i).address()).ifPresent(mistake -> found.add(place + mistake));
         }
         String unusable =
                 " has more than one line, or a character that is not printable ASCII, so clients cannot send it as a bearer token";

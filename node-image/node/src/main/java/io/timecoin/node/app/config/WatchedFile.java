@@ -27,7 +27,9 @@ public final class WatchedFile<T> {
     private final Optional<T> ifMissing;
     private String seen;
 
-    /** @param ifMissing the contents of an optional file that does not exist; empty if the file is required */
+    /**
+     * @param ifMissing the contents of an optional file that does not exist; empty if the file is required
+     */
     WatchedFile(Path path, Parser<T> parser, Optional<T> ifMissing) {
         this.path = path;
         this.parser = parser;
@@ -46,19 +48,13 @@ public final class WatchedFile<T> {
             return Optional.empty();
         }
         seen = version;
-        return version.equals(MISSING) && ifMissing.isPresent()
-                ? ifMissing
-                : Optional.of(parser.read(path));
+        return version.equals(MISSING) && ifMissing.isPresent() ? ifMissing : Optional.of(parser.read(path));
     }
 
     private String version() {
         try {
             BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-            return file.lastModifiedTime().to(TimeUnit.NANOSECONDS)
-                    + " "
-                    + file.size()
-                    + " "
-                    + file.fileKey();
+            return file.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + file.size() + " " + file.fileKey();
         } catch (NoSuchFileException e) {
             return MISSING;
         } catch (IOException e) {

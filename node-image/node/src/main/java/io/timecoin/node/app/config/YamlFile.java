@@ -17,11 +17,9 @@ final class YamlFile {
     /** Returns the file's tree, or a missing node for an empty file. */
     static JsonNode read(Path file) throws ConfigException {
         try {
-            List<JsonNode> documents =
-                    YamlText.read(TextFile.read(file, MAX_SIZE), YamlText.Values.WORDS);
+            List<JsonNode> documents = YamlText.read(TextFile.read(file, MAX_SIZE), YamlText.Values.WORDS);
             if (documents.size() > 1) {
-                throw new ConfigException(
-                        file + ": holds " + documents.size() + " documents (---); write one");
+                throw new ConfigException(file + ": holds " + documents.size() + " documents (---); write one");
             }
             return documents.isEmpty() ? MissingNode.getInstance() : documents.getFirst();
         } catch (NoSuchFileException e) {

@@ -33,8 +33,7 @@ record ActionPerformer(
         switch (act) {
             case NodeAction.NetworkAction _ -> {}
             case NodeAction.Answer(long ticket, var outcome) -> submissions.answer(ticket, outcome);
-            case NodeAction.RecoveryAnswered(long ticket, var answer) ->
-                    recoveryRequests.answer(ticket, answer);
+            case NodeAction.RecoveryAnswered(long ticket, var answer) -> recoveryRequests.answer(ticket, answer);
             case NodeAction.PrepareCommit request -> commits.start(request);
             case NodeAction.SaveAddresses(var peers) -> knownPeers.save(peers);
             case NodeAction.Notify(var notice) -> {

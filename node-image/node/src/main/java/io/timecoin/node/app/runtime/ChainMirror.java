@@ -27,8 +27,7 @@ public record ChainMirror(NodeSetup setup) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** Opens the mirror that {@link ConfigReader#readMirror} has configured. */
-    public static ChainMirror open(NodeConfig config)
-            throws ConfigException, IOException, InterruptedException {
+    public static ChainMirror open(NodeConfig config) throws ConfigException, IOException, InterruptedException {
         Files.createDirectories(config.dataDir());
         // This key owns nothing, and network shares and Kubernetes volumes impose their own file
         // modes.
@@ -59,10 +58,7 @@ public record ChainMirror(NodeSetup setup) {
         if (!hasCaughtUp(status)) {
             throw new IOException(
                     "no block came for %d s, at height %d: the node %s. Check that its peers run"
-                            .formatted(
-                                    patience.toSeconds(),
-                                    status.chain().height(),
-                                    status.readiness().reason()));
+                            .formatted(patience.toSeconds(), status.chain().height(), status.readiness().reason()));
         }
         return status.chain().height();
     }
@@ -79,8 +75,7 @@ public record ChainMirror(NodeSetup setup) {
             }
             return last.get();
         } catch (ExecutionException e) {
-            throw new IOException(
-                    "the node stopped before it had synced; run the command again", e);
+            throw new IOException("the node stopped before it had synced; run the command again", e);
         }
     }
 
@@ -89,9 +84,7 @@ public record ChainMirror(NodeSetup setup) {
         try {
             NodeStatus status = status(node, patience);
             Duration idle = Duration.ZERO;
-            while (!hasCaughtUp(status)
-                    && !status.readiness().conflicts()
-                    && idle.compareTo(patience) < 0) {
+            while (!hasCaughtUp(status) && !status.readiness().conflicts() && idle.compareTo(patience) < 0) {
                 Thread.sleep(POLL_INTERVAL);
                 long before = status.chain().height();
                 status = status(node, patience);
@@ -122,8 +115,7 @@ public record ChainMirror(NodeSetup setup) {
     private static boolean hasCaughtUp(NodeStatus status) {
         long reached =
                 status.peers().stream()
-                        .filter(peer ->
-                                peer.height() > 0 && peer.height() <= status.chain().height())
+                        .filter(peer -> peer.height() > 0 && peer.height() <= status.chain().height())
                         .count();
         // A mirror is ready only once most peers have answered, so target 0 means a chain at
         // genesis.

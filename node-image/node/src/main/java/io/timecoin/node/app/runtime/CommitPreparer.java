@@ -19,10 +19,7 @@ record CommitPreparer(ChainStore store, Executor workers, Consumer<NodeEvent> in
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.warn(
-                        "cannot prepare the commit of block {}; the event loop retries: {}",
-                        height,
-                        e.getMessage());
+                LOG.warn("cannot prepare the commit of block {}; the event loop retries: {}", height, e.getMessage());
             } finally {
                 inbox.accept(new NodeEvent.CommitPrepared(height));
             }

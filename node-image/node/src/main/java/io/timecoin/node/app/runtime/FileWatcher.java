@@ -22,7 +22,9 @@ final class FileWatcher {
         Optional<T> readIfChanged() throws ConfigException;
     }
 
-    /** @param open polling ends when it is closed */
+    /**
+     * @param open polling ends when it is closed
+     */
     FileWatcher(CloseStack open) {
         this.open = open;
     }
@@ -43,10 +45,7 @@ final class FileWatcher {
                     } catch (ConfigException e) {
                         String problem = String.valueOf(e.getMessage());
                         if (!problem.equals(logged.getAndSet(problem))) {
-                            log.warn(
-                                    "cannot load the {} file; keeping the previous list: {}",
-                                    name,
-                                    problem);
+                            log.warn("cannot load the {} file; keeping the previous list: {}", name, problem);
                         }
                     }
                 });
@@ -54,8 +53,7 @@ final class FileWatcher {
 
     /** Runs a reload now and at each interval. It gets its own thread, so that a stuck volume delays no other file. */
     void poll(String name, Runnable reload) {
-        open.onClose(
-                Thread.ofVirtual().name(name + "-file").start(() -> repeat(reload))::interrupt);
+        open.onClose(Thread.ofVirtual().name(name + "-file").start(() -> repeat(reload))::interrupt);
     }
 
     private void repeat(Runnable reload) {

@@ -51,8 +51,7 @@ public final class GenesisBootstrap {
         try {
             GenesisLoader.persist(config, genesis);
         } catch (IOException e) {
-            throw new ConfigException(
-                    "the genesis cannot be written to dataDir: " + FileErrors.describe(e));
+            throw new ConfigException("the genesis cannot be written to dataDir: " + FileErrors.describe(e));
         }
         LOG.atInfo().addKeyValue("network", genesis.network()).log("genesis received");
     }
@@ -68,9 +67,7 @@ public final class GenesisBootstrap {
                             () -> "asking the peers for the genesis " + wanted + refusal.get());
             open.onClose(rpc::close);
             PeerGateway gateway =
-                    new PeerGateway(
-                            NetworkSettings.defaults(config.p2pListen().toSocket()),
-                            config.p2pEncryption());
+                    new PeerGateway(NetworkSettings.defaults(config.p2pListen().toSocket()), config.p2pEncryption());
             open.onClose(gateway.network()::shutdown);
 
             LocalNode local =
@@ -83,8 +80,7 @@ public final class GenesisBootstrap {
                             clock.now().toEpochMilli(),
                             List.of(Capability.COMPACT, Capability.REFUSALS),
                             config.p2pAdvertise());
-            GenesisDiscovery search =
-                    new GenesisDiscovery(config.peerSettings(), local, files.signatures());
+            GenesisDiscovery search = new GenesisDiscovery(config.peerSettings(), local, files.signatures());
             gateway.configurePeers(files.peers(), files.peersFile(), new FileWatcher(open));
             NodeLog log = new NodeLog(clock::now);
             new EventLoop(
@@ -93,10 +89,7 @@ public final class GenesisBootstrap {
                             acts -> {
                                 gateway.perform(acts);
                                 acts.forEach(act -> report(act, log));
-                                refusal.set(
-                                        search.refusal()
-                                                .map(said -> "; " + said.summary())
-                                                .orElse(""));
+                                refusal.set(search.refusal().map(said -> "; " + said.summary()).orElse(""));
                             },
                             gateway.inbox(),
                             clock,

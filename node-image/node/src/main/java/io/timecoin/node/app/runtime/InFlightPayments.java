@@ -59,7 +59,9 @@ final class InFlightPayments {
     private long crowdedUntil;
     private int room = MIN_LIMIT;
 
-    /** @param nanoTime a monotonic clock */
+    /**
+     * @param nanoTime a monotonic clock
+     */
     InFlightPayments(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.crowdedSince = nanoTime.getAsLong() - OVERLOAD_ENDS_AFTER.toNanos() - 1;
@@ -95,8 +97,7 @@ final class InFlightPayments {
         }
         long now = nanoTime.getAsLong();
         Duration took = Duration.ofNanos(now - since);
-        boolean grows =
-                took.compareTo(TARGET_LATENCY) <= 0 && (isSaturated(now) || !waiting.isEmpty());
+        boolean grows = took.compareTo(TARGET_LATENCY) <= 0 && (isSaturated(now) || !waiting.isEmpty());
         room = Math.clamp(grows ? room + 1 : room - 1, MIN_LIMIT, MAX_LIMIT);
         advance(now);
         return Optional.of(took);

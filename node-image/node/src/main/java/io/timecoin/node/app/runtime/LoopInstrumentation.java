@@ -55,8 +55,7 @@ final class LoopInstrumentation {
     }
 
     private static boolean beginsHeartbeat(NodeEvent event) {
-        return event instanceof NodeEvent.Started
-                || event instanceof NodeEvent.TimerFired(NodeTimer.HeartbeatDue());
+        return event instanceof NodeEvent.Started || event instanceof NodeEvent.TimerFired(NodeTimer.HeartbeatDue());
     }
 
     Consumer<List<Write>> timeWrites(Consumer<List<Write>> store) {

@@ -50,7 +50,10 @@ record NodeQueries(
         RecoveryRequests recoveryRequests,
         Inbox inbox)
         implements NodeQuery {
-    /** How long a call waits for the event loop before it fails with BUSY. A full block's longest step takes a fraction of it. */
+    /**
+     * How long a call waits for the event loop before it fails with BUSY. A full block's longest step takes a fraction
+     * of it.
+     */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
     @Override
@@ -159,8 +162,7 @@ record NodeQueries(
     public RecoveryAnswer recover(RecoveryRequest request) throws InterruptedException {
         return recoveryRequests
                 .submit(request, inbox::add, CALL_TIMEOUT)
-                .orElseThrow(() ->
-                        new NodeUnavailableException("the node is busy or stopping; try again"));
+                .orElseThrow(() -> new NodeUnavailableException("the node is busy or stopping; try again"));
     }
 
     @Override

@@ -66,7 +66,9 @@ public final class NodeRunner {
         }
     }
 
-    /** Requests a graceful shutdown; see {@link EventLoop#requestShutdown}. A node that is still starting stops at once. */
+    /**
+     * Requests a graceful shutdown; see {@link EventLoop#requestShutdown}. A node that is still starting stops at once.
+     */
     public void requestShutdown(Duration grace) {
         stopping = true;
         node.ifPresent(running -> running.requestShutdown(grace));

@@ -50,16 +50,11 @@ final class PeerGateway implements PeerNetworkListener {
     }
 
     /** Queues the initial peer list, and then each change of its file. */
-    void configurePeers(
-            List<ConfiguredPeer> initial, Optional<PeersFile> file, FileWatcher watcher) {
+    void configurePeers(List<ConfiguredPeer> initial, Optional<PeersFile> file, FileWatcher watcher) {
         add(new PeerEvent.PeersConfigured(initial));
         if (file.isPresent()) {
             watcher.watch("peers", LOG, file.get().peers()::readIfChanged, this::peersChanged);
-            watcher.watch(
-                    "advertised",
-                    LOG,
-                    file.get().advertised()::readIfChanged,
-                    this::advertisedChanged);
+            watcher.watch("advertised", LOG, file.get().advertised()::readIfChanged, this::advertisedChanged);
         }
     }
 
@@ -69,9 +64,7 @@ final class PeerGateway implements PeerNetworkListener {
     }
 
     private void advertisedChanged(List<ConfiguredPeer> nodes) {
-        LOG.atInfo()
-                .addKeyValue("addresses", nodes.size())
-                .log("the advertised addresses have changed");
+        LOG.atInfo().addKeyValue("addresses", nodes.size()).log("the advertised addresses have changed");
         add(new PeerEvent.Advertised(nodes));
     }
 
@@ -100,8 +93,7 @@ final class PeerGateway implements PeerNetworkListener {
     }
 
     @Override
-    public void connectionOpened(
-            ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce) {
+    public void connectionOpened(ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce) {
         add(new PeerEvent.ConnectionOpened(connection, direction, remote, nonce));
     }
 

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Periodically prints the progress of the current pass of a command or a start, with the estimated time that the pass still needs. */
+/**
+ * Periodically prints the progress of the current pass of a command or a start, with the estimated time that the pass
+ * still needs.
+ */
 public final class ProgressPrinter implements ProgressListener {
     /** A command that takes less prints nothing. */
     private static final Duration COMMAND_INTERVAL = Duration.ofSeconds(3);
@@ -48,11 +51,8 @@ public final class ProgressPrinter implements ProgressListener {
         }
         if (done > begunWith && now - reportedAt >= interval.toNanos()) {
             reportedAt = now;
-            Duration left =
-                    Duration.ofNanos(Math.round((now - begunAt) * (1 - done) / (done - begunWith)));
-            lines.accept(
-                    "%s, about %d s left"
-                            .formatted(share(subject, done), Math.max(1, left.toSeconds())));
+            Duration left = Duration.ofNanos(Math.round((now - begunAt) * (1 - done) / (done - begunWith)));
+            lines.accept("%s, about %d s left".formatted(share(subject, done), Math.max(1, left.toSeconds())));
         }
     }
 }

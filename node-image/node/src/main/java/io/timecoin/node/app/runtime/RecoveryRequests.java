@@ -24,8 +24,7 @@ final class RecoveryRequests {
      *
      * @return empty on a timeout; the request may still take effect
      */
-    Optional<RecoveryAnswer> submit(
-            RecoveryRequest request, Consumer<NodeEvent> inbox, Duration timeout)
+    Optional<RecoveryAnswer> submit(RecoveryRequest request, Consumer<NodeEvent> inbox, Duration timeout)
             throws InterruptedException {
         long ticket = tickets.incrementAndGet();
         BlockingQueue<RecoveryAnswer> answer = new ArrayBlockingQueue<>(1);

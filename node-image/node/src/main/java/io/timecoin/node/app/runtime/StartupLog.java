@@ -23,15 +23,15 @@ public final class StartupLog {
     /** Applies the configured log format and level. */
     public static void configure(NodeConfig.Log log) {
         LogConfigurator.use(log.format());
-        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)
-                instanceof ch.qos.logback.classic.Logger root) {
+        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof ch.qos.logback.classic.Logger root) {
             root.setLevel(Level.convertAnSLF4JLevel(log.level()));
         }
     }
 
-    /** @param membership the masternodes after the stored head */
-    static void write(
-            NodeSetup setup, Membership membership, InetSocketAddress p2p, InetSocketAddress rpc) {
+    /**
+     * @param membership the masternodes after the stored head
+     */
+    static void write(NodeSetup setup, Membership membership, InetSocketAddress p2p, InetSocketAddress rpc) {
         NodeConfig config = setup.config();
         NodeId id = NodeId.of(setup.signer().publicKey());
         LOG.atInfo()
@@ -60,8 +60,7 @@ public final class StartupLog {
                                                 + " node can only start from a backup or snapshot;"
                                                 + " keep at least one node unpruned"));
         // A mirror has a key of its own, which is never registered.
-        if (setup.role() != NodeRole.MIRROR
-                && !membership.registered().contains(setup.signer().publicKey())) {
+        if (setup.role() != NodeRole.MIRROR && !membership.registered().contains(setup.signer().publicKey())) {
             LOG.atWarn()
                     .addKeyValue("publicKey", setup.signer().publicKey())
                     .log(
@@ -70,8 +69,7 @@ public final class StartupLog {
     }
 
     private static String address(InetSocketAddress address) {
-        return new ListenAddress(address.getAddress().getHostAddress(), address.getPort())
-                .toString();
+        return new ListenAddress(address.getAddress().getHostAddress(), address.getPort()).toString();
     }
 
     private static Duration sinceProcessStart() {

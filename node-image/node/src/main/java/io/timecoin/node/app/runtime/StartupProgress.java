@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accompanies the steps of a start that take longer as the chain grows, such as a rebuild. From the first report on, the
- * RPC port answers that the node is live but not ready, and how far it is. A start without such a step opens nothing.
+ * Accompanies the steps of a start that take longer as the chain grows, such as a rebuild. From the first report on,
+ * the RPC port answers that the node is live but not ready, and how far it is. A start without such a step opens
+ * nothing.
  */
 final class StartupProgress implements ProgressListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("node");

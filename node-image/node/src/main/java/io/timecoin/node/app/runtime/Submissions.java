@@ -40,10 +40,7 @@ final class Submissions {
      * @param busy receives the cause of each BUSY, on any thread
      */
     Submissions(
-            InFlightPayments open,
-            Consumer<NodeEvent> inbox,
-            Consumer<Duration> finalAfter,
-            Consumer<BusyCause> busy) {
+            InFlightPayments open, Consumer<NodeEvent> inbox, Consumer<Duration> finalAfter, Consumer<BusyCause> busy) {
         this.open = open;
         this.inbox = inbox;
         this.finalAfter = finalAfter;

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Holds the events that subscribers have not read yet, each once for all of its readers. When it is full, the reader that
- * has waited longest loses the older half of its events, so a slow client cannot cause losses for a prompt one.
+ * Holds the events that subscribers have not read yet, each once for all of its readers. When it is full, the reader
+ * that has waited longest loses the older half of its events, so a slow client cannot cause losses for a prompt one.
  * Thread-safe.
  */
 final class Backlog {
@@ -21,19 +21,22 @@ final class Backlog {
     /** Heap used by an event's place in one reader's queue. */
     private static final int PLACE_BYTES = 24;
 
-    /** A queue of up to this many events is cut last: it frees little, and a filter for rare events may have made it. */
+    /**
+     * A queue of up to this many events is cut last: it frees little, and a filter for rare events may have made it.
+     */
     private static final int SHORT_QUEUE = 16;
 
     private static final Comparator<Reader> FIRST_TO_LOSE =
-            Comparator.comparing((Reader reader) -> reader.length <= SHORT_QUEUE)
-                    .thenComparingLong(Reader::oldest);
+            Comparator.comparing((Reader reader) -> reader.length <= SHORT_QUEUE).thenComparingLong(Reader::oldest);
 
     private final long capacity;
     private final Set<Reader> readers = new LinkedHashSet<>();
     private long used;
     private long added;
 
-    /** @param capacity in bytes */
+    /**
+     * @param capacity in bytes
+     */
     Backlog(long capacity) {
         this.capacity = capacity;
     }

@@ -18,7 +18,6 @@ public record Notice(Topic topic, Set<String> subjects, ObjectNode event) {
     }
 
     Notice withSubjects(Stream<String> more) {
-        return new Notice(
-                topic, Stream.concat(subjects.stream(), more).collect(Collectors.toSet()), event);
+        return new Notice(topic, Stream.concat(subjects.stream(), more).collect(Collectors.toSet()), event);
     }
 }

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /** Delivers notifications to subscriptions. The event loop publishes them, so nothing here may block. */
 public final class NoticeFeed {
     /**
-     * The heap for unread notifications, in bytes. A block's are published faster than any client reads. The 14,000 payments
-     * of a full one take 2.5 MB for each topic, and 0.3 MB more for each subscription.
+     * The heap for unread notifications, in bytes. A block's are published faster than any client reads. The 14,000
+     * payments of a full one take 2.5 MB for each topic, and 0.3 MB more for each subscription.
      */
     static final int BACKLOG_BYTES = 16 << 20;
 
@@ -34,8 +34,7 @@ public final class NoticeFeed {
             }
         }
         if (!interested.isEmpty()) {
-            Notice made =
-                    needsAddresses ? notice.get().withSubjects(addresses.get()) : notice.get();
+            Notice made = needsAddresses ? notice.get().withSubjects(addresses.get()) : notice.get();
             interested.removeIf(subscription -> !subscription.matches(made));
             deliver(made, interested);
         }
@@ -43,9 +42,7 @@ public final class NoticeFeed {
 
     private void deliver(Notice notice, List<Subscription> recipients) {
         if (!recipients.isEmpty()) {
-            backlog.add(
-                    Json.print(notice.event()),
-                    recipients.stream().map(Subscription::reader).toList());
+            backlog.add(Json.print(notice.event()), recipients.stream().map(Subscription::reader).toList());
             recipients.forEach(Subscription::wake);
         }
     }

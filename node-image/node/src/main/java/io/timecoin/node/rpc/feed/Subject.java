@@ -12,8 +12,7 @@ enum Subject {
     ID("ids of 64 lower-case hex digits"),
     OUTPOINT("outpoints (txid:vout)");
 
-    private static final Pattern HEX =
-            Pattern.compile("[0-9a-f]{64}(?<vout>:(0|[1-9][0-9]{0,9}))?");
+    private static final Pattern HEX = Pattern.compile("[0-9a-f]{64}(?<vout>:(0|[1-9][0-9]{0,9}))?");
 
     private final String description;
 

@@ -37,7 +37,9 @@ public final class SubscribedClient {
     private long made;
     private boolean closed;
 
-    /** @param wake called when a notification may be ready */
+    /**
+     * @param wake called when a notification may be ready
+     */
     public SubscribedClient(NoticeFeed feed, MemoryBudget budget, Runnable wake) {
         this.budget = budget;
         this.feed = feed;
@@ -47,32 +49,19 @@ public final class SubscribedClient {
     /** Returns the {@code subscribe} and {@code unsubscribe} methods bound to this client. */
     public List<Method> methods() {
         return List.of(
-                new Method(
-                        "subscribe", CLIENT, LIGHT, List.of("topic", "subjects"), this::subscribe),
-                new Method(
-                        "unsubscribe", CLIENT, LIGHT, List.of("subscription"), this::unsubscribe));
+                new Method("subscribe", CLIENT, LIGHT, List.of("topic", "subjects"), this::subscribe),
+                new Method("unsubscribe", CLIENT, LIGHT, List.of("subscription"), this::unsubscribe));
     }
 
     /** Returns failing stubs of the same methods, for plain HTTP, which cannot push notifications. */
     public static List<Method> unavailable() {
         return List.of(
-                new Method(
-                        "subscribe",
-                        CLIENT,
-                        LIGHT,
-                        List.of("topic", "subjects"),
-                        SubscribedClient::refuse),
-                new Method(
-                        "unsubscribe",
-                        CLIENT,
-                        LIGHT,
-                        List.of("subscription"),
-                        SubscribedClient::refuse));
+                new Method("subscribe", CLIENT, LIGHT, List.of("topic", "subjects"), SubscribedClient::refuse),
+                new Method("unsubscribe", CLIENT, LIGHT, List.of("subscription"), SubscribedClient::refuse));
     }
 
     private static JsonNode refuse(Parameters parameters) throws CallException {
-        throw new CallException(
-                ErrorCode.INVALID_REQUEST, "subscriptions need a WebSocket: open one at /ws");
+        throw new CallException(ErrorCode.INVALID_REQUEST, "subscriptions need a WebSocket: open one at /ws");
     }
 
     private synchronized JsonNode subscribe(Parameters parameters) throws CallException {
@@ -83,8 +72,7 @@ public final class SubscribedClient {
                                 new CallException(
                                         ErrorCode.INVALID_PARAMETER,
                                         "no topic " + name + ": there are " + Topic.names()));
-        Set<String> subjects =
-                new LinkedHashSet<>(parameters.optionalStrings("subjects", MAX_SUBJECTS));
+        Set<String> subjects = new LinkedHashSet<>(parameters.optionalStrings("subjects", MAX_SUBJECTS));
         for (String subject : subjects) {
             if (Subject.of(subject).filter(topic.subjects()::contains).isEmpty()) {
                 throw new CallException(
@@ -101,19 +89,15 @@ public final class SubscribedClient {
         if (closed || subscriptions.size() >= MAX_SUBSCRIPTIONS) {
             throw new CallException(
                     ErrorCode.LIMIT_EXCEEDED,
-                    "a client has at most "
-                            + MAX_SUBSCRIPTIONS
-                            + " subscriptions: unsubscribe from one first");
+                    "a client has at most " + MAX_SUBSCRIPTIONS + " subscriptions: unsubscribe from one first");
         }
         MemoryBudget.Lease memory = budget.lease();
         if (!memory.tryGrow((long) SUBJECT_BYTES * subjects.size())) {
             throw new CallException(
-                    ErrorCode.BUSY,
-                    "the RPC memory limit is reached: try again, or use fewer subjects");
+                    ErrorCode.BUSY, "the RPC memory limit is reached: try again, or use fewer subjects");
         }
         String id = Long.toString(++made);
-        Subscription subscription =
-                new Subscription(id, topic, subjects, memory, feed.backlog().open(), wake);
+        Subscription subscription = new Subscription(id, topic, subjects, memory, feed.backlog().open(), wake);
         subscriptions.put(id, subscription);
         feed.add(subscription);
         return TextNode.valueOf(id);

@@ -18,7 +18,9 @@ final class Subscription {
     private final MemoryBudget.Lease memory;
     private final Backlog.Reader reader;
 
-    /** @param subjects selects the notifications that match any of them; empty for all */
+    /**
+     * @param subjects selects the notifications that match any of them; empty for all
+     */
     Subscription(
             String id,
             Topic topic,
@@ -30,9 +32,7 @@ final class Subscription {
         this.topic = topic;
         this.subjects = Set.copyOf(subjects);
         this.byAddress =
-                subjects.stream()
-                        .anyMatch(subject ->
-                                Subject.of(subject).equals(Optional.of(Subject.ADDRESS)));
+                subjects.stream().anyMatch(subject -> Subject.of(subject).equals(Optional.of(Subject.ADDRESS)));
         this.memory = memory;
         this.reader = reader;
         this.wake = wake;

@@ -27,10 +27,7 @@ import java.util.stream.Stream;
  * @param trustsLoopback whether loopback clients may use trusted routes without a credential
  */
 public record AccessControl(
-        List<BearerToken> credentials,
-        ClientAccess clients,
-        Set<String> origins,
-        boolean trustsLoopback) {
+        List<BearerToken> credentials, ClientAccess clients, Set<String> origins, boolean trustsLoopback) {
     private static final String FETCH_SITE = "sec-fetch-site";
 
     private static final String OFFERED_SECRET = "bearer.";
@@ -59,8 +56,7 @@ public record AccessControl(
                     Response.error(
                             403,
                             "cross-origin request refused; rpc.origins does not list the origin: "
-                                    + request.header(HttpHeaderNames.ORIGIN)
-                                            .orElse("none was sent")));
+                                    + request.header(HttpHeaderNames.ORIGIN).orElse("none was sent")));
         }
         if (isAdministrator(request)) {
             return Optional.empty();
@@ -68,10 +64,7 @@ public record AccessControl(
         if (presentsOneOf(clients.tokens().get(), request)) {
             return refusalOfClient(request, audience);
         }
-        boolean trusted =
-                trustsLoopback
-                        && audience == Audience.TRUSTED
-                        && request.client().isLoopbackAddress();
+        boolean trusted = trustsLoopback && audience == Audience.TRUSTED && request.client().isLoopbackAddress();
         return trusted ? Optional.empty() : Optional.of(unauthorized(fromPage));
     }
 
@@ -92,17 +85,13 @@ public record AccessControl(
         }
         return clients.needsTls() && !request.encrypted()
                 ? Optional.of(
-                        Response.error(
-                                403,
-                                "this node accepts client tokens only over TLS: use https:// or wss://"))
+                        Response.error(403, "this node accepts client tokens only over TLS: use https:// or wss://"))
                 : Optional.empty();
     }
 
     private static boolean isFromPage(Request request) {
         return request.header(HttpHeaderNames.ORIGIN).isPresent()
-                || request.header(FETCH_SITE)
-                        .filter(site -> !NO_OTHER_SITE.contains(site))
-                        .isPresent();
+                || request.header(FETCH_SITE).filter(site -> !NO_OTHER_SITE.contains(site)).isPresent();
     }
 
     /** Returns the request's {@code Origin} header if that origin may read the response. */
@@ -127,8 +116,7 @@ public record AccessControl(
     }
 
     private static boolean presentsOneOf(List<BearerToken> tokens, Request request) {
-        Optional<String> presented =
-                request.header(HttpHeaderNames.AUTHORIZATION).or(() -> offeredSecret(request));
+        Optional<String> presented = request.header(HttpHeaderNames.AUTHORIZATION).or(() -> offeredSecret(request));
         for (BearerToken known : tokens) {
             if (presented.isPresent() && known.matches(presented.get())) {
                 return true;

@@ -27,11 +27,12 @@ public final class BearerToken {
 
     private final byte[] secret;
 
-    /** @throws IllegalArgumentException if the secret is too short */
+    /**
+     * @throws IllegalArgumentException if the secret is too short
+     */
     public BearerToken(String secret) {
         if (secret.length() < MIN_LENGTH) {
-            throw new IllegalArgumentException(
-                    "an RPC token needs at least " + MIN_LENGTH + " characters");
+            throw new IllegalArgumentException("an RPC token needs at least " + MIN_LENGTH + " characters");
         }
         this.secret = secret.getBytes(StandardCharsets.UTF_8);
     }
@@ -69,8 +70,7 @@ public final class BearerToken {
     /** Decodes Basic credentials and returns the part after the first colon (RFC 7617 §2). */
     private static Optional<String> password(String userAndPassword) {
         try {
-            String text =
-                    new String(Base64.getDecoder().decode(userAndPassword), StandardCharsets.UTF_8);
+            String text = new String(Base64.getDecoder().decode(userAndPassword), StandardCharsets.UTF_8);
             int colon = text.indexOf(':');
             return colon < 0 ? Optional.empty() : Optional.of(text.substring(colon + 1));
         } catch (IllegalArgumentException notBase64) {

@@ -76,12 +76,9 @@ final class HttpConnections {
     /** Returns the longest idle connection of the client that has the most connections. */
     private Optional<Channel> evictionCandidate() {
         Map<InetAddress, Long> held =
-                open.values().stream()
-                        .collect(Collectors.groupingBy(client -> client, Collectors.counting()));
+                open.values().stream().collect(Collectors.groupingBy(client -> client, Collectors.counting()));
         return waiting.stream()
-                .reduce(
-                        BinaryOperator.maxBy(
-                                Comparator.comparing(channel -> held.get(open.get(channel)))));
+                .reduce(BinaryOperator.maxBy(Comparator.comparing(channel -> held.get(open.get(channel)))));
     }
 
     /** Marks a request as in progress; returns false if its audience is at the concurrency limit. */

@@ -33,15 +33,7 @@ public record HttpLimits(
      * responds within milliseconds, and operators poll every 2 s.
      */
     public static final HttpLimits DEFAULT =
-            new HttpLimits(
-                    128,
-                    32,
-                    8,
-                    128,
-                    2 << 20,
-                    32 << 20,
-                    Duration.ofSeconds(40),
-                    Duration.ofSeconds(5));
+            new HttpLimits(128, 32, 8, 128, 2 << 20, 32 << 20, Duration.ofSeconds(40), Duration.ofSeconds(5));
 
     /** Returns the maximum number of plain HTTP connections. */
     int connections() {

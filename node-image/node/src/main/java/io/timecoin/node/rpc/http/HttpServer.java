@@ -66,10 +66,7 @@ public final class HttpServer implements AutoCloseable {
      * @throws IOException if the address cannot be bound; the message names it and the cause
      */
     public static HttpServer start(
-            InetSocketAddress listen,
-            HttpLimits limits,
-            Router router,
-            Supplier<Optional<ServerCertificate>> tls)
+            InetSocketAddress listen, HttpLimits limits, Router router, Supplier<Optional<ServerCertificate>> tls)
             throws IOException {
         Transport transport = Transport.best();
         EventLoopGroup loop = transport.newLoop("rpc");
@@ -86,14 +83,11 @@ public final class HttpServer implements AutoCloseable {
                         .childOption(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
                         .childOption(
                                 ChannelOption.RECVBUF_ALLOCATOR,
-                                new FixedRecvByteBufAllocator(READ_BYTES)
-                                        .maxMessagesPerRead(MAX_CONSECUTIVE_READS))
+                                new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(MAX_CONSECUTIVE_READS))
                         .childOption(
                                 ChannelOption.WRITE_BUFFER_WATER_MARK,
-                                new WriteBufferWaterMark(
-                                        PacedWrites.SLICE_BYTES, 2 * PacedWrites.SLICE_BYTES))
-                        .childHandler(
-                                Transport.onInit(channel -> addHandlers(channel, context, tls)))
+                                new WriteBufferWaterMark(PacedWrites.SLICE_BYTES, 2 * PacedWrites.SLICE_BYTES))
+                        .childHandler(Transport.onInit(channel -> addHandlers(channel, context, tls)))
                         .bind(listen)
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -149,8 +143,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /** Builds a connection's pipeline: optional TLS, HTTP/1.1, keep-alive, one request at a time. */
-    private static void addHandlers(
-            Channel channel, ServerContext context, Supplier<Optional<ServerCertificate>> tls) {
+    private static void addHandlers(Channel channel, ServerContext context, Supplier<Optional<ServerCertificate>> tls) {
         tls.get().map(ServerCertificate::newHandler).ifPresent(channel.pipeline()::addLast);
         channel.pipeline()
                 .addLast(PacedWrites.NAME, new PacedWrites())

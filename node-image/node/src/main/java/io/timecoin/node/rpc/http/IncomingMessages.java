@@ -35,7 +35,9 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
     /** Notifies later handlers that {@link #isWaiting} has changed. */
     record WaitChanged() {}
 
-    /** @param timeout how long a large message may wait for memory */
+    /**
+     * @param timeout how long a large message may wait for memory
+     */
     IncomingMessages(MemoryBudget budget, Duration timeout) {
         this.budget = budget;
         this.timeout = timeout;
@@ -72,12 +74,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
 
     private void retryLater(ChannelHandlerContext context) {
         waited = waited.plus(RETRY_INTERVAL);
-        var _ =
-                context.executor()
-                        .schedule(
-                                () -> retry(context),
-                                RETRY_INTERVAL.toMillis(),
-                                TimeUnit.MILLISECONDS);
+        var _ = context.executor().schedule(() -> retry(context), RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void retry(ChannelHandlerContext context) {
@@ -90,10 +87,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
             retryLater(context);
         } else {
             unfinished.close();
-            var _ =
-                    context.channel()
-                            .writeAndFlush(
-                                    new CloseWebSocketFrame(WebSocketCloseStatus.TRY_AGAIN_LATER));
+            var _ = context.channel().writeAndFlush(new CloseWebSocketFrame(WebSocketCloseStatus.TRY_AGAIN_LATER));
             var _ = context.close();
         }
     }

@@ -25,13 +25,11 @@ final class IncomingRequest {
     private long received;
     private long reserved;
 
-    /** @param head must have passed {@link #fault} */
+    /**
+     * @param head must have passed {@link #fault}
+     */
     IncomingRequest(
-            HttpRequest head,
-            InetAddress client,
-            boolean encrypted,
-            MemoryBudget.Lease memory,
-            int maxBodyBytes) {
+            HttpRequest head, InetAddress client, boolean encrypted, MemoryBudget.Lease memory, int maxBodyBytes) {
         RequestTarget target = RequestTarget.parse(head.uri());
         this.head = head;
         this.withoutBody =
@@ -75,8 +73,7 @@ final class IncomingRequest {
 
     private Optional<Response> reserve(long bytes) {
         if (bytes > maxBodyBytes) {
-            return fault(
-                    413, "the body is longer than " + maxBodyBytes + " bytes: split the request");
+            return fault(413, "the body is longer than " + maxBodyBytes + " bytes: split the request");
         }
         if (bytes > reserved) {
             if (!withoutBody.memory().tryGrow(MemoryBudget.REQUEST_COPIES * (bytes - reserved))) {

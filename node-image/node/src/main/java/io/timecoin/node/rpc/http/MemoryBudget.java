@@ -17,7 +17,9 @@ public final class MemoryBudget {
     private final long capacity;
     private long used;
 
-    /** @param capacity in bytes */
+    /**
+     * @param capacity in bytes
+     */
     public MemoryBudget(long capacity) {
         this.capacity = capacity;
     }

@@ -52,15 +52,11 @@ record Origin(String scheme, String host, int port) {
      * @param hostHeader the request's Host header
      */
     boolean matchesHost(String hostHeader) {
-        return isSafeFromDnsRebinding()
-                && parse(scheme + "://" + hostHeader).filter(this::equals).isPresent();
+        return isSafeFromDnsRebinding() && parse(scheme + "://" + hostHeader).filter(this::equals).isPresent();
     }
 
     private boolean isSafeFromDnsRebinding() {
-        return host.startsWith("[")
-                || host.equals(LOCALHOST)
-                || host.endsWith("." + LOCALHOST)
-                || isAddress(host);
+        return host.startsWith("[") || host.equals(LOCALHOST) || host.endsWith("." + LOCALHOST) || isAddress(host);
     }
 
     private static boolean isAddress(String host) {

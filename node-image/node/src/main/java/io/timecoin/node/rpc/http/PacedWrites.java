@@ -19,8 +19,7 @@ final class PacedWrites extends ChunkedWriteHandler {
     static final int SLICE_BYTES = 16 * 1_024;
 
     @Override
-    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
-            throws Exception {
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) throws Exception {
         Object paced =
                 message instanceof ByteBuf buffer && buffer.readableBytes() > SLICE_BYTES
                         ? new ChunkedStream(new ByteBufInputStream(buffer, true), SLICE_BYTES)

@@ -97,8 +97,7 @@ public final class Payload {
         }
 
         @Override
-        public void serializeWithType(
-                JsonGenerator json, SerializerProvider provider, TypeSerializer type)
+        public void serializeWithType(JsonGenerator json, SerializerProvider provider, TypeSerializer type)
                 throws IOException {
             serialize(json, provider);
         }

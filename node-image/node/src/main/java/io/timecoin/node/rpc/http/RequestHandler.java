@@ -40,7 +40,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         /** The request was rejected; the rest of its body is discarded so that the client can read the error. */
         record Discarding() implements State {}
 
-        /** @param number distinguishes this request's response from a late response to an earlier one */
+        /**
+         * @param number distinguishes this request's response from a late response to an earlier one
+         */
         record Answering(long number, Future<?> work) implements State {}
 
         /** Writing the response; the next request is read only when that completes. */
@@ -102,11 +104,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         if (part instanceof HttpRequest head) {
-            IncomingRequest.fault(head)
-                    .ifPresentOrElse(fault -> refuse(context, fault), () -> begin(context, head));
+            IncomingRequest.fault(head).ifPresentOrElse(fault -> refuse(context, fault), () -> begin(context, head));
         }
-        if (part instanceof HttpContent content
-                && state instanceof State.Receiving(IncomingRequest request)) {
+        if (part instanceof HttpContent content && state instanceof State.Receiving(IncomingRequest request)) {
             request.append(content.content()).ifPresent(refusal -> discard(context, refusal));
         }
         if (part instanceof LastHttpContent) {
@@ -122,8 +122,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     /** Checks the credential before buffering any of the body. */
     private void begin(ChannelHandlerContext context, HttpRequest head) {
         boolean encrypted = context.pipeline().get(SslHandler.class) != null;
-        var incoming =
-                new IncomingRequest(head, client(context), encrypted, memory, limits.bodyBytes());
+        var incoming = new IncomingRequest(head, client(context), encrypted, memory, limits.bodyBytes());
         Request request = incoming.withoutBody();
         Optional<Response> refusal = router.refusal(request);
         if (refusal.isEmpty() && router.takesBody(request)) {
@@ -137,8 +136,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         } else {
             var _ =
                     context.writeAndFlush(
-                            new DefaultFullHttpResponse(
-                                    HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+                            new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
     }
 
@@ -147,10 +145,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         state = new State.Discarding();
         memory.close();
         FullHttpResponse whole = encode(refusal);
-        var _ =
-                context.write(
-                        new DefaultHttpResponse(
-                                whole.protocolVersion(), whole.status(), whole.headers()));
+        var _ = context.write(new DefaultHttpResponse(whole.protocolVersion(), whole.status(), whole.headers()));
         var _ = context.writeAndFlush(new DefaultHttpContent(whole.content()));
     }
 
@@ -228,8 +223,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
 
     private void expired(ChannelHandlerContext context) {
         switch (state) {
-            case State.Waiting(), State.Discarding(), State.Sending(), State.Closing() ->
-                    close(context);
+            case State.Waiting(), State.Discarding(), State.Sending(), State.Closing() -> close(context);
             case State.Receiving(_) ->
                     refuse(
                             context,
@@ -244,10 +238,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
                         context,
                         number,
                         Response.error(
-                                503,
-                                "the node did not answer within "
-                                        + limits.answerTimeout().toSeconds()
-                                        + " s"));
+                                503, "the node did not answer within " + limits.answerTimeout().toSeconds() + " s"));
             }
         }
     }
@@ -268,8 +259,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private static Response malformed(Throwable cause) {
         return switch (cause) {
             case TooLongHttpLineException _ -> Response.error(414, "the request line is too long");
-            case TooLongHttpHeaderException _ ->
-                    Response.error(431, "the headers are too long or too many");
+            case TooLongHttpHeaderException _ -> Response.error(431, "the headers are too long or too many");
             default -> Response.error(400, "malformed HTTP request: " + cause.getMessage());
         };
     }
@@ -277,8 +267,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private static FullHttpResponse encode(Response response) {
         ByteBuf body = response.body().toBuffer();
         var encoded =
-                new DefaultFullHttpResponse(
-                        HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), body);
+                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), body);
         if (!response.contentType().isEmpty()) {
             encoded.headers()
                     .set(HttpHeaderNames.CONTENT_TYPE, response.contentType())
@@ -291,9 +280,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
 
     private void arm(ChannelHandlerContext context, Duration limit) {
         disarm();
-        deadline =
-                context.executor()
-                        .schedule(() -> expired(context), limit.toMillis(), TimeUnit.MILLISECONDS);
+        deadline = context.executor().schedule(() -> expired(context), limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void disarm() {

@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 record RequestTarget(Optional<String> host, String path) {
     private static final Pattern ABSOLUTE = Pattern.compile("(?i)https?://([^/?#]+)(.*)");
 
-    /** @throws IllegalArgumentException if a percent sign is not followed by two hex digits */
+    /**
+     * @throws IllegalArgumentException if a percent sign is not followed by two hex digits
+     */
     static RequestTarget parse(String text) {
         Matcher absolute = ABSOLUTE.matcher(text);
         return absolute.matches()

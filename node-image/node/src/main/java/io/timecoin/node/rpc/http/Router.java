@@ -34,8 +34,7 @@ public final class Router {
 
     /** Routes and authorizes a WebSocket upgrade request. */
     Upgrade upgrade(Request request) {
-        Optional<SocketRoute> found =
-                sockets.stream().filter(socket -> socket.path().equals(request.path())).findAny();
+        Optional<SocketRoute> found = sockets.stream().filter(socket -> socket.path().equals(request.path())).findAny();
         if (found.isEmpty()) {
             return new Upgrade.Refused(notFound(request));
         }
@@ -51,8 +50,7 @@ public final class Router {
 
     /** Returns an error response if the headers alone fail authorization, so that the body need not be read. */
     Optional<Response> refusal(Request request) {
-        return access.refusal(request, audience(request))
-                .map(refusal -> withCors(request, refusal));
+        return access.refusal(request, audience(request)).map(refusal -> withCors(request, refusal));
     }
 
     /** Returns whether the request's route reads a body. */
@@ -67,8 +65,7 @@ public final class Router {
 
     private Response withCors(Request request, Response response) {
         return access.allowedOrigin(request)
-                .map(origin ->
-                        response.with("Access-Control-Allow-Origin", origin).varyingWith("Origin"))
+                .map(origin -> response.with("Access-Control-Allow-Origin", origin).varyingWith("Origin"))
                 .orElse(response);
     }
 
@@ -101,14 +98,12 @@ public final class Router {
     }
 
     private Response withoutRoute(Request request) {
-        List<Route> onPath =
-                routes.stream().filter(route -> route.path().equals(request.path())).toList();
+        List<Route> onPath = routes.stream().filter(route -> route.path().equals(request.path())).toList();
         if (!onPath.isEmpty()) {
             return otherMethod(request, onPath);
         }
         if (sockets.stream().anyMatch(socket -> socket.path().equals(request.path()))) {
-            return SocketUpgrade.required(
-                    request.path() + " is a WebSocket: send an upgrade request");
+            return SocketUpgrade.required(request.path() + " is a WebSocket: send an upgrade request");
         }
         return request.path().equals(WHOLE_SERVER) && request.method().equals(OPTIONS)
                 ? options(request, routes)
@@ -119,9 +114,7 @@ public final class Router {
         return Response.error(
                 404,
                 "not found: " + request.path(),
-                Stream.concat(
-                                routes.stream().map(Route::toString),
-                                sockets.stream().map(SocketRoute::toString))
+                Stream.concat(routes.stream().map(Route::toString), sockets.stream().map(SocketRoute::toString))
                         .toList());
     }
 
@@ -149,10 +142,8 @@ public final class Router {
         return Stream.concat(
                         routes.stream()
                                 .map(Route::method)
-                                .flatMap(method ->
-                                        method.equals("GET")
-                                                ? Stream.of(method, "HEAD")
-                                                : Stream.of(method)),
+                                .flatMap(
+                                        method -> method.equals("GET") ? Stream.of(method, "HEAD") : Stream.of(method)),
                         Stream.of(OPTIONS))
                 .distinct()
                 .collect(Collectors.joining(", "));

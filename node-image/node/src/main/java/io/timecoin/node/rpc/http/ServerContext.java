@@ -8,17 +8,8 @@ import java.util.concurrent.ExecutorService;
  * @param workers starts a virtual thread for each request or message
  */
 record ServerContext(
-        HttpLimits limits,
-        Router router,
-        ExecutorService workers,
-        HttpConnections connections,
-        MemoryBudget memory) {
+        HttpLimits limits, Router router, ExecutorService workers, HttpConnections connections, MemoryBudget memory) {
     ServerContext(HttpLimits limits, Router router, ExecutorService workers) {
-        this(
-                limits,
-                router,
-                workers,
-                new HttpConnections(limits),
-                new MemoryBudget(limits.memoryBytes()));
+        this(limits, router, workers, new HttpConnections(limits), new MemoryBudget(limits.memoryBytes()));
     }
 }

@@ -21,8 +21,7 @@ public interface SocketEndpoint {
          *
          * @param memory the lease that a large response is charged to while it is built
          */
-        Optional<Payload> answer(String message, MemoryBudget.Lease memory)
-                throws InterruptedException;
+        Optional<Payload> answer(String message, MemoryBudget.Lease memory) throws InterruptedException;
 
         /**
          * Returns the next queued server-initiated message, if any. Called by one thread at a time, and only while the

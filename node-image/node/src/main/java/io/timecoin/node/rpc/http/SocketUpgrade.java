@@ -29,8 +29,7 @@ final class SocketUpgrade {
     private SocketUpgrade() {}
 
     static boolean isRequested(HttpRequest head) {
-        return head.headers()
-                .containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
+        return head.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
     }
 
     /** Returns a 426 (Upgrade Required) response. */
@@ -45,13 +44,10 @@ final class SocketUpgrade {
     static Optional<Response> fault(HttpRequest head) {
         String version = head.headers().get(HttpHeaderNames.SEC_WEBSOCKET_VERSION, "none");
         if (!version.equals(VERSION)) {
-            return Optional.of(
-                    required("the WebSocket version must be " + VERSION + ", not " + version));
+            return Optional.of(required("the WebSocket version must be " + VERSION + ", not " + version));
         }
-        if (!head.method().equals(HttpMethod.GET)
-                || !head.headers().contains(HttpHeaderNames.SEC_WEBSOCKET_KEY)) {
-            return Optional.of(
-                    Response.error(400, "a WebSocket handshake needs GET and a Sec-WebSocket-Key"));
+        if (!head.method().equals(HttpMethod.GET) || !head.headers().contains(HttpHeaderNames.SEC_WEBSOCKET_KEY)) {
+            return Optional.of(Response.error(400, "a WebSocket handshake needs GET and a Sec-WebSocket-Key"));
         }
         return Optional.empty();
     }
@@ -60,11 +56,7 @@ final class SocketUpgrade {
      * Completes a valid handshake and replaces the HTTP handler with the WebSocket handlers. Runs on the I/O thread.
      */
     static void perform(
-            Channel channel,
-            HttpRequest head,
-            Request handshake,
-            SocketEndpoint endpoint,
-            ServerContext server) {
+            Channel channel, HttpRequest head, Request handshake, SocketEndpoint endpoint, ServerContext server) {
         HttpLimits limits = server.limits();
         var request =
                 new DefaultFullHttpRequest(
@@ -74,8 +66,7 @@ final class SocketUpgrade {
                         Unpooled.EMPTY_BUFFER,
                         head.headers(),
                         EmptyHttpHeaders.INSTANCE);
-        var handshaker =
-                new WebSocketServerHandshaker13(head.uri(), SUBPROTOCOL, false, limits.bodyBytes());
+        var handshaker = new WebSocketServerHandshaker13(head.uri(), SUBPROTOCOL, false, limits.bodyBytes());
         ChannelPipeline pipeline = channel.pipeline();
         pipeline.remove(HttpServerKeepAliveHandler.class);
         var _ = handshaker.handshake(channel, request);
@@ -86,9 +77,7 @@ final class SocketUpgrade {
         pipeline.addBefore(requests, "idle", WebSocketHandler.idleHandler());
         pipeline.addBefore(requests, "messages", new WebSocketFrameAggregator(limits.bodyBytes()));
         pipeline.replace(
-                RequestHandler.class,
-                "socket",
-                new WebSocketHandler(channel, handshake, endpoint, incoming, server));
+                RequestHandler.class, "socket", new WebSocketHandler(channel, handshake, endpoint, incoming, server));
         channel.config().setAutoRead(true);
     }
 }

@@ -133,9 +133,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     /** Flushed by the next push, so that the responses and notifications of a tick share one socket write. */
     private void queue(Payload payload, MemoryBudget.Lease memory) {
         memory.resize(payload.length());
-        var _ =
-                channel.write(new TextWebSocketFrame(payload.toBuffer()))
-                        .addListener(_ -> memory.close());
+        var _ = channel.write(new TextWebSocketFrame(payload.toBuffer())).addListener(_ -> memory.close());
     }
 
     private void wake() {
@@ -177,9 +175,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
 
     /** Whether reads are paused because of the node, and not because the client is slow to read. */
     private boolean isBusy() {
-        return inWork >= MAX_IN_FLIGHT
-                || bytesInWork >= server.limits().bodyBytes() / 2
-                || incoming.isWaiting();
+        return inWork >= MAX_IN_FLIGHT || bytesInWork >= server.limits().bodyBytes() / 2 || incoming.isWaiting();
     }
 
     /** Pings an idle client, and disconnects it if it does not respond. A busy node would not see the response. */

@@ -12,7 +12,9 @@ public final class CallException extends Exception {
     private final String reason;
     private final transient Map<String, Long> numbers;
 
-    /** @param message tells the client what is wrong and how to fix it */
+    /**
+     * @param message tells the client what is wrong and how to fix it
+     */
     public CallException(ErrorCode code, String message) {
         this(code, code.name(), message);
     }
@@ -25,7 +27,9 @@ public final class CallException extends Exception {
         this(code, reason, message, Map.of());
     }
 
-    /** @param numbers further fields of the error's {@code data} */
+    /**
+     * @param numbers further fields of the error's {@code data}
+     */
     public CallException(ErrorCode code, String reason, String message, Map<String, Long> numbers) {
         // Not a bug, so no stack trace: under overload it would cost more than the rejection.
         super(message, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);

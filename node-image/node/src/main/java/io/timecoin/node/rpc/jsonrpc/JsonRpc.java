@@ -33,18 +33,12 @@ public final class JsonRpc {
      *
      * @param budget the client's rate limit; a request that exceeds it is rejected as a whole
      */
-    public Optional<JsonNode> answer(String text, CallBudget budget, Invoker invoker)
-            throws InterruptedException {
+    public Optional<JsonNode> answer(String text, CallBudget budget, Invoker invoker) throws InterruptedException {
         JsonNode request;
         try {
             request = Json.parse(text);
         } catch (JsonProcessingException e) {
-            return Optional.of(
-                    failure(
-                            JsonRpcVersion.V2,
-                            NullNode.instance,
-                            ErrorCode.PARSE_ERROR,
-                            reason(e)));
+            return Optional.of(failure(JsonRpcVersion.V2, NullNode.instance, ErrorCode.PARSE_ERROR, reason(e)));
         }
         if (request.isMissingNode()) {
             return Optional.of(
@@ -73,8 +67,7 @@ public final class JsonRpc {
      * other response gets 200.
      */
     public static int httpStatus(JsonNode answer) {
-        boolean failed =
-                answer.has("error") && !answer.has("jsonrpc") && !answer.path("error").isNull();
+        boolean failed = answer.has("error") && !answer.has("jsonrpc") && !answer.path("error").isNull();
         if (!failed) {
             return 200;
         }
@@ -125,8 +118,7 @@ public final class JsonRpc {
     }
 
     /** Awaits the last call first: results complete in order, so the thread is woken only once. */
-    private static void finish(List<PendingResponse> begun, ArrayNode answers)
-            throws InterruptedException {
+    private static void finish(List<PendingResponse> begun, ArrayNode answers) throws InterruptedException {
         Deque<ObjectNode> finished = new ArrayDeque<>();
         for (PendingResponse answer : begun.reversed()) {
             answer.await().ifPresent(finished::addFirst);
@@ -222,16 +214,14 @@ public final class JsonRpc {
         return "not JSON" + where + ": " + failure.getOriginalMessage();
     }
 
-    private static ObjectNode failure(
-            JsonRpcVersion version, JsonNode id, ErrorCode code, String message) {
+    private static ObjectNode failure(JsonRpcVersion version, JsonNode id, ErrorCode code, String message) {
         return version.error(id, new CallException(code, message));
     }
 
     /** Intercepts method calls, and may reject a call or replace its result. */
     @FunctionalInterface
     public interface Invoker {
-        Method.Result invoke(Method method, Parameters parameters)
-                throws CallException, InterruptedException;
+        Method.Result invoke(Method method, Parameters parameters) throws CallException, InterruptedException;
     }
 
     /** The remaining rate limit of one client. */

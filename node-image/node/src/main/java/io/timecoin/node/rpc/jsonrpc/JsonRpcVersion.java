@@ -26,19 +26,14 @@ enum JsonRpcVersion {
 
     ObjectNode result(JsonNode id, JsonNode result) {
         return switch (this) {
-            case V1 ->
-                    Json.object().<ObjectNode>set("result", result).putNull("error").set("id", id);
+            case V1 -> Json.object().<ObjectNode>set("result", result).putNull("error").set("id", id);
             case V2 -> envelope(id).set("result", result);
         };
     }
 
     ObjectNode error(JsonNode id, CallException failure) {
         return switch (this) {
-            case V1 ->
-                    Json.object()
-                            .putNull("result")
-                            .<ObjectNode>set("error", failure.toJson())
-                            .set("id", id);
+            case V1 -> Json.object().putNull("result").<ObjectNode>set("error", failure.toJson()).set("id", id);
             case V2 -> envelope(id).set("error", failure.toJson());
         };
     }

@@ -8,8 +8,7 @@ import java.util.List;
  *
  * @param parameters the parameter names in positional order; the body decides which are required
  */
-public record Method(
-        String name, Access access, Weight weight, List<String> parameters, Body body) {
+public record Method(String name, Access access, Weight weight, List<String> parameters, Body body) {
     public Method {
         parameters = List.copyOf(parameters);
     }

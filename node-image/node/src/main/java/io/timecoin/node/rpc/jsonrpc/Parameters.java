@@ -30,29 +30,22 @@ public final class Parameters {
             if (params.isObject()) {
                 params.properties().forEach(entry -> byName.put(entry.getKey(), entry.getValue()));
             } else {
-                name(
-                        method,
-                        params.isArray() ? params.valueStream().toList() : List.of(params),
-                        byName);
+                name(method, params.isArray() ? params.valueStream().toList() : List.of(params), byName);
             }
         }
         for (String name : byName.keySet()) {
             if (!method.parameters().contains(name)) {
-                throw new CallException(
-                        ErrorCode.INVALID_PARAMETER,
-                        "no parameter " + name + ": " + signature(method));
+                throw new CallException(ErrorCode.INVALID_PARAMETER, "no parameter " + name + ": " + signature(method));
             }
         }
         byName.values().removeIf(JsonNode::isNull);
         return new Parameters(byName);
     }
 
-    private static void name(Method method, List<JsonNode> values, Map<String, JsonNode> byName)
-            throws CallException {
+    private static void name(Method method, List<JsonNode> values, Map<String, JsonNode> byName) throws CallException {
         if (values.size() > method.parameters().size()) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    values.size() + " parameters are too many: " + signature(method));
+                    ErrorCode.INVALID_PARAMETER, values.size() + " parameters are too many: " + signature(method));
         }
         for (int i = 0; i < values.size(); i++) {
             byName.put(method.parameters().get(i), values.get(i));
@@ -76,9 +69,7 @@ public final class Parameters {
     public String text(String name) throws CallException {
         JsonNode value = required(name);
         if (!value.isTextual()) {
-            throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    name + " must be a string, not a " + typeOf(value));
+            throw new CallException(ErrorCode.INVALID_PARAMETER, name + " must be a string, not a " + typeOf(value));
         }
         return value.textValue();
     }
@@ -87,8 +78,7 @@ public final class Parameters {
     public long height(String name) throws CallException {
         JsonNode value = integer(name);
         if (!value.canConvertToLong() || value.longValue() < 0) {
-            throw new CallException(
-                    ErrorCode.OUT_OF_RANGE, name + " must be the height of a block, not " + value);
+            throw new CallException(ErrorCode.OUT_OF_RANGE, name + " must be the height of a block, not " + value);
         }
         return value.longValue();
     }
@@ -97,13 +87,11 @@ public final class Parameters {
     public Hash hash(String name) throws CallException {
         String text = text(name);
         if (!HEX.matcher(text).matches()) {
-            throw new CallException(
-                    ErrorCode.OUT_OF_RANGE, "Invalid " + name + " format: not hex digits");
+            throw new CallException(ErrorCode.OUT_OF_RANGE, "Invalid " + name + " format: not hex digits");
         }
         if (text.length() != 2 * Hash.LENGTH) {
             throw new CallException(
-                    ErrorCode.OUT_OF_RANGE,
-                    "Invalid " + name + " length: " + text.length() + " hex digits, not 64");
+                    ErrorCode.OUT_OF_RANGE, "Invalid " + name + " length: " + text.length() + " hex digits, not 64");
         }
         return Hash.fromHex(text);
     }
@@ -113,16 +101,14 @@ public final class Parameters {
     }
 
     /** Returns an optional integer parameter within inclusive bounds. */
-    public long optionalLong(String name, long otherwise, long least, long most)
-            throws CallException {
+    public long optionalLong(String name, long otherwise, long least, long most) throws CallException {
         if (!has(name)) {
             return otherwise;
         }
         JsonNode value = integer(name);
         if (!value.canConvertToLong() || value.longValue() < least || value.longValue() > most) {
             throw new CallException(
-                    ErrorCode.OUT_OF_RANGE,
-                    name + " must be from " + least + " to " + most + ", not " + value);
+                    ErrorCode.OUT_OF_RANGE, name + " must be from " + least + " to " + most + ", not " + value);
         }
         return value.longValue();
     }
@@ -131,8 +117,7 @@ public final class Parameters {
         JsonNode value = required(name);
         if (!value.isIntegralNumber()) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    name + " must be a whole number, not a " + typeOf(value));
+                    ErrorCode.INVALID_PARAMETER, name + " must be a whole number, not a " + typeOf(value));
         }
         return value;
     }
@@ -145,13 +130,10 @@ public final class Parameters {
         }
         if (!value.isNumber() && !value.isTextual()) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    name + " must be an amount in TIME, not a " + typeOf(value));
+                    ErrorCode.INVALID_PARAMETER, name + " must be an amount in TIME, not a " + typeOf(value));
         }
         try {
-            return value.isNumber()
-                    ? Amounts.units(value.decimalValue())
-                    : Amounts.units(value.textValue());
+            return value.isNumber() ? Amounts.units(value.decimalValue()) : Amounts.units(value.textValue());
         } catch (IllegalArgumentException e) {
             throw new CallException(ErrorCode.OUT_OF_RANGE, name + ": " + e.getMessage());
         }
@@ -165,8 +147,7 @@ public final class Parameters {
         }
         if (!value.isBoolean()) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    name + " must be true or false, not a " + typeOf(value));
+                    ErrorCode.INVALID_PARAMETER, name + " must be true or false, not a " + typeOf(value));
         }
         return value.booleanValue();
     }
@@ -186,13 +167,11 @@ public final class Parameters {
             return List.of();
         }
         if (!value.isArray() || !value.valueStream().allMatch(JsonNode::isTextual)) {
-            throw new CallException(
-                    ErrorCode.INVALID_PARAMETER, name + " must be an array of strings");
+            throw new CallException(ErrorCode.INVALID_PARAMETER, name + " must be an array of strings");
         }
         if (value.size() > atMost) {
             throw new CallException(
-                    ErrorCode.OUT_OF_RANGE,
-                    name + " holds at most " + atMost + " strings, not " + value.size());
+                    ErrorCode.OUT_OF_RANGE, name + " holds at most " + atMost + " strings, not " + value.size());
         }
         return value.valueStream().map(JsonNode::textValue).toList();
     }

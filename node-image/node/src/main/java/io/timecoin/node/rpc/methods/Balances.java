@@ -21,8 +21,7 @@ final class Balances {
     /** Collateral first, then the oldest locks, because those may be frozen. */
     private static final Comparator<OwnedOutputs.Owned> HELD_ORDER =
             Comparator.comparing((OwnedOutputs.Owned output) -> output.masternode().isEmpty())
-                    .thenComparingLong(
-                            output -> output.spend().map(OutputLock::lockedAt).orElse(0L))
+                    .thenComparingLong(output -> output.spend().map(OutputLock::lockedAt).orElse(0L))
                     .thenComparing(output -> output.utxo().outpoint());
 
     private final Map<String, OfAddress> byAddress = new LinkedHashMap<>();
@@ -49,7 +48,9 @@ final class Balances {
         }
     }
 
-    /** @param locked includes collateral that a transaction is about to spend */
+    /**
+     * @param locked includes collateral that a transaction is about to spend
+     */
     record OfAddress(Total confirmed, Total spendable, Total collateral, Total locked) {
 
         OfAddress(CoinCount count) {
@@ -82,8 +83,7 @@ final class Balances {
             totals.spendable().add(1, output.utxo().value());
             return;
         }
-        (output.spend().isPresent() ? totals.locked() : totals.collateral())
-                .add(1, output.utxo().value());
+        (output.spend().isPresent() ? totals.locked() : totals.collateral()).add(1, output.utxo().value());
         held.add(output);
         if (held.size() > WalletCalls.MAX_HELD) {
             held.pollLast();

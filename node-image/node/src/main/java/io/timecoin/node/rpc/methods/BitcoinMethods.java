@@ -35,12 +35,7 @@ record BitcoinMethods(NodeQuery node) {
                 new Method("getbestblockhash", CLIENT, LIGHT, List.of(), _ -> bestHash()),
                 new Method("getchaintips", CLIENT, LIGHT, List.of(), _ -> tips()),
                 new Method("getconnectioncount", CLIENT, LIGHT, List.of(), _ -> connections()),
-                new Method(
-                        "gettxout",
-                        CLIENT,
-                        LIGHT,
-                        List.of("txid", "n", "include_mempool"),
-                        this::output),
+                new Method("gettxout", CLIENT, LIGHT, List.of("txid", "n", "include_mempool"), this::output),
                 new Method(
                         "estimatesmartfee",
                         CLIENT,
@@ -52,9 +47,7 @@ record BitcoinMethods(NodeQuery node) {
                         CLIENT,
                         HEAVY,
                         List.of("hexstring"),
-                        given ->
-                                LedgerJson.transaction(
-                                        MempoolMethods.transaction(given, "hexstring"))));
+                        given -> LedgerJson.transaction(MempoolMethods.transaction(given, "hexstring"))));
     }
 
     private JsonNode bestHash() throws InterruptedException {
@@ -80,9 +73,7 @@ record BitcoinMethods(NodeQuery node) {
     /** Returns JSON null for a spent or unknown output. */
     private JsonNode output(Parameters parameters) throws CallException, InterruptedException {
         OutPoint outpoint =
-                new OutPoint(
-                        parameters.hash("txid"),
-                        (int) parameters.optionalLong("n", 0, 0, Integer.MAX_VALUE));
+                new OutPoint(parameters.hash("txid"), (int) parameters.optionalLong("n", 0, 0, Integer.MAX_VALUE));
         List<PendingView> pending =
                 parameters.optionalBoolean("include_mempool", true)
                         ? node.finality(finality -> finality.contents().pending())
@@ -107,13 +98,9 @@ record BitcoinMethods(NodeQuery node) {
         ObjectNode json =
                 Json.object()
                         .put("bestblock", chain.headHash())
-                        .put(
-                                "confirmations",
-                                isConfirmed ? Math.max(1, chain.height() - height + 1) : 0L)
+                        .put("confirmations", isConfirmed ? Math.max(1, chain.height() - height + 1) : 0L)
                         .put("value", Amounts.decimal(utxo.value()));
-        json.putObject("scriptPubKey")
-                .put("hex", utxo.scriptPubkey().toHex())
-                .put("address", utxo.address());
+        json.putObject("scriptPubKey").put("hex", utxo.scriptPubkey().toHex()).put("address", utxo.address());
         return json.put("coinbase", made.filter(location -> location.index() == 0).isPresent());
     }
 

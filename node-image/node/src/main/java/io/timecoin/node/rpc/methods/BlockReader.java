@@ -38,7 +38,6 @@ final class BlockReader {
             spent = node.ledger().spentOutputs(height);
             block = node.block(height).map(CertifiedBlock::block);
         }
-        return block.map(
-                found -> new Confirmed(found.transactions().get(location.index()), found, spent));
+        return block.map(found -> new Confirmed(found.transactions().get(location.index()), found, spent));
     }
 }

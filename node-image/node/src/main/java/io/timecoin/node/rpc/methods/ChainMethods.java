@@ -42,12 +42,7 @@ record ChainMethods(NodeQuery node) {
                 new Method("getblock", CLIENT, HEAVY, List.of("block", "verbosity"), this::block),
                 new Method("getrawblock", CLIENT, HEAVY, List.of("height"), this::raw),
                 new Method("getmembershipchanges", CLIENT, LIGHT, List.of("above"), this::changes),
-                new Method(
-                        "getrules",
-                        CLIENT,
-                        LIGHT,
-                        List.of(),
-                        _ -> StatusCodec.toTree(node.status().rules())),
+                new Method("getrules", CLIENT, LIGHT, List.of(), _ -> StatusCodec.toTree(node.status().rules())),
                 new Method("getgenesis", CLIENT, LIGHT, List.of(), _ -> genesis()),
                 new Method("getblockproof", CLIENT, LIGHT, List.of("height"), this::proof));
     }
@@ -76,10 +71,7 @@ record ChainMethods(NodeQuery node) {
     /** Returns this node's height as a fraction of the highest known height. */
     private static double progress(NodeStatus status) {
         long height = status.chain().height();
-        long highest =
-                status.peers().stream()
-                        .mapToLong(NodeStatus.Peer::height)
-                        .reduce(height, Math::max);
+        long highest = status.peers().stream().mapToLong(NodeStatus.Peer::height).reduce(height, Math::max);
         return highest == 0 ? 1.0 : (double) height / highest;
     }
 
@@ -128,29 +120,25 @@ record ChainMethods(NodeQuery node) {
     }
 
     /** Pruning nodes keep all certificates. */
-    private CommitCertificate certificate(Parameters parameters)
-            throws CallException, InterruptedException {
+    private CommitCertificate certificate(Parameters parameters) throws CallException, InterruptedException {
         long height = height(parameters, "height");
         return found(node.certificate(height), height);
     }
 
-    private Block find(Parameters parameters, String name)
-            throws CallException, InterruptedException {
+    private Block find(Parameters parameters, String name) throws CallException, InterruptedException {
         long height = height(parameters, name);
         return found(node.block(height), height).block();
     }
 
     /** Returns the height of the block that a parameter identifies by height or by hash. */
-    private long height(Parameters parameters, String name)
-            throws CallException, InterruptedException {
+    private long height(Parameters parameters, String name) throws CallException, InterruptedException {
         JsonNode asked = parameters.required(name);
         if (!asked.isTextual()) {
             return parameters.height(name);
         }
         if (!HASH.matcher(asked.textValue()).matches()) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    name + " must be a height, as a number, or a hash of 64 hex digits");
+                    ErrorCode.INVALID_PARAMETER, name + " must be a height, as a number, or a hash of 64 hex digits");
         }
         Optional<Long> height = node.heightOf(Hash.fromHex(asked.textValue()));
         if (height.isPresent()) {
@@ -163,8 +151,7 @@ record ChainMethods(NodeQuery node) {
                 : PrunedHistory.of(node).notFound(message);
     }
 
-    private <T> T found(Optional<T> wanted, long height)
-            throws CallException, InterruptedException {
+    private <T> T found(Optional<T> wanted, long height) throws CallException, InterruptedException {
         if (wanted.isPresent()) {
             return wanted.get();
         }

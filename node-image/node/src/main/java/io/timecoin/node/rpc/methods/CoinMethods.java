@@ -51,30 +51,16 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                         "listunspent",
                         CLIENT,
                         HEAVY,
-                        List.of(
-                                "minconf",
-                                "maxconf",
-                                "addresses",
-                                "limit",
-                                "after",
-                                "include_unspendable"),
+                        List.of("minconf", "maxconf", "addresses", "limit", "after", "include_unspendable"),
                         this::unspent),
-                new Method(
-                        "getaddresshistory",
-                        CLIENT,
-                        HEAVY,
-                        List.of("address", "limit", "before"),
-                        this::history));
+                new Method("getaddresshistory", CLIENT, HEAVY, List.of("address", "limit", "before"), this::history));
     }
 
     /** Returns the balance of an address, by default the node's own. The reference node sums all addresses. */
     private JsonNode balance(Parameters parameters) throws CallException, InterruptedException {
         String address =
-                parameters.has("address")
-                        ? address(parameters.text("address"), node)
-                        : node.ownAddress().toString();
-        Balances.OfAddress totals =
-                balances(Set.of(address)).balances().byAddress().values().iterator().next();
+                parameters.has("address") ? address(parameters.text("address"), node) : node.ownAddress().toString();
+        Balances.OfAddress totals = balances(Set.of(address)).balances().byAddress().values().iterator().next();
         return DecimalNode.valueOf(Amounts.decimal(totals.spendable().units()));
     }
 
@@ -93,16 +79,12 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                 });
         ArrayNode held = json.putArray("held");
         PrunedHistory pruned = PrunedHistory.of(node);
-        now.balances()
-                .held()
-                .forEach(output -> held.add(confirmed(output, now.height(), pruned).toJson()));
+        now.balances().held().forEach(output -> held.add(confirmed(output, now.height(), pruned).toJson()));
         return json.put("held_complete", now.balances().isHeldComplete());
     }
 
     private static ObjectNode json(Balances.Total total) {
-        return Json.object()
-                .put("amount", Amounts.decimal(total.units()))
-                .put("coins", total.coins());
+        return Json.object().put("amount", Amounts.decimal(total.units())).put("coins", total.coins());
     }
 
     private record BalancesAt(long height, Balances balances) {}
@@ -123,9 +105,7 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                                                 return true;
                                             })
                                     .orElseThrow());
-                    return new BalancesAt(
-                            counted.values().iterator().next().height(),
-                            new Balances(counted, outputs));
+                    return new BalancesAt(counted.values().iterator().next().height(), new Balances(counted, outputs));
                 });
     }
 
@@ -139,9 +119,7 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
         }
         long limit = parameters.optionalLong("limit", MAX_OUTPUTS, 1, MAX_OUTPUTS);
         Optional<OutPoint> after =
-                parameters.has("after")
-                        ? Optional.of(outpoint(parameters.text("after")))
-                        : Optional.empty();
+                parameters.has("after") ? Optional.of(outpoint(parameters.text("after"))) : Optional.empty();
         long head = node.status().chain().height();
         PrunedHistory pruned = PrunedHistory.of(node);
         List<ObjectNode> page =
@@ -165,10 +143,8 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
         Set<OutPoint> collateral = node.collateral();
         NetworkType network = node.genesis().type();
         return node.ledger()
-                .withSnapshot(ledger ->
-                        use.apply(
-                                ledger,
-                                new OwnedOutputs(ledger, addresses, pending, collateral, network)));
+                .withSnapshot(
+                        ledger -> use.apply(ledger, new OwnedOutputs(ledger, addresses, pending, collateral, network)));
     }
 
     private Unspent confirmed(OwnedOutputs.Owned output, long head, PrunedHistory pruned) {
@@ -197,12 +173,8 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                             .put("spendable", output.isSpendable())
                             .put("txid", utxo.outpoint().txid().toHex())
                             .put("vout", Integer.toUnsignedLong(utxo.outpoint().vout()));
-            output.masternode()
-                    .ifPresent(member -> json.set("masternode", LedgerJson.masternode(member)));
-            output.spend()
-                    .ifPresent(spend ->
-                            json.put("spender", spend.txid().toHex())
-                                    .put("since", spend.lockedAt()));
+            output.masternode().ifPresent(member -> json.set("masternode", LedgerJson.masternode(member)));
+            output.spend().ifPresent(spend -> json.put("spender", spend.txid().toHex()).put("since", spend.lockedAt()));
             return json;
         }
     }
@@ -212,8 +184,7 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
             return OutPoint.parse(text);
         } catch (IllegalArgumentException e) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    "\"" + text + "\" is not a valid outpoint: " + e.getMessage());
+                    ErrorCode.INVALID_PARAMETER, "\"" + text + "\" is not a valid outpoint: " + e.getMessage());
         }
     }
 
@@ -224,10 +195,8 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                 parameters.has("before") ? Optional.of(place(parameters)) : Optional.empty();
         List<ObjectNode> entries = new ArrayList<>();
         BlockReader blocks = new BlockReader(node);
-        for (TransactionLocation location :
-                node.ledger().history(Bytes.utf8(address), before, limit)) {
-            blocks.at(location)
-                    .ifPresent(confirmed -> entries.add(entry(confirmed, location, address)));
+        for (TransactionLocation location : node.ledger().history(Bytes.utf8(address), before, limit)) {
+            blocks.at(location).ifPresent(confirmed -> entries.add(entry(confirmed, location, address)));
         }
         PrunedHistory pruned = PrunedHistory.of(node);
         if (pruned.isPruned()) {
@@ -237,24 +206,18 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
         return Json.array().addAll(entries);
     }
 
-    private ObjectNode entry(
-            BlockReader.Confirmed confirmed, TransactionLocation location, String address) {
+    private ObjectNode entry(BlockReader.Confirmed confirmed, TransactionLocation location, String address) {
         return Json.object()
                 .put("txid", confirmed.transaction().txid().toHex())
                 .put("height", location.height())
-                .put(
-                        "received",
-                        Amounts.decimal(LedgerView.received(confirmed.transaction(), address)))
+                .put("received", Amounts.decimal(LedgerView.received(confirmed.transaction(), address)))
                 .put(
                         "spent",
-                        LedgerView.spent(confirmed, address, node.genesis().type())
-                                .map(Amounts::decimal)
-                                .orElse(null));
+                        LedgerView.spent(confirmed, address, node.genesis().type()).map(Amounts::decimal).orElse(null));
     }
 
     /** A transaction ID as {@code before} lets a page continue in the middle of a block. */
-    private TransactionLocation place(Parameters parameters)
-            throws CallException, InterruptedException {
+    private TransactionLocation place(Parameters parameters) throws CallException, InterruptedException {
         if (!parameters.required("before").isTextual()) {
             return new TransactionLocation(parameters.height("before"), 0);
         }
@@ -267,19 +230,16 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
     }
 
     /** Parses the {@code addresses} parameter, which must not be empty. */
-    static Set<String> requiredAddresses(Parameters parameters, NodeQuery node)
-            throws CallException {
+    static Set<String> requiredAddresses(Parameters parameters, NodeQuery node) throws CallException {
         Set<String> addresses = addresses(parameters, node);
         if (addresses.isEmpty()) {
-            throw new CallException(
-                    ErrorCode.INVALID_PARAMETER, "addresses must name at least one address");
+            throw new CallException(ErrorCode.INVALID_PARAMETER, "addresses must name at least one address");
         }
         return addresses;
     }
 
     /** Parses the {@code addresses} parameter; empty if it is omitted. */
-    private static Set<String> addresses(Parameters parameters, NodeQuery node)
-            throws CallException {
+    private static Set<String> addresses(Parameters parameters, NodeQuery node) throws CallException {
         Set<String> addresses = new LinkedHashSet<>();
         for (String text : parameters.optionalStrings("addresses", MAX_ADDRESSES)) {
             addresses.add(address(text, node));
@@ -295,10 +255,8 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
             }
         } catch (IllegalArgumentException e) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    "\"" + text + "\" is not a valid address: " + e.getMessage());
+                    ErrorCode.INVALID_PARAMETER, "\"" + text + "\" is not a valid address: " + e.getMessage());
         }
-        throw new CallException(
-                ErrorCode.INVALID_PARAMETER, text + " is an address of another network");
+        throw new CallException(ErrorCode.INVALID_PARAMETER, text + " is an address of another network");
     }
 }

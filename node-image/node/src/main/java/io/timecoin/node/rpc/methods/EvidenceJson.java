@@ -29,15 +29,9 @@ final class EvidenceJson {
                             of(first),
                             of(second));
             case Evidence.TwoProposals two ->
-                    both(
-                            json.put("height", two.height()).put("round", two.round()),
-                            of(two.first()),
-                            of(two.second()));
+                    both(json.put("height", two.height()).put("round", two.round()), of(two.first()), of(two.second()));
             case Evidence.TwoApprovals two ->
-                    both(
-                            json.put("output", two.output().toString()),
-                            of(two.first()),
-                            of(two.second()));
+                    both(json.put("output", two.output().toString()), of(two.first()), of(two.second()));
         };
     }
 
@@ -55,10 +49,7 @@ final class EvidenceJson {
     }
 
     private static ObjectNode of(Evidence.SignedBlock signed) {
-        ObjectNode json =
-                Json.object()
-                        .put("block", signed.block().toHex())
-                        .put("content", signed.content().toHex());
+        ObjectNode json = Json.object().put("block", signed.block().toHex()).put("content", signed.content().toHex());
         signed.validRound().ifPresent(round -> json.put("valid_round", round));
         return json.put("signature", hex(signed.signature()));
     }

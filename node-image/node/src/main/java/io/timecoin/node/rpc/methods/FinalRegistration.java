@@ -28,8 +28,7 @@ import java.util.SequencedMap;
  * @param awaitsBlock whether a transaction in the mempool has changed it
  */
 record FinalRegistration(Optional<Member> member, Optional<OutPoint> deposit, boolean awaitsBlock) {
-    private static final FinalRegistration ENDED =
-            new FinalRegistration(Optional.empty(), Optional.empty(), true);
+    private static final FinalRegistration ENDED = new FinalRegistration(Optional.empty(), Optional.empty(), true);
 
     static FinalRegistration of(PublicKey key, NodeQuery.Registry registry, NetworkType network) {
         FinalRegistration registration = inBlocks(key, registry.membership());
@@ -42,12 +41,10 @@ record FinalRegistration(Optional<Member> member, Optional<OutPoint> deposit, bo
     private static FinalRegistration inBlocks(PublicKey key, Membership membership) {
         for (MembershipChange change : membership.waiting()) {
             if (change instanceof MembershipChange.Join join && join.key().equals(key)) {
-                return new FinalRegistration(
-                        Optional.of(join.member()), Optional.of(join.deposit()), false);
+                return new FinalRegistration(Optional.of(join.member()), Optional.of(join.deposit()), false);
             }
         }
-        Optional<Member> member =
-                membership.registered().find(key).filter(_ -> !membership.asksToLeave(key));
+        Optional<Member> member = membership.registered().find(key).filter(_ -> !membership.asksToLeave(key));
         Optional<OutPoint> deposit =
                 membership.deposits().entrySet().stream()
                         .filter(entry -> member.isPresent() && entry.getValue().equals(key))
@@ -58,8 +55,7 @@ record FinalRegistration(Optional<Member> member, Optional<OutPoint> deposit, bo
 
     /** Spends come before records, and a second registration counts only after the first has ended. */
     private FinalRegistration after(Transaction transaction, PublicKey key, NetworkType network) {
-        FinalRegistration now =
-                deposit.filter(transaction.spends()::contains).isPresent() ? ENDED : this;
+        FinalRegistration now = deposit.filter(transaction.spends()::contains).isPresent() ? ENDED : this;
         List<TxOutput> outputs = transaction.outputs();
         for (int vout = 0; vout < outputs.size(); vout++) {
             Optional<MembershipRecord> record =
@@ -77,8 +73,7 @@ record FinalRegistration(Optional<Member> member, Optional<OutPoint> deposit, bo
             case MembershipRecord.Join join ->
                     member.isPresent()
                             ? this
-                            : new FinalRegistration(
-                                    Optional.of(join.member()), Optional.of(output), true);
+                            : new FinalRegistration(Optional.of(join.member()), Optional.of(output), true);
             case MembershipRecord.Leave _ -> member.isPresent() ? ENDED : this;
         };
     }
@@ -86,9 +81,7 @@ record FinalRegistration(Optional<Member> member, Optional<OutPoint> deposit, bo
     /** Returns the final transactions in their order of arrival, but each after its parents, as a block has them. */
     private static List<Transaction> finalInOrder(List<PendingView> mempool) {
         SequencedMap<Hash, Transaction> left = new LinkedHashMap<>();
-        mempool.stream()
-                .filter(PendingView::isFinal)
-                .forEach(one -> left.put(one.txid(), one.transaction()));
+        mempool.stream().filter(PendingView::isFinal).forEach(one -> left.put(one.txid(), one.transaction()));
         List<Transaction> ordered = new ArrayList<>();
         Deque<Transaction> waiting = new ArrayDeque<>();
         while (!left.isEmpty() || !waiting.isEmpty()) {

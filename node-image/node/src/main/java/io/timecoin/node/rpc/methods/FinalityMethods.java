@@ -27,11 +27,9 @@ record FinalityMethods(NodeQuery node) {
 
     private JsonNode proof(Parameters parameters) throws CallException, InterruptedException {
         Hash txid = parameters.hash("txid");
-        Optional<FinalityCertificate> found =
-                node.finality(finality -> finality.contents().certificate(txid));
+        Optional<FinalityCertificate> found = node.finality(finality -> finality.contents().certificate(txid));
         if (found.isEmpty()) {
-            throw PrunedHistory.of(node)
-                    .notFound("this node has no finality certificate for the transaction");
+            throw PrunedHistory.of(node).notFound("this node has no finality certificate for the transaction");
         }
         FinalityCertificate certificate = found.get();
         ObjectNode json =
@@ -52,18 +50,13 @@ record FinalityMethods(NodeQuery node) {
 
     private JsonNode state(Parameters parameters) throws CallException, InterruptedException {
         OutPoint outpoint =
-                new OutPoint(
-                        parameters.hash("txid"),
-                        (int) parameters.optionalLong("vout", 0, 0, Integer.MAX_VALUE));
+                new OutPoint(parameters.hash("txid"), (int) parameters.optionalLong("vout", 0, 0, Integer.MAX_VALUE));
         Optional<UtxoState> state =
-                node.finality(finality -> finality.state(outpoint))
-                        .or(() -> node.ledger().spent(outpoint));
+                node.finality(finality -> finality.state(outpoint)).or(() -> node.ledger().spent(outpoint));
         if (state.isEmpty()) {
             PrunedHistory history = PrunedHistory.of(node);
             throw history.notFound(
-                    history.isPruned()
-                            ? "the output is spent, or never existed"
-                            : "there is no such output");
+                    history.isPruned() ? "the output is spent, or never existed" : "there is no such output");
         }
         return LedgerJson.output(outpoint, state.get());
     }

@@ -25,7 +25,9 @@ final class KeptCounts {
     /** About 400 bytes each. It holds all addresses of a few calls, so that even the largest call makes progress. */
     static final int MAX_OWNERS = 4_096;
 
-    /** How long a call counts. It is shorter than the server's response timeout, so that the client learns the progress. */
+    /**
+     * How long a call counts. It is shorter than the server's response timeout, so that the client learns the progress.
+     */
     static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private final LongSupplier nanoTime;
@@ -48,8 +50,7 @@ final class KeptCounts {
      *
      * @throws CallException with the progress, if that takes longer than {@link #PATIENCE}
      */
-    Map<String, CoinCount> of(Set<String> addresses, LedgerIndex ledger)
-            throws CallException, InterruptedException {
+    Map<String, CoinCount> of(Set<String> addresses, LedgerIndex ledger) throws CallException, InterruptedException {
         long deadline = nanoTime.getAsLong() + PATIENCE.toNanos();
         Map<String, CoinCount> counts = new LinkedHashMap<>();
         boolean hasProgressed = false;
@@ -60,8 +61,7 @@ final class KeptCounts {
                 // one.
                 boolean isOverdue = hasProgressed && nanoTime.getAsLong() - deadline >= 0;
                 boolean wasComplete = slot.count.isComplete();
-                Optional<CoinCount> count =
-                        isOverdue ? Optional.empty() : advance(slot, address, ledger, deadline);
+                Optional<CoinCount> count = isOverdue ? Optional.empty() : advance(slot, address, ledger, deadline);
                 if (count.isEmpty()) {
                     throw CallException.unfinished(
                             "counting the coins",
@@ -78,8 +78,7 @@ final class KeptCounts {
         return counts;
     }
 
-    private Optional<CoinCount> advance(
-            Slot slot, String address, LedgerIndex ledger, long deadline)
+    private Optional<CoinCount> advance(Slot slot, String address, LedgerIndex ledger, long deadline)
             throws InterruptedException {
         if (!slot.counting.tryLock(deadline - nanoTime.getAsLong(), TimeUnit.NANOSECONDS)) {
             return Optional.empty();

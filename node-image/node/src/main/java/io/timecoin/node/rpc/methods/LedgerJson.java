@@ -123,8 +123,7 @@ final class LedgerJson {
                         .put("state", state.getClass().getSimpleName());
         return switch (state) {
             case UtxoState.Unspent() -> json;
-            case UtxoState.Locked(var spender, long at) ->
-                    json.put("spender", spender.toHex()).put("since", at);
+            case UtxoState.Locked(var spender, long at) -> json.put("spender", spender.toHex()).put("since", at);
             case UtxoState.SpentPending(var spender, int votes, int nodes, long at) ->
                     json.put("spender", spender.toHex())
                             .put("since", at)

@@ -28,8 +28,7 @@ public final class LedgerView {
 
     /** Returns the masternode that an output with this script registers, if any. */
     static Optional<Member> registered(Bytes script, NetworkType network) {
-        return MembershipRecord.parse(script, network).orElse(null)
-                        instanceof MembershipRecord.Join join
+        return MembershipRecord.parse(script, network).orElse(null) instanceof MembershipRecord.Join join
                 ? Optional.of(join.member())
                 : Optional.empty();
     }
@@ -52,11 +51,10 @@ public final class LedgerView {
     }
 
     /**
-     * Returns the amount that a confirmed transaction spends from an address, in units of 10^-8 TIME. It is empty if the
-     * address has signed an input whose block this node has yet to backfill.
+     * Returns the amount that a confirmed transaction spends from an address, in units of 10^-8 TIME. It is empty if
+     * the address has signed an input whose block this node has yet to backfill.
      */
-    static Optional<Long> spent(
-            BlockReader.Confirmed confirmed, String address, NetworkType network) {
+    static Optional<Long> spent(BlockReader.Confirmed confirmed, String address, NetworkType network) {
         Stream<TxInput> unknown =
                 confirmed.transaction().inputs().stream()
                         .filter(input -> !confirmed.spent().containsKey(input.previousOutput()));

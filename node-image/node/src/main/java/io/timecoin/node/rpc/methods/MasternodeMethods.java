@@ -60,15 +60,12 @@ record MasternodeMethods(NodeQuery node) {
         Member found =
                 member.or(() ->
                                 Stream.concat(inBlocks, inMempool)
-                                        .flatMap(script ->
-                                                LedgerView.registered(script, node.genesis().type())
-                                                        .stream())
+                                        .flatMap(
+                                                script -> LedgerView.registered(script, node.genesis().type()).stream())
                                         .filter(joining -> joining.publicKey().equals(key))
                                         .findFirst())
                         .orElseThrow(() ->
-                                new CallException(
-                                        ErrorCode.NOT_FOUND,
-                                        "no masternode is registered with this key"));
+                                new CallException(ErrorCode.NOT_FOUND, "no masternode is registered with this key"));
         ObjectNode answer = LedgerJson.masternode(found);
         return member.isPresent()
                 ? answer.put("state", "member").put("seat", seat(node.status(), found))
@@ -77,8 +74,7 @@ record MasternodeMethods(NodeQuery node) {
 
     private JsonNode newest(Parameters parameters) throws CallException, InterruptedException {
         PublicKey key = new PublicKey(parameters.hash("public_key").bytes());
-        FinalRegistration newest =
-                FinalRegistration.of(key, node.registry(), node.genesis().type());
+        FinalRegistration newest = FinalRegistration.of(key, node.registry(), node.genesis().type());
         ObjectNode answer = Json.object();
         answer.set("masternode", newest.member().map(LedgerJson::masternode).orElse(null));
         return answer.put("collateral", newest.deposit().map(OutPoint::toString).orElse(null))
@@ -117,12 +113,8 @@ record MasternodeMethods(NodeQuery node) {
                         .put("pending_heartbeats", seen - verified)
                         .put("total_heartbeats", seen)
                         .put("total_verified_count", verified)
-                        .put(
-                                "unique_masternodes",
-                                all.stream().filter(view -> view.seen() > 0).count())
-                        .put(
-                                "verification_rate",
-                                seen == 0 ? 0.0 : PERCENT * (double) verified / seen)
+                        .put("unique_masternodes", all.stream().filter(view -> view.seen() > 0).count())
+                        .put("verification_rate", seen == 0 ? 0.0 : PERCENT * (double) verified / seen)
                         .put("verified_heartbeats", verified);
         answer.set("masternodes", list);
         return answer;
@@ -146,9 +138,7 @@ record MasternodeMethods(NodeQuery node) {
             Member member = masternode.member();
             list.add(
                     entry(masternode, registeredAt(first, member))
-                            .put(
-                                    "locked_collateral",
-                                    Amounts.decimal(locked.getOrDefault(member, 0L))));
+                            .put("locked_collateral", Amounts.decimal(locked.getOrDefault(member, 0L))));
         }
         ObjectNode answer = Json.object();
         answer.set("masternodes", list);
@@ -186,9 +176,7 @@ record MasternodeMethods(NodeQuery node) {
         NodeStatus status = node.status();
         Map<String, Member> registered =
                 node.registered().members().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        member -> member.nodeId().toHex(), member -> member));
+                        .collect(Collectors.toMap(member -> member.nodeId().toHex(), member -> member));
         Stream<Listed> standbys =
                 status.seats().standbys().stream()
                         .flatMap(standby ->
@@ -200,17 +188,14 @@ record MasternodeMethods(NodeQuery node) {
                                                         standby.atHead(),
                                                         standby.lastHeartbeat(),
                                                         Optional.empty())));
-        return Stream.concat(node.heartbeats().stream().map(view -> voter(status, view)), standbys)
-                .toList();
+        return Stream.concat(node.heartbeats().stream().map(view -> voter(status, view)), standbys).toList();
     }
 
     private static Listed voter(NodeStatus status, HeartbeatView heartbeats) {
         Member member = heartbeats.member();
         String nodeId = member.nodeId().toHex();
         Optional<NodeStatus.MemberActivity> activity =
-                status.consensus().members().stream()
-                        .filter(seen -> seen.nodeId().equals(nodeId))
-                        .findFirst();
+                status.consensus().members().stream().filter(seen -> seen.nodeId().equals(nodeId)).findFirst();
         return new Listed(
                 member,
                 seat(status, member),
@@ -221,8 +206,7 @@ record MasternodeMethods(NodeQuery node) {
 
     /** Returns the genesis time for genesis members; the registration time of others is not stored. */
     private Optional<Long> registeredAt(MemberSet first, Member member) {
-        return Optional.of(node.genesis().genesisTime())
-                .filter(_ -> first.contains(member.publicKey()));
+        return Optional.of(node.genesis().genesisTime()).filter(_ -> first.contains(member.publicKey()));
     }
 
     private JsonNode own() throws InterruptedException {
@@ -258,9 +242,7 @@ record MasternodeMethods(NodeQuery node) {
                 .put("address", member.name())
                 .put("collateral", member.tier().collateralTime())
                 .put("is_active", masternode.active())
-                .put(
-                        "last_heartbeat",
-                        masternode.lastHeard().map(Instant::getEpochSecond).orElse(null))
+                .put("last_heartbeat", masternode.lastHeard().map(Instant::getEpochSecond).orElse(null))
                 .put("registered_at", registered.orElse(null))
                 .put("seat", masternode.seat())
                 .put("tier", member.tier().wireName())

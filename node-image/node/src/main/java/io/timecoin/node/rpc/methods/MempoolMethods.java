@@ -32,12 +32,7 @@ record MempoolMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method(
-                        "sendrawtransaction",
-                        CLIENT,
-                        LIGHT,
-                        List.of("hex", "maxfeerate"),
-                        new SendMethod(node)),
+                new Method("sendrawtransaction", CLIENT, LIGHT, List.of("hex", "maxfeerate"), new SendMethod(node)),
                 new Method("getrawmempool", CLIENT, HEAVY, List.of("verbose"), this::list),
                 new Method("getmempoolinfo", CLIENT, LIGHT, List.of(), _ -> info()));
     }
@@ -49,8 +44,7 @@ record MempoolMethods(NodeQuery node) {
             return Bincode.decodeTransaction(Bytes.fromHex(hex));
         } catch (BincodeException e) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    name + " is not a valid transaction: " + e.getMessage());
+                    ErrorCode.INVALID_PARAMETER, name + " is not a valid transaction: " + e.getMessage());
         } catch (IllegalArgumentException e) {
             throw new CallException(ErrorCode.INVALID_PARAMETER, name + " is not valid hex");
         }

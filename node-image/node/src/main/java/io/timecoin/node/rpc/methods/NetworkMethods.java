@@ -30,20 +30,14 @@ record NetworkMethods(NodeQuery node) {
     /** The Bitcoin service flags that the reference node advertises; clients expect the field. */
     private static final String SERVICES = "0000000000000409";
 
-    private static final Pattern RELEASE =
-            Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})\\.([0-9]{1,4})");
+    private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})\\.([0-9]{1,4})");
 
     List<Method> methods() {
         return List.of(
                 new Method("getnetworkinfo", CLIENT, LIGHT, List.of(), _ -> info()),
                 new Method("getjoinline", CLIENT, LIGHT, List.of(), _ -> joinLine()),
                 new Method("getpeerinfo", CLIENT, LIGHT, List.of(), _ -> peers()),
-                new Method(
-                        "validateaddress",
-                        CLIENT,
-                        LIGHT,
-                        List.of("address"),
-                        this::validateAddress));
+                new Method("validateaddress", CLIENT, LIGHT, List.of("address"), this::validateAddress));
     }
 
     private JsonNode joinLine() throws InterruptedException {
@@ -74,8 +68,7 @@ record NetworkMethods(NodeQuery node) {
     }
 
     /** Checks the checksum and the network, unlike the reference node (protocol.md, Keys). */
-    private JsonNode validateAddress(Parameters parameters)
-            throws CallException, InterruptedException {
+    private JsonNode validateAddress(Parameters parameters) throws CallException, InterruptedException {
         String text = parameters.text("address");
         boolean valid = isAddress(text, node.status().network());
         return Json.object()
@@ -106,13 +99,10 @@ record NetworkMethods(NodeQuery node) {
     }
 
     private static Optional<Member> member(List<Member> members, NodeStatus.Peer peer) {
-        return members.stream()
-                .filter(member -> member.nodeId().toHex().equals(peer.nodeId()))
-                .findFirst();
+        return members.stream().filter(member -> member.nodeId().toHex().equals(peer.nodeId())).findFirst();
     }
 
-    private static ObjectNode peer(
-            NodeStatus status, NodeStatus.Peer peer, Optional<Member> member) {
+    private static ObjectNode peer(NodeStatus status, NodeStatus.Peer peer, Optional<Member> member) {
         Instant now = status.startedAt().plus(status.uptime());
         return Json.object()
                 .put("active", peer.missedPongs() == 0)

@@ -9,7 +9,9 @@ public final class NodeUnavailableException extends RuntimeException {
 
     private final String message;
 
-    /** @param message the reason, shown to the client */
+    /**
+     * @param message the reason, shown to the client
+     */
     public NodeUnavailableException(String message) {
         super(message);
         this.message = message;

@@ -73,8 +73,7 @@ final class OutputSetMethod {
 
     static List<Method> of(NodeQuery node, LongSupplier nanoTime) {
         OutputSetMethod outputs = new OutputSetMethod(node, nanoTime);
-        return List.of(
-                new Method("gettxoutsetinfo", CLIENT, LIGHT, List.of(), _ -> outputs.info()));
+        return List.of(new Method("gettxoutsetinfo", CLIENT, LIGHT, List.of(), _ -> outputs.info()));
     }
 
     private JsonNode info() throws CallException, InterruptedException {
@@ -85,8 +84,7 @@ final class OutputSetMethod {
         try {
             Scan current = reading.filter(Scan::isUsable).orElseGet(this::begin);
             reading = Optional.of(current);
-            Optional<UtxoSetSummary> set =
-                    current.work.get(CALL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            Optional<UtxoSetSummary> set = current.work.get(CALL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
             reading = Optional.empty();
             return json(set.orElseThrow(this::busy));
         } catch (TimeoutException e) {

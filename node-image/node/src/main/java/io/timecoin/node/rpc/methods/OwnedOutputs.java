@@ -45,8 +45,7 @@ final class OwnedOutputs {
      * @param masternode the masternode whose collateral it is
      * @param spend the non-final transaction that spends it, or that this node has locked it for
      */
-    record Owned(
-            Utxo utxo, boolean inBlock, Optional<Member> masternode, Optional<OutputLock> spend) {
+    record Owned(Utxo utxo, boolean inBlock, Optional<Member> masternode, Optional<OutputLock> spend) {
         boolean isSpendable() {
             return masternode.isEmpty() && spend.isEmpty();
         }
@@ -82,17 +81,15 @@ final class OwnedOutputs {
         }
     }
 
-    /** @param start the last output of the previous page */
+    /**
+     * @param start the last output of the previous page
+     */
     Stream<Owned> after(Optional<OutPoint> start) {
         List<SortedMerge.Source<Found>> sources = inBlocks(start);
         Bytes above = start.map(Bincode::encode).orElse(Bytes.EMPTY);
         sources.add((last, limit) ->
-                unconfirmed.tailMap(last.map(Found::key).orElse(above), false).values().stream()
-                        .limit(limit)
-                        .toList());
-        return SortedMerge.of(sources, Comparator.comparing(Found::key))
-                .filter(this::isUnspent)
-                .map(this::owned);
+                unconfirmed.tailMap(last.map(Found::key).orElse(above), false).values().stream().limit(limit).toList());
+        return SortedMerge.of(sources, Comparator.comparing(Found::key)).filter(this::isUnspent).map(this::owned);
     }
 
     /**
@@ -103,14 +100,12 @@ final class OwnedOutputs {
      */
     Stream<Utxo> possiblyHeld(long coins) {
         if (coins <= PAGE + (long) spent.size() + spending.size() + collateral.size()) {
-            return SortedMerge.of(inBlocks(Optional.empty()), Comparator.comparing(Found::key))
-                    .map(Found::utxo);
+            return SortedMerge.of(inBlocks(Optional.empty()), Comparator.comparing(Found::key)).map(Found::utxo);
         }
         Set<OutPoint> inUse = new HashSet<>(spent);
         inUse.addAll(spending.keySet());
         inUse.addAll(collateral);
-        return Stream.concat(
-                        inUse.stream(), money.lockedOutputs().filter(one -> !inUse.contains(one)))
+        return Stream.concat(inUse.stream(), money.lockedOutputs().filter(one -> !inUse.contains(one)))
                 .gather(Gatherers.windowFixed(PAGE))
                 .flatMap(page -> money.findAll(page).stream())
                 .filter(this::isOwned);
@@ -160,8 +155,7 @@ final class OwnedOutputs {
                         ? LedgerView.registered(found.utxo().scriptPubkey(), network)
                         : Optional.empty();
         // A lock outlives its transaction's mempool entry, and blocks any other spend.
-        Optional<OutputLock> spend =
-                money.lock(outpoint).or(() -> Optional.ofNullable(spending.get(outpoint)));
+        Optional<OutputLock> spend = money.lock(outpoint).or(() -> Optional.ofNullable(spending.get(outpoint)));
         return new Owned(found.utxo(), found.inBlock(), masternode, spend);
     }
 }

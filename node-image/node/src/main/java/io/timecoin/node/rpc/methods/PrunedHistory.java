@@ -51,11 +51,10 @@ record PrunedHistory(long lowest) {
     }
 
     /**
-     * Returns the height of the block that made an unspent output. A copy does not prove which pruned block that was, so
-     * the highest is used, which gives a lower bound of the confirmations.
+     * Returns the height of the block that made an unspent output. A copy does not prove which pruned block that was,
+     * so the highest is used, which gives a lower bound of the confirmations.
      */
     Optional<Long> heightOf(Optional<TransactionLocation> made) {
-        return made.map(TransactionLocation::height)
-                .or(() -> isPruned() ? Optional.of(lowest - 1) : Optional.empty());
+        return made.map(TransactionLocation::height).or(() -> isPruned() ? Optional.of(lowest - 1) : Optional.empty());
     }
 }

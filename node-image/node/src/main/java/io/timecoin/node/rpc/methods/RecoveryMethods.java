@@ -33,7 +33,10 @@ import java.util.function.Function;
 
 /** Implements the steps of a recovery from a lost quorum (disaster-recovery.md). Each may be repeated. */
 final class RecoveryMethods {
-    /** A record is held as staged, as a copy, decoded at three times its size, and encoded again for its hash and the store. */
+    /**
+     * A record is held as staged, as a copy, decoded at three times its size, and encoded again for its hash and the
+     * store.
+     */
     private static final int HEAP_PER_RECORD_BYTE = 10;
 
     /** The maximum number of masternodes in a chain. */
@@ -60,36 +63,17 @@ final class RecoveryMethods {
         RecoveryMethods recovery = new RecoveryMethods(node, heapBytes);
         return List.of(
                 new Method("getrecovery", CLIENT, LIGHT, List.of(), _ -> recovery.state()),
-                new Method(
-                        "previewrecovery",
-                        ADMINISTRATOR,
-                        LIGHT,
-                        List.of("survivors", "offset"),
-                        recovery::preview),
+                new Method("previewrecovery", ADMINISTRATOR, LIGHT, List.of("survivors", "offset"), recovery::preview),
                 new Method(
                         "declarerecovery",
                         ADMINISTRATOR,
                         LIGHT,
                         List.of("survivors", "offset", "renew"),
                         recovery::declare),
+                new Method("stagerecovery", ADMINISTRATOR, LIGHT, List.of("offset", "hex"), recovery::stage),
+                new Method("signrecovery", ADMINISTRATOR, LIGHT, List.of("accept_loss", "record"), recovery::sign),
                 new Method(
-                        "stagerecovery",
-                        ADMINISTRATOR,
-                        LIGHT,
-                        List.of("offset", "hex"),
-                        recovery::stage),
-                new Method(
-                        "signrecovery",
-                        ADMINISTRATOR,
-                        LIGHT,
-                        List.of("accept_loss", "record"),
-                        recovery::sign),
-                new Method(
-                        "completerecovery",
-                        ADMINISTRATOR,
-                        LIGHT,
-                        List.of("signatures", "record"),
-                        recovery::complete),
+                        "completerecovery", ADMINISTRATOR, LIGHT, List.of("signatures", "record"), recovery::complete),
                 new Method(
                         "withdrawrecovery",
                         ADMINISTRATOR,
@@ -101,9 +85,7 @@ final class RecoveryMethods {
     private JsonNode state() throws InterruptedException {
         RecoveryState state = node.recovery();
         ObjectNode json =
-                Json.object()
-                        .put("declared", state.statement().isPresent())
-                        .put("signed", state.signed().isPresent());
+                Json.object().put("declared", state.statement().isPresent()).put("signed", state.signed().isPresent());
         ArrayNode completed = json.putArray("completed");
         node.recoveries().forEach(id -> completed.add(id.toString()));
         return json;
@@ -123,9 +105,7 @@ final class RecoveryMethods {
             return part(offset);
         }
         Optional<SignedStatement> earlier =
-                node.recovery()
-                        .statement()
-                        .filter(signed -> signed.statement().survivors().equals(survivors));
+                node.recovery().statement().filter(signed -> signed.statement().survivors().equals(survivors));
         boolean renew = parameters.optionalBoolean("renew", false);
         if (earlier.isPresent() && !renew) {
             return firstPart(earlier.get().toBytes());
@@ -142,8 +122,7 @@ final class RecoveryMethods {
         if (offset > unread.length()) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
-                    "offset %d is past the end of the statement; start at offset 0"
-                            .formatted(offset));
+                    "offset %d is past the end of the statement; start at offset 0".formatted(offset));
         }
         Bytes part = unread.slice(offset, Math.min(unread.length(), offset + PART_BYTES));
         if (part.length() < PART_BYTES) {
@@ -165,8 +144,7 @@ final class RecoveryMethods {
         } else if (offset != staged.size()) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
-                    "offset must be 0 or the %d bytes staged so far, not %d"
-                            .formatted(staged.size(), offset));
+                    "offset must be 0 or the %d bytes staged so far, not %d".formatted(staged.size(), offset));
         }
         try {
             requireRoomFor(offset + part.length());
@@ -179,45 +157,35 @@ final class RecoveryMethods {
     }
 
     /** A statement holds every locked payment, and so will the record. */
-    private JsonNode makeStatement(RecoveryRequest request)
-            throws CallException, InterruptedException {
-        requireRoomFor(
-                node.finality(
-                        finality -> finality.lockedTransactions().mapToLong(Bincode::size).sum()));
+    private JsonNode makeStatement(RecoveryRequest request) throws CallException, InterruptedException {
+        requireRoomFor(node.finality(finality -> finality.lockedTransactions().mapToLong(Bincode::size).sum()));
         return submit(request);
     }
 
     private void requireRoomFor(long recordBytes) throws CallException {
         if (recordBytes > RecoveryRecord.MAX_BYTES) {
             throw new CallException(
-                    ErrorCode.OUT_OF_RANGE,
-                    "a record holds at most " + RecoveryRecord.MAX_BYTES + " bytes");
+                    ErrorCode.OUT_OF_RANGE, "a record holds at most " + RecoveryRecord.MAX_BYTES + " bytes");
         }
         if (recordBytes > heapBytes / HEAP_PER_RECORD_BYTE) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
                     "this node's heap of %d MB holds a record of %d MB at most: restart it with a heap of %d times the record"
                             .formatted(
-                                    heapBytes >> 20,
-                                    (heapBytes / HEAP_PER_RECORD_BYTE) >> 20,
-                                    HEAP_PER_RECORD_BYTE));
+                                    heapBytes >> 20, (heapBytes / HEAP_PER_RECORD_BYTE) >> 20, HEAP_PER_RECORD_BYTE));
         }
     }
 
     private JsonNode sign(Parameters parameters) throws CallException, InterruptedException {
         JsonNode signature =
-                submit(
-                        new RecoveryRequest.Sign(
-                                record(parameters),
-                                parameters.optionalBoolean("accept_loss", false)));
+                submit(new RecoveryRequest.Sign(record(parameters), parameters.optionalBoolean("accept_loss", false)));
         // An older version may not be able to follow the recovered chain.
         node.finalizeVersion();
         return signature;
     }
 
     private JsonNode complete(Parameters parameters) throws CallException, InterruptedException {
-        List<RecoverySignature> signatures =
-                each(parameters, "signatures", RecoverySignature::fromBytes);
+        List<RecoverySignature> signatures = each(parameters, "signatures", RecoverySignature::fromBytes);
         return submit(new RecoveryRequest.Complete(record(parameters), signatures));
     }
 
@@ -248,8 +216,7 @@ final class RecoveryMethods {
             case RecoveryAnswer.Completed(var id) -> TextNode.valueOf(id.toString());
             case RecoveryAnswer.Withdrawn() -> TextNode.valueOf("the node votes again");
             case RecoveryAnswer.Refused(String reason, boolean temporary) ->
-                    throw new CallException(
-                            temporary ? ErrorCode.BUSY : ErrorCode.RECOVERY_REFUSED, reason);
+                    throw new CallException(temporary ? ErrorCode.BUSY : ErrorCode.RECOVERY_REFUSED, reason);
         };
     }
 
@@ -267,13 +234,11 @@ final class RecoveryMethods {
         return values;
     }
 
-    private static <T> T decode(String name, String hex, Function<Bytes, T> reader)
-            throws CallException {
+    private static <T> T decode(String name, String hex, Function<Bytes, T> reader) throws CallException {
         try {
             return reader.apply(Bytes.fromHex(hex));
         } catch (IllegalArgumentException e) {
-            throw new CallException(
-                    ErrorCode.OUT_OF_RANGE, name + " cannot be read: " + e.getMessage());
+            throw new CallException(ErrorCode.OUT_OF_RANGE, name + " cannot be read: " + e.getMessage());
         }
     }
 

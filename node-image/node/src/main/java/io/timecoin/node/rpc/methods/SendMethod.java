@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Implements {@code sendrawtransaction}, with the {@code maxfeerate} of Bitcoin Core. Unlike there, it has no default. */
+/**
+ * Implements {@code sendrawtransaction}, with the {@code maxfeerate} of Bitcoin Core. Unlike there, it has no default.
+ */
 record SendMethod(NodeQuery node) implements Method.Pipelined {
     private static final String MAX_FEE_RATE = "maxfeerate";
 
@@ -45,33 +47,26 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
         return () ->
                 switch (submitted.await()) {
                     case SubmissionOutcome.Accepted(var txid, _) -> TextNode.valueOf(txid.toHex());
-                    case SubmissionOutcome.Refused(var reason, String sentence) ->
-                            throw refusal(reason, sentence);
+                    case SubmissionOutcome.Refused(var reason, String sentence) -> throw refusal(reason, sentence);
                 };
     }
 
-    private CallException refusal(SubmissionOutcome.Reason reason, String sentence)
-            throws InterruptedException {
+    private CallException refusal(SubmissionOutcome.Reason reason, String sentence) throws InterruptedException {
         return switch (reason) {
-            case INVALID, CONFLICT ->
-                    new CallException(ErrorCode.TRANSACTION_REFUSED, reason.name(), sentence);
+            case INVALID, CONFLICT -> new CallException(ErrorCode.TRANSACTION_REFUSED, reason.name(), sentence);
             case CHAIN_TOO_LONG, BUSY -> new CallException(ErrorCode.BUSY, reason.name(), sentence);
             // This very transaction may have spent the input, in a pruned block.
-            case UNKNOWN_INPUT ->
-                    PrunedHistory.of(node).unknown(ErrorCode.BUSY, reason.name(), sentence);
+            case UNKNOWN_INPUT -> PrunedHistory.of(node).unknown(ErrorCode.BUSY, reason.name(), sentence);
         };
     }
 
     /** A transaction that the node already has passes, because a refusal would claim that it is not paid. */
-    private void requireFeeWithin(long maxRate, Transaction transaction)
-            throws CallException, InterruptedException {
+    private void requireFeeWithin(long maxRate, Transaction transaction) throws CallException, InterruptedException {
         Hash txid = transaction.txid();
         // Read the mempool before the blocks, so that a transaction that moves is not missed.
         Map<Hash, Transaction> pending = inMempool(transaction);
         Map<OutPoint, Utxo> confirmed = new HashMap<>();
-        node.ledger()
-                .findAll(transaction.spends())
-                .forEach(utxo -> confirmed.put(utxo.outpoint(), utxo));
+        node.ledger().findAll(transaction.spends()).forEach(utxo -> confirmed.put(utxo.outpoint(), utxo));
         if (pending.containsKey(txid) || node.ledger().location(txid).isPresent()) {
             return;
         }
@@ -79,9 +74,7 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
         BigInteger fee = BigInteger.ZERO;
         for (OutPoint input : transaction.spends()) {
             Optional<Long> value =
-                    Optional.ofNullable(confirmed.get(input))
-                            .map(Utxo::value)
-                            .or(() -> valueIn(pending, input));
+                    Optional.ofNullable(confirmed.get(input)).map(Utxo::value).or(() -> valueIn(pending, input));
             if (value.isEmpty()) {
                 throw unknown(input);
             }
@@ -107,15 +100,12 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
     /** Returns the transaction and its parents, as far as the mempool has them. */
     private Map<Hash, Transaction> inMempool(Transaction transaction) throws InterruptedException {
         List<Hash> wanted =
-                Stream.concat(
-                                Stream.of(transaction.txid()),
-                                transaction.spends().stream().map(OutPoint::txid))
+                Stream.concat(Stream.of(transaction.txid()), transaction.spends().stream().map(OutPoint::txid))
                         .distinct()
                         .toList();
         return node.finality(finality -> {
             Map<Hash, Transaction> found = new HashMap<>();
-            wanted.forEach(txid ->
-                    finality.contents().unconfirmed(txid).ifPresent(one -> found.put(txid, one)));
+            wanted.forEach(txid -> finality.contents().unconfirmed(txid).ifPresent(one -> found.put(txid, one)));
             return Map.copyOf(found);
         });
     }
@@ -131,9 +121,7 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
     private CallException unknown(OutPoint input) throws InterruptedException {
         return refusal(
                 SubmissionOutcome.Reason.UNKNOWN_INPUT,
-                "the fee cannot be checked, because the input "
-                        + input
-                        + " is spent or has not arrived yet");
+                "the fee cannot be checked, because the input " + input + " is spent or has not arrived yet");
     }
 
     private static BigInteger unsigned(long value) {
@@ -141,9 +129,6 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
     }
 
     private static String text(BigInteger units) {
-        return new BigDecimal(units)
-                .multiply(Amounts.decimal(1))
-                .stripTrailingZeros()
-                .toPlainString();
+        return new BigDecimal(units).multiply(Amounts.decimal(1)).stripTrailingZeros().toPlainString();
     }
 }

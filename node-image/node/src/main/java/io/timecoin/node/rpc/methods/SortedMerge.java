@@ -33,9 +33,7 @@ final class SortedMerge {
                 readers.add(reader);
             }
         }
-        return Stream.generate(() -> take(readers, order))
-                .takeWhile(Optional::isPresent)
-                .map(Optional::orElseThrow);
+        return Stream.generate(() -> take(readers, order)).takeWhile(Optional::isPresent).map(Optional::orElseThrow);
     }
 
     private static <T> Optional<T> take(PriorityQueue<Reader<T>> readers, Comparator<T> order) {

@@ -22,14 +22,12 @@ record TransactionMethods(NodeQuery node) {
     List<Method> methods() {
         return List.of(
                 new Method("gettransaction", CLIENT, HEAVY, List.of("txid"), this::get),
-                new Method(
-                        "getrawtransaction", CLIENT, HEAVY, List.of("txid", "verbose"), this::raw));
+                new Method("getrawtransaction", CLIENT, HEAVY, List.of("txid", "verbose"), this::raw));
     }
 
     private JsonNode get(Parameters parameters) throws CallException, InterruptedException {
         Hash txid = parameters.hash("txid");
-        Optional<PendingView> pending =
-                node.finality(finality -> finality.contents().pending(txid));
+        Optional<PendingView> pending = node.finality(finality -> finality.contents().pending(txid));
         if (pending.isPresent()) {
             return pending(pending.get());
         }

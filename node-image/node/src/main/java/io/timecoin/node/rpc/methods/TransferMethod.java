@@ -53,46 +53,33 @@ record TransferMethod(NodeQuery node) {
     private JsonNode list(Parameters parameters) throws CallException, InterruptedException {
         Set<String> addresses = CoinMethods.requiredAddresses(parameters, node);
         Optional<TransactionLocation> after =
-                parameters.has("after")
-                        ? Optional.of(place(parameters.text("after")))
-                        : Optional.empty();
+                parameters.has("after") ? Optional.of(place(parameters.text("after"))) : Optional.empty();
         int limit = (int) parameters.optionalLong("limit", MAX_TRANSFERS, 1, MAX_TRANSFERS);
         boolean newestFirst = parameters.optionalBoolean("newest_first", false);
         // Read before the index, so that the index covers everything up to this position.
         Optional<TransactionLocation> end = newestFirst ? Optional.empty() : endOfChain();
         List<TransactionLocation> entries =
                 node.ledger()
-                        .withSnapshot(money ->
-                                entries(money, addresses, after, newestFirst)
-                                        .limit(limit + 1L)
-                                        .toList());
+                        .withSnapshot(
+                                money -> entries(money, addresses, after, newestFirst).limit(limit + 1L).toList());
 
         ObjectNode page = Json.object();
-        int shown =
-                render(
-                        entries.subList(0, Math.min(limit, entries.size())),
-                        addresses,
-                        page.putArray("transfers"));
+        int shown = render(entries.subList(0, Math.min(limit, entries.size())), addresses, page.putArray("transfers"));
         boolean more = shown < entries.size();
         long lowest = node.lowestBlock();
         if (!newestFirst) {
             requireNoGap(after, lowest);
         }
-        Optional<TransactionLocation> reached =
-                shown > 0 ? Optional.of(entries.get(shown - 1)) : after;
+        Optional<TransactionLocation> reached = shown > 0 ? Optional.of(entries.get(shown - 1)) : after;
         Optional<TransactionLocation> next =
-                more
-                        ? reached
-                        : Stream.concat(reached.stream(), end.stream())
-                                .max(TransactionLocation.CHAIN_ORDER);
+                more ? reached : Stream.concat(reached.stream(), end.stream()).max(TransactionLocation.CHAIN_ORDER);
         return page.put("cursor", next.map(TransferMethod::cursor).orElse(null))
                 .put("more", more)
                 .put("complete_from", lowest > 1 ? lowest : 0);
     }
 
     /** A client that follows the chain must never skip blocks without noticing. */
-    private static void requireNoGap(Optional<TransactionLocation> after, long lowest)
-            throws CallException {
+    private static void requireNoGap(Optional<TransactionLocation> after, long lowest) throws CallException {
         if (lowest > 1 && after.map(TransactionLocation::height).orElse(0L) < lowest) {
             throw new PrunedHistory(lowest)
                     .pruned(
@@ -104,30 +91,21 @@ record TransferMethod(NodeQuery node) {
     private Optional<TransactionLocation> endOfChain() throws InterruptedException {
         return node.block(node.status().chain().height())
                 .map(CertifiedBlock::block)
-                .map(block ->
-                        new TransactionLocation(block.height(), block.transactions().size() - 1));
+                .map(block -> new TransactionLocation(block.height(), block.transactions().size() - 1));
     }
 
     private static Stream<TransactionLocation> entries(
-            LedgerIndex money,
-            Set<String> addresses,
-            Optional<TransactionLocation> start,
-            boolean newestFirst) {
+            LedgerIndex money, Set<String> addresses, Optional<TransactionLocation> start, boolean newestFirst) {
         List<SortedMerge.Source<TransactionLocation>> sources = new ArrayList<>();
         for (String address : addresses) {
             Bytes script = Bytes.utf8(address);
             sources.add((last, limit) -> {
                 Optional<TransactionLocation> from = last.or(() -> start);
-                return newestFirst
-                        ? money.history(script, from, limit)
-                        : money.historyAfter(script, from, limit);
+                return newestFirst ? money.history(script, from, limit) : money.historyAfter(script, from, limit);
             });
         }
         return SortedMerge.of(
-                sources,
-                newestFirst
-                        ? TransactionLocation.CHAIN_ORDER.reversed()
-                        : TransactionLocation.CHAIN_ORDER);
+                sources, newestFirst ? TransactionLocation.CHAIN_ORDER.reversed() : TransactionLocation.CHAIN_ORDER);
     }
 
     /** Returns how many of the entries the page covers. */
@@ -154,18 +132,10 @@ record TransferMethod(NodeQuery node) {
         return covered;
     }
 
-    private void describe(
-            Transaction transaction,
-            Map<OutPoint, Utxo> undo,
-            Set<String> addresses,
-            ObjectNode json) {
-        List<Utxo> inputs =
-                transaction.spends().stream()
-                        .flatMap(input -> Stream.ofNullable(undo.get(input)))
-                        .toList();
+    private void describe(Transaction transaction, Map<OutPoint, Utxo> undo, Set<String> addresses, ObjectNode json) {
+        List<Utxo> inputs = transaction.spends().stream().flatMap(input -> Stream.ofNullable(undo.get(input))).toList();
         List<Utxo> outputs = Utxo.createdBy(transaction);
-        List<String> senders =
-                LedgerView.senders(transaction.inputs().stream(), node.genesis().type()).toList();
+        List<String> senders = LedgerView.senders(transaction.inputs().stream(), node.genesis().type()).toList();
         boolean sends = senders.stream().anyMatch(addresses::contains);
         // A node started from a snapshot knows an input only once it has the block that created it.
         boolean complete = inputs.size() == transaction.inputs().size();
@@ -178,8 +148,7 @@ record TransferMethod(NodeQuery node) {
                     Amounts.decimal(
                             sum(
                                     inputs.stream()
-                                            .filter(input ->
-                                                    addresses.contains(LedgerView.owner(input)))
+                                            .filter(input -> addresses.contains(LedgerView.owner(input)))
                                             .toList())));
         }
         ArrayNode received = json.putArray("received");
@@ -220,7 +189,6 @@ record TransferMethod(NodeQuery node) {
                     ErrorCode.INVALID_PARAMETER,
                     "after must be a cursor of the form HEIGHT:POSITION, not \"" + cursor + "\"");
         }
-        return new TransactionLocation(
-                Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)));
+        return new TransactionLocation(Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)));
     }
 }

@@ -36,8 +36,7 @@ final class PemKey {
         }
         byte[] key = Base64.getMimeDecoder().decode(block.group(2));
         byte[] pkcs8 = block.group(1) == null ? key : wrap(key, certified);
-        return KeyFactory.getInstance(certified.getAlgorithm())
-                .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+        return KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     }
 
     /** Wraps a key in a PrivateKeyInfo (RFC 5208): version 0, the algorithm, the key. */

@@ -48,8 +48,7 @@ public final class ServerCertificate {
         try {
             PrivateKey privateKey = PemKey.parse(key, own.getPublicKey());
             if (!isPair(privateKey, own.getPublicKey())) {
-                throw new IllegalArgumentException(
-                        "the private key does not belong to the first certificate");
+                throw new IllegalArgumentException("the private key does not belong to the first certificate");
             }
             SslContext context =
                     SslContextBuilder.forServer(privateKey, certificates)
@@ -57,8 +56,7 @@ public final class ServerCertificate {
                             .protocols("TLSv1.3", "TLSv1.2")
                             .sessionCacheSize(CACHED_SESSIONS)
                             .build();
-            return new ServerCertificate(
-                    context, own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
+            return new ServerCertificate(context, own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
         } catch (GeneralSecurityException | SSLException e) {
             throw new IllegalArgumentException(
                     "the private key cannot be used with the certificate: " + e.getMessage(), e);
@@ -82,8 +80,7 @@ public final class ServerCertificate {
         }
     }
 
-    private static boolean isPair(PrivateKey key, PublicKey certified)
-            throws GeneralSecurityException {
+    private static boolean isPair(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
         Signature signature =
                 Signature.getInstance(
                         switch (certified.getAlgorithm()) {

@@ -64,16 +64,14 @@ public record Archive(Path directory) {
      *
      * @param keep how many backups to retain, including the new one
      */
-    public Added add(
-            Path data, ChainVerifier verifier, Instant now, int keep, ProgressListener progress) {
+    public Added add(Path data, ChainVerifier verifier, Instant now, int keep, ProgressListener progress) {
         try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
             Hash genesis = verifier.genesis().hash();
             List<ArchivedBackup> earlier = readable(directory, genesis);
             StoreFiles.deleteTree(directory.resolve(UNFINISHED));
             CopyVerdict verdict = create(data, verifier, earlier, progress);
             describe(directory.resolve(UNFINISHED), verifier.genesis());
-            ArchivedBackup made =
-                    ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, unusedName(now)));
+            ArchivedBackup made = ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, unusedName(now)));
             switch (verdict) {
                 case CopyVerdict.Verified _ -> retainAfterVerified(made, earlier, keep);
                 case CopyVerdict.Unproven _ -> retainAfterUnproven(made, earlier, keep);
@@ -84,24 +82,19 @@ public record Archive(Path directory) {
         }
     }
 
-    /** Skips the signatures that the last verified backup has too. They would take hours of each run on an old chain. */
+    /**
+     * Skips the signatures that the last verified backup has too. They would take hours of each run on an old chain.
+     */
     private CopyVerdict create(
-            Path data,
-            ChainVerifier verifier,
-            List<ArchivedBackup> earlier,
-            ProgressListener progress) {
+            Path data, ChainVerifier verifier, List<ArchivedBackup> earlier, ProgressListener progress) {
         Path target = directory.resolve(UNFINISHED);
         Optional<Path> verified =
-                earlier.stream()
-                        .map(ArchivedBackup::directory)
-                        .filter(BackupMark::isVerified)
-                        .findFirst();
+                earlier.stream().map(ArchivedBackup::directory).filter(BackupMark::isVerified).findFirst();
         if (verified.isEmpty()) {
             return Backup.create(data, target, verifier, progress);
         }
         try (Database previous = StoreFiles.openForReading(verified.get())) {
-            return Backup.create(
-                    data, target, verifier, certificate -> has(previous, certificate), progress);
+            return Backup.create(data, target, verifier, certificate -> has(previous, certificate), progress);
         }
     }
 
@@ -117,12 +110,9 @@ public record Archive(Path directory) {
         }
     }
 
-    private void retainAfterVerified(ArchivedBackup made, List<ArchivedBackup> earlier, int keep)
-            throws IOException {
+    private void retainAfterVerified(ArchivedBackup made, List<ArchivedBackup> earlier, int keep) throws IOException {
         Path latest = directory.resolve(LATEST + ".new");
-        Fsync.rename(
-                Files.writeString(latest, made.directory().getFileName() + "\n"),
-                directory.resolve(LATEST));
+        Fsync.rename(Files.writeString(latest, made.directory().getFileName() + "\n"), directory.resolve(LATEST));
         int kept = 1;
         for (ArchivedBackup backup : earlier) {
             if (backup.conflictsWith(made)) {
@@ -137,18 +127,13 @@ public record Archive(Path directory) {
     }
 
     /** Keeps proven backups in preference to unproven ones, and at least one of them. */
-    private void retainAfterUnproven(ArchivedBackup made, List<ArchivedBackup> earlier, int keep)
-            throws IOException {
+    private void retainAfterUnproven(ArchivedBackup made, List<ArchivedBackup> earlier, int keep) throws IOException {
         List<ArchivedBackup> provenFirst =
                 earlier.stream()
                         .filter(backup -> !backup.conflictsWith(made))
-                        .sorted(
-                                Comparator.comparing(
-                                        backup -> BackupMark.isUnproven(backup.directory())))
+                        .sorted(Comparator.comparing(backup -> BackupMark.isUnproven(backup.directory())))
                         .toList();
-        boolean hasProven =
-                !provenFirst.isEmpty()
-                        && !BackupMark.isUnproven(provenFirst.getFirst().directory());
+        boolean hasProven = !provenFirst.isEmpty() && !BackupMark.isUnproven(provenFirst.getFirst().directory());
         int room = Math.max(keep - 1, hasProven ? 1 : 0);
         for (ArchivedBackup backup : provenFirst.stream().skip(room).toList()) {
             delete(backup);
@@ -174,18 +159,14 @@ public record Archive(Path directory) {
     private void moveToDropped(ArchivedBackup backup) throws IOException {
         Path dropped = Files.createDirectories(directory.resolve(DROPPED));
         Files.move(backup.directory(), dropped.resolve(backup.directory().getFileName()));
-        LOG.warn(
-                "{} has blocks that the network has dropped; moved it to {}",
-                backup.directory(),
-                dropped);
+        LOG.warn("{} has blocks that the network has dropped; moved it to {}", backup.directory(), dropped);
     }
 
     /** Frees space for new backups. Deletes a backup only if a newer one contains all its blocks. */
     private void pruneDropped(List<ArchivedBackup> dropped, int room) throws IOException {
         for (int index = dropped.size() - 1; index >= room; index--) {
             ArchivedBackup backup = dropped.get(index);
-            if (dropped.subList(0, index).stream()
-                    .anyMatch(newer -> !newer.conflictsWith(backup))) {
+            if (dropped.subList(0, index).stream().anyMatch(newer -> !newer.conflictsWith(backup))) {
                 delete(backup);
             }
         }
@@ -251,8 +232,7 @@ public record Archive(Path directory) {
     private static List<ArchivedBackup> candidates(Path directory, Hash genesis) {
         Stream<Path> archives =
                 Stream.concat(
-                        Stream.of(directory),
-                        entries(directory).stream().filter(entry -> !entry.endsWith(DROPPED)));
+                        Stream.of(directory), entries(directory).stream().filter(entry -> !entry.endsWith(DROPPED)));
         return newestFirst(
                 archives.flatMap(archive -> timestampedEntries(archive).stream())
                         .map(entry -> candidate(directory, entry)),
@@ -270,9 +250,7 @@ public record Archive(Path directory) {
     }
 
     private static List<ArchivedBackup> newestFirst(Stream<ArchivedBackup> backups, Hash genesis) {
-        return backups.filter(backup -> backup.genesis().equals(genesis))
-                .sorted(ArchivedBackup.NEWEST_FIRST)
-                .toList();
+        return backups.filter(backup -> backup.genesis().equals(genesis)).sorted(ArchivedBackup.NEWEST_FIRST).toList();
     }
 
     private static List<Path> timestampedEntries(Path archive) {

@@ -27,15 +27,11 @@ record ArchivedBackup(Path directory, Hash genesis, long height, Hash head) {
     static ArchivedBackup read(Path directory) {
         try (Database database = StoreFiles.openForReading(directory)) {
             ChainStore store = ChainStore.wrap(directory, database);
-            ChainState head =
-                    store.head()
-                            .orElseThrow(
-                                    () -> StoreException.corrupt(directory, "it has no block"));
+            ChainState head = store.head().orElseThrow(() -> StoreException.corrupt(directory, "it has no block"));
             Hash genesis = StoreFiles.genesis(directory, database);
             // Otherwise one wrong row would make a restore pass over this backup.
             if (!hasBlock(store, 0, genesis) || !hasBlock(store, head.height(), head.hash())) {
-                throw StoreException.corrupt(
-                        directory, "its genesis or head differs from its blocks");
+                throw StoreException.corrupt(directory, "its genesis or head differs from its blocks");
             }
             return new ArchivedBackup(directory, genesis, head.height(), head.hash());
         } catch (IllegalArgumentException e) {
@@ -53,8 +49,7 @@ record ArchivedBackup(Path directory, Hash genesis, long height, Hash head) {
                 OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
             ChainStore store = ChainStore.wrap(directory, database);
             for (long below = 0; below < height; below++) {
-                Hash hash =
-                        store.certificate(below).map(CommitCertificate::block).orElse(Hash.ZERO);
+                Hash hash = store.certificate(below).map(CommitCertificate::block).orElse(Hash.ZERO);
                 out.write(hash.bytes().toArray());
             }
             out.write(head.bytes().toArray());

@@ -36,14 +36,13 @@ public final class Backup {
     private Backup() {}
 
     /**
-     * Copies the store to another directory, verifies the copy as a restore would, and marks it with the result. The node may
-     * be running.
+     * Copies the store to another directory, verifies the copy as a restore would, and marks it with the result. The
+     * node may be running.
      *
      * @param target a directory that holds no backup
      * @throws StoreException if the store is damaged; no backup is left then
      */
-    public static CopyVerdict create(
-            Path directory, Path target, ChainVerifier verifier, ProgressListener progress) {
+    public static CopyVerdict create(Path directory, Path target, ChainVerifier verifier, ProgressListener progress) {
         return create(directory, target, verifier, _ -> false, progress);
     }
 
@@ -77,8 +76,7 @@ public final class Backup {
      *
      * @throws StoreException if the store is damaged
      */
-    public static CopyVerdict assess(
-            Path directory, ChainVerifier verifier, ProgressListener progress) {
+    public static CopyVerdict assess(Path directory, ChainVerifier verifier, ProgressListener progress) {
         try (Database source = open(directory, verifier.genesis())) {
             source.verifyChecksums();
             return new CopyVerifier(directory, source, _ -> false, progress).assess(verifier);
@@ -93,8 +91,8 @@ public final class Backup {
     public record Restored(CopyVerifier.Accepted accepted, Optional<Path> aside) {}
 
     /**
-     * Restores a backup into the data directory of a stopped node, which may have a different key. The new store holds only
-     * what was verified. An existing store is moved aside, and its signing state is carried over.
+     * Restores a backup into the data directory of a stopped node, which may have a different key. The new store holds
+     * only what was verified. An existing store is moved aside, and its signing state is carried over.
      *
      * @param forgetVotes continue even if the signing state is unreadable
      */
@@ -107,23 +105,16 @@ public final class Backup {
             ProgressListener progress) {
         try (DirectoryLock _ = DirectoryLock.acquire(directory);
                 Database source = open(backup, identity.genesis())) {
-            SigningState kept =
-                    StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
+            SigningState kept = StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
             CopyVerifier.Accepted accepted;
             try {
                 accepted =
                         new CopyVerifier(backup, source, _ -> false, progress)
-                                .verify(
-                                        verifier,
-                                        pass ->
-                                                stage(
-                                                        pass, directory, identity, verifier, kept,
-                                                        progress));
+                                .verify(verifier, pass -> stage(pass, directory, identity, verifier, kept, progress));
             } catch (StoreException e) {
                 StoreFiles.removeStaging(directory);
                 throw e.reason() == StoreException.Reason.CORRUPT
-                        ? e.withRemedy(
-                                backup, "Copy the backup again from its source, or use another one")
+                        ? e.withRemedy(backup, "Copy the backup again from its source, or use another one")
                         : e;
             }
             return new Restored(accepted, StoreFiles.replaceWithStaging(directory));
@@ -139,8 +130,7 @@ public final class Backup {
             ProgressListener progress) {
         try (Database database = Database.create(StoreFiles.prepareStaging(directory));
                 RestoredStore restored =
-                        new RestoredStore(
-                                directory, database, identity, verifier.paymentRules(), progress)) {
+                        new RestoredStore(directory, database, identity, verifier.paymentRules(), progress)) {
             CopyVerifier.Accepted accepted = pass.run(restored);
             restored.finish(kept);
             return accepted;
@@ -177,8 +167,7 @@ public final class Backup {
                             new Write.Abstain(0),
                             new Write.RepairChecked(false),
                             new Write.SaveRewind(Optional.of(PendingRewind.declaredAt(height))),
-                            new Write.Adopted(
-                                    state.membership().map(Membership::number).orElse(0L))));
+                            new Write.Adopted(state.membership().map(Membership::number).orElse(0L))));
             return height;
         }
     }

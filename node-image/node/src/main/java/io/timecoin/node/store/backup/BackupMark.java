@@ -26,8 +26,7 @@ public final class BackupMark {
                     switch (verdict) {
                         case CopyVerdict.Verified _ -> Files.createFile(backup.resolve(VERIFIED));
                         case CopyVerdict.Unproven unproven ->
-                                Files.writeString(
-                                        backup.resolve(UNPROVEN), unproven.describe() + "\n");
+                                Files.writeString(backup.resolve(UNPROVEN), unproven.describe() + "\n");
                     });
         } catch (IOException e) {
             throw StoreException.ofFileError(backup, e);

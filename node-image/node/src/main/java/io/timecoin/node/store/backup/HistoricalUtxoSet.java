@@ -59,9 +59,7 @@ final class HistoricalUtxoSet {
     private void beginRange() {
         rangeEnd = Optional.empty();
         for (long above = store.height(); above > height; above--) {
-            store.ledger()
-                    .spentBy(above)
-                    .forEach(spent -> undo(spent.outpoint(), Optional.of(spent)));
+            store.ledger().spentBy(above).forEach(spent -> undo(spent.outpoint(), Optional.of(spent)));
             for (Transaction transaction : store.existingBlock(above).block().transactions()) {
                 Hash txid = transaction.txid();
                 for (int vout = 0; vout < transaction.outputs().size(); vout++) {
@@ -89,9 +87,7 @@ final class HistoricalUtxoSet {
     /** Applies the differences to the next stored page, which ends with the range at the latest. */
     private List<Utxo> readPage() {
         NavigableMap<Bytes, Optional<Utxo>> page = new TreeMap<>();
-        store.ledger()
-                .outputsFrom(from)
-                .forEach(utxo -> page.put(Bincode.encode(utxo.outpoint()), Optional.of(utxo)));
+        store.ledger().outputsFrom(from).forEach(utxo -> page.put(Bincode.encode(utxo.outpoint()), Optional.of(utxo)));
         Optional<Bytes> end =
                 page.isEmpty() || !isInRange(page.lastKey())
                         ? rangeEnd

@@ -57,11 +57,7 @@ public final class Snapshot {
      * @throws StoreException if the store lacks the necessary blocks, or its UTXO set differs from the certified one
      */
     public static Summary export(
-            Path directory,
-            Path file,
-            Genesis genesis,
-            OptionalLong height,
-            ProgressListener progress) {
+            Path directory, Path file, Genesis genesis, OptionalLong height, ProgressListener progress) {
         try (Database source = StoreFiles.openForReading(directory)) {
             StorageFormats.KNOWN.check(directory, source);
             StoreFiles.checkGenesis(directory, source, genesis.hash());
@@ -87,8 +83,7 @@ public final class Snapshot {
      */
     public static Summary verify(Path file, ChainVerifier verifier, ProgressListener progress) {
         try (SnapshotFile.In in = SnapshotFile.open(file)) {
-            SnapshotVerifier.VerifiedHead proven =
-                    new SnapshotVerifier(file, verifier, progress).read(in, _ -> {});
+            SnapshotVerifier.VerifiedHead proven = new SnapshotVerifier(file, verifier, progress).read(in, _ -> {});
             Outputs outputs = new Outputs(file, _ -> {});
             outputs.read(in, proven.block().certificate().utxo(), progress);
             return outputs.summary(proven.block());
@@ -117,8 +112,7 @@ public final class Snapshot {
             ProgressListener progress) {
         try (SnapshotFile.In in = SnapshotFile.open(file);
                 DirectoryLock _ = DirectoryLock.acquire(directory)) {
-            SigningState signingState =
-                    StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
+            SigningState signingState = StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
             Summary summary;
             try {
                 summary = bulkLoad(in, file, directory, identity, verifier, signingState, progress);
@@ -141,24 +135,13 @@ public final class Snapshot {
         try (Database database = Database.createForBulkLoad(StoreFiles.prepareStaging(directory))) {
             SnapshotVerifier.VerifiedHead proven =
                     new SnapshotVerifier(file, verifier, progress)
-                            .read(
-                                    in,
-                                    change ->
-                                            database.write(writes ->
-                                                    CommitWriter.putCertified(writes, change)));
-            Outputs outputs =
-                    new Outputs(
-                            file,
-                            page -> database.write(writes -> CommitWriter.create(writes, page)));
+                            .read(in, change -> database.write(writes -> CommitWriter.putCertified(writes, change)));
+            Outputs outputs = new Outputs(file, page -> database.write(writes -> CommitWriter.create(writes, page)));
             UtxoAccumulator sum = outputs.read(in, proven.block().certificate().utxo(), progress);
             signingState.copyReportedPayments(database);
             database.write(writes -> {
                 StoreFiles.putIdentity(writes, identity, StorageFormats.KNOWN.oldest());
-                new BatchWriter(
-                                database,
-                                writes,
-                                ChainStore.wrap(directory, database),
-                                StorageFormats.KNOWN.oldest())
+                new BatchWriter(database, writes, ChainStore.wrap(directory, database), StorageFormats.KNOWN.oldest())
                         .startFromSnapshot(CertifiedBlock.genesis(identity.genesis()), proven, sum);
                 signingState.put(writes);
             });
@@ -216,13 +199,9 @@ public final class Snapshot {
             try {
                 Utxo found = Bincode.decodeUtxo(image);
                 Bytes key = Bincode.encode(found.outpoint());
-                Utxo derived =
-                        Utxo.of(
-                                found.outpoint(),
-                                new TxOutput(found.value(), found.scriptPubkey()));
+                Utxo derived = Utxo.of(found.outpoint(), new TxOutput(found.value(), found.scriptPubkey()));
                 if (key.compareTo(last) <= 0 || !found.equals(derived)) {
-                    throw StoreException.badSnapshot(
-                            file, "an output is out of order or malformed");
+                    throw StoreException.badSnapshot(file, "an output is out of order or malformed");
                 }
                 last = key;
                 return found;
@@ -232,8 +211,7 @@ public final class Snapshot {
         }
 
         Summary summary(CertifiedBlock block) {
-            return new Summary(
-                    block.height(), block.block().hash(), block.certificate().utxo(), count);
+            return new Summary(block.height(), block.block().hash(), block.certificate().utxo(), count);
         }
     }
 }

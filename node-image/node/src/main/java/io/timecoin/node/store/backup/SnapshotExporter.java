@@ -32,9 +32,7 @@ final class SnapshotExporter {
         this.head =
                 store.block(height)
                         .filter(_ -> height > 0)
-                        .orElseThrow(() ->
-                                StoreException.noSuchHeight(
-                                        directory, height, "its block is not stored"));
+                        .orElseThrow(() -> StoreException.noSuchHeight(directory, height, "its block is not stored"));
         this.outputs = new HistoricalUtxoSet(store, height, HistoricalUtxoSet.MAX_DIFFERENCES);
     }
 
@@ -54,8 +52,7 @@ final class SnapshotExporter {
 
     /** Writes the blocks that changed the membership, from which a reader derives the voters since genesis. */
     private void writeChanges(SnapshotFile.Out out) throws IOException {
-        boolean recovered =
-                store.load().membership().filter(members -> members.number() > 0).isPresent();
+        boolean recovered = store.load().membership().filter(members -> members.number() > 0).isPresent();
         if (genesis.admission() != AdmissionRule.CLOSED || recovered) {
             if (store.lowest() > 1) {
                 throw StoreException.noSuchHeight(
@@ -97,9 +94,7 @@ final class SnapshotExporter {
         out.writeNumber(count);
         if (!sum.digest().equals(head.certificate().utxo())) {
             throw StoreException.corrupt(
-                    directory,
-                    "the outputs after block %d do not match its certificate"
-                            .formatted(head.height()));
+                    directory, "the outputs after block %d do not match its certificate".formatted(head.height()));
         }
         return count;
     }

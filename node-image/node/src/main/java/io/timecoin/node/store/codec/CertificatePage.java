@@ -107,16 +107,13 @@ public final class CertificatePage {
         List<Hash> txids = txids(in);
         List<Long> sets = txids.stream().map(_ -> in.u64()).toList();
         List<Hash> leaves = txids.stream().map(ApprovalTree::leaf).toList();
-        List<List<Approval>> approvals =
-                txids.stream().<List<Approval>>map(_ -> new ArrayList<>()).toList();
+        List<List<Approval>> approvals = txids.stream().<List<Approval>>map(_ -> new ArrayList<>()).toList();
         for (int voters = in.u32(); voters > 0; voters--) {
             PublicKey voter = in.publicKey();
             for (int trees = in.u32(); trees > 0; trees--) {
                 Signature signature = in.signature();
                 for (Leaf leaf : read(in, leaves, 0).leaves()) {
-                    approvals
-                            .get(leaf.position())
-                            .add(new Approval(voter, signature, new MerklePath(leaf.steps())));
+                    approvals.get(leaf.position()).add(new Approval(voter, signature, new MerklePath(leaf.steps())));
                 }
             }
         }

@@ -50,9 +50,7 @@ public final class JournalCodec {
             case JournalEntry.Sealed(long page, List<Hash> txids) ->
                     out.u8(SEALED).u64(page).list(txids, txid -> out.raw(txid.bytes()));
             case JournalEntry.Decided(List<Hash> txids, List<OutPoint> spent) ->
-                    out.u8(DECIDED)
-                            .list(txids, txid -> out.raw(txid.bytes()))
-                            .list(spent, out::outPoint);
+                    out.u8(DECIDED).list(txids, txid -> out.raw(txid.bytes())).list(spent, out::outPoint);
         }
     }
 
@@ -69,8 +67,7 @@ public final class JournalCodec {
             case CERTIFIED -> new JournalEntry.Certified(CertificatePage.decode(in.bytes()));
             case SEALED -> new JournalEntry.Sealed(in.u64(), in.list(Hash.LENGTH, in::hash));
             case DECIDED ->
-                    new JournalEntry.Decided(
-                            in.list(Hash.LENGTH, in::hash), in.list(Hash.LENGTH, in::outPoint));
+                    new JournalEntry.Decided(in.list(Hash.LENGTH, in::hash), in.list(Hash.LENGTH, in::outPoint));
             default -> throw in.malformed("there is no entry of kind " + kind);
         };
     }

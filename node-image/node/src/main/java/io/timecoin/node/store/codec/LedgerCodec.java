@@ -92,10 +92,7 @@ public final class LedgerCodec {
     /** Encodes a location so that keys sort in chain order. */
     public static Bytes location(TransactionLocation location) {
         return Bytes.of(
-                ByteBuffer.allocate(LOCATION_BYTES)
-                        .putLong(location.height())
-                        .putInt(location.index())
-                        .array());
+                ByteBuffer.allocate(LOCATION_BYTES).putLong(location.height()).putInt(location.index()).array());
     }
 
     public static TransactionLocation toLocation(Bytes image) {
@@ -120,8 +117,7 @@ public final class LedgerCodec {
     }
 
     public static UtxoState.Confirmed toSpent(Bytes image) {
-        return BincodeReader.readAll(
-                image, in -> new UtxoState.Confirmed(in.hash(), in.u64(), in.u64()));
+        return BincodeReader.readAll(image, in -> new UtxoState.Confirmed(in.hash(), in.u64(), in.u64()));
     }
 
     public static Bytes lock(OutputLock lock) {
@@ -139,17 +135,12 @@ public final class LedgerCodec {
     /** Like {@link #undo}, for outputs that are encoded already. */
     public static Bytes undoOfEncoded(List<Bytes> rows) {
         BincodeWriter out =
-                new BincodeWriter(
-                        Long.BYTES
-                                + rows.stream()
-                                        .mapToLong(row -> (long) Long.BYTES + row.length())
-                                        .sum());
+                new BincodeWriter(Long.BYTES + rows.stream().mapToLong(row -> (long) Long.BYTES + row.length()).sum());
         return out.list(rows, out::bytes).toBytes();
     }
 
     public static List<Utxo> toUndo(Bytes image) {
-        return BincodeReader.readAll(
-                image, in -> in.list(MIN_UTXO_BYTES, () -> Bincode.decodeUtxo(in.bytes())));
+        return BincodeReader.readAll(image, in -> in.list(MIN_UTXO_BYTES, () -> Bincode.decodeUtxo(in.bytes())));
     }
 
     /** Copies nothing, because a count calls it for millions of outputs. */

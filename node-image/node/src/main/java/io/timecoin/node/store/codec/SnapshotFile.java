@@ -81,9 +81,7 @@ public final class SnapshotFile {
                 DataOutputStream data =
                         new DataOutputStream(
                                 new BufferedOutputStream(
-                                        new DigestOutputStream(
-                                                Channels.newOutputStream(channel), checksum),
-                                        BUFFER))) {
+                                        new DigestOutputStream(Channels.newOutputStream(channel), checksum), BUFFER))) {
             data.writeLong(MAGIC);
             data.writeInt(VERSION);
             content.writeTo(new Out(data));
@@ -222,8 +220,7 @@ public final class SnapshotFile {
             return guarded(() -> {
                 int length = data.readInt();
                 if (length < 0 || length > MAX_RECORD_BYTES) {
-                    throw StoreException.badSnapshot(
-                            file, "it has a record of " + length + " bytes");
+                    throw StoreException.badSnapshot(file, "it has a record of " + length + " bytes");
                 }
                 byte[] image = new byte[length];
                 data.readFully(image);

@@ -26,8 +26,7 @@ public final class StoreCodec {
     /** Size of the format number in bytes. */
     public static final int FORMAT_LENGTH = Integer.BYTES;
 
-    private static final int CERTIFICATE_LENGTH =
-            Long.BYTES + Integer.BYTES + 2 * Hash.LENGTH + Long.BYTES;
+    private static final int CERTIFICATE_LENGTH = Long.BYTES + Integer.BYTES + 2 * Hash.LENGTH + Long.BYTES;
     private static final int SIGNATURE_LENGTH = PublicKey.LENGTH + Signature.LENGTH;
 
     private StoreCodec() {}
@@ -77,9 +76,7 @@ public final class StoreCodec {
                 .u32(certificate.round())
                 .raw(certificate.block().bytes())
                 .raw(certificate.utxo().bytes())
-                .list(
-                        certificate.signatures(),
-                        vote -> out.raw(vote.voter().bytes()).raw(vote.signature().bytes()))
+                .list(certificate.signatures(), vote -> out.raw(vote.voter().bytes()).raw(vote.signature().bytes()))
                 .toBytes();
     }
 
@@ -92,11 +89,7 @@ public final class StoreCodec {
                                 in.u32(),
                                 in.hash(),
                                 in.hash(),
-                                in.list(
-                                        SIGNATURE_LENGTH,
-                                        () ->
-                                                new CommitSignature(
-                                                        in.publicKey(), in.signature()))));
+                                in.list(SIGNATURE_LENGTH, () -> new CommitSignature(in.publicKey(), in.signature()))));
     }
 
     /** Returns a certificate's block hash without decoding the signatures. */
@@ -126,8 +119,7 @@ public final class StoreCodec {
 
     private static ByteBuffer exactly(Bytes encoded, int length) {
         if (encoded.length() != length) {
-            throw new IllegalArgumentException(
-                    encoded.length() + " bytes where " + length + " should be");
+            throw new IllegalArgumentException(encoded.length() + " bytes where " + length + " should be");
         }
         return ByteBuffer.wrap(encoded.toArray());
     }

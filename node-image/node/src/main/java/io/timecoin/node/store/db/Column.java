@@ -29,7 +29,10 @@ public enum Column {
     SPENT("spent"),
     /** Height, big-endian, to the block's undo data: the outputs that it spent. */
     UNDO("undo"),
-    /** Outpoint to the only transaction that this node approves for it, unless the journal has a newer lock. Kept until it is spent. */
+    /**
+     * Outpoint to the only transaction that this node approves for it, unless the journal has a newer lock. Kept until
+     * it is spent.
+     */
     LOCKS("locks"),
     /** Txid to a transaction that this node has approved and that is neither in a block nor in the journal. */
     PENDING("pending"),
@@ -68,17 +71,7 @@ public enum Column {
     /** Returns the columns that are derived from the blocks and can be rebuilt from them, with the coins first. */
     public static List<Column> derived() {
         return List.of(
-                UTXOS,
-                OWNERS,
-                TRANSACTIONS,
-                HISTORY,
-                SPENT,
-                UNDO,
-                CHANGES,
-                HASHES,
-                PLACES,
-                SPENDERS,
-                OWNER_HISTORY);
+                UTXOS, OWNERS, TRANSACTIONS, HISTORY, SPENT, UNDO, CHANGES, HASHES, PLACES, SPENDERS, OWNER_HISTORY);
     }
 
     /** Returns the format 2 indexes that serve client queries for payments and outputs. */

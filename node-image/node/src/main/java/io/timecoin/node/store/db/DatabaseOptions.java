@@ -29,8 +29,9 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteOptions;
 
 /**
- * Tunes RocksDB for a single writer with little memory: blocks arrive every few seconds, and reads target the newest blocks or long
- * ranges that no cache would hold. {@link StoreMemory} multiplies the sizes of the cache, the write buffers, the log and level 1.
+ * Tunes RocksDB for a single writer with little memory: blocks arrive every few seconds, and reads target the newest
+ * blocks or long ranges that no cache would hold. {@link StoreMemory} multiplies the sizes of the cache, the write
+ * buffers, the log and level 1.
  */
 final class DatabaseOptions implements AutoCloseable {
     /** Bytes for indexes, filters and the last few hundred blocks; more would only duplicate the page cache. */
@@ -42,7 +43,9 @@ final class DatabaseOptions implements AutoCloseable {
     /** Bytes per column family: a few seconds of peak load, so that most locks are released before they are flushed. */
     static final long WRITE_BUFFER = 4L << 20;
 
-    /** Buffers per column family. All writes stop while that many await a flush, and a full block fills two in a row. */
+    /**
+     * Buffers per column family. All writes stop while that many await a flush, and a full block fills two in a row.
+     */
     private static final int WRITE_BUFFERS = 3;
 
     /** Total bytes across column families, above which the oldest buffer is flushed. */
@@ -81,12 +84,16 @@ final class DatabaseOptions implements AutoCloseable {
     /** Buffer bytes for each file being compacted or written; the defaults are 2 MB and 1 MB. */
     private static final long FILE_BUFFER = 256L << 10;
 
-    /** Bytes after which a growing SST file is written back. Syncing megabytes at its end would stall the log, and so every payment. */
+    /**
+     * Bytes after which a growing SST file is written back. Syncing megabytes at its end would stall the log, and so
+     * every payment.
+     */
     private static final long SYNC_BYTES = 256L << 10;
 
     /**
-     * Most bytes per second that compactions may read. RocksDB allows a twentieth of it, and more while they fall behind. Unpaced, each would
-     * take a whole core from payments for 100 ms. Flushes read nothing, so they are never slowed.
+     * Most bytes per second that compactions may read. RocksDB allows a twentieth of it, and more while they fall
+     * behind. Unpaced, each would take a whole core from payments for 100 ms. Flushes read nothing, so they are never
+     * slowed.
      */
     private static final long MAX_COMPACTION_RATE = 320L << 20;
 
@@ -94,8 +101,8 @@ final class DatabaseOptions implements AutoCloseable {
     private static final Duration COMPACTION_SLICE_INTERVAL = Duration.ofMillis(10);
 
     /**
-     * Bytes per second to which writes slow down while compactions are behind. It would default to {@link #MAX_COMPACTION_RATE}, which slows
-     * nothing, and writes would then stop for up to a second.
+     * Bytes per second to which writes slow down while compactions are behind. It would default to {@link
+     * #MAX_COMPACTION_RATE}, which slows nothing, and writes would then stop for up to a second.
      */
     private static final long DELAYED_WRITE_RATE = 16L << 20;
 
@@ -251,10 +258,8 @@ final class DatabaseOptions implements AutoCloseable {
     }
 
     ColumnFamilyDescriptor descriptor(String family) {
-        boolean isIndex =
-                Column.indexes().stream().map(Column::familyName).anyMatch(family::equals);
-        return new ColumnFamilyDescriptor(
-                family.getBytes(StandardCharsets.UTF_8), isIndex ? index : column);
+        boolean isIndex = Column.indexes().stream().map(Column::familyName).anyMatch(family::equals);
+        return new ColumnFamilyDescriptor(family.getBytes(StandardCharsets.UTF_8), isIndex ? index : column);
     }
 
     DBOptions database() {

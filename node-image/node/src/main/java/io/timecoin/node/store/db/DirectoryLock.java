@@ -67,14 +67,9 @@ public final class DirectoryLock implements AutoCloseable {
             return Optional.empty();
         }
         try (FileChannel channel =
-                        FileChannel.open(
-                                directory.resolve(FILE),
-                                StandardOpenOption.READ,
-                                StandardOpenOption.WRITE);
+                        FileChannel.open(directory.resolve(FILE), StandardOpenOption.READ, StandardOpenOption.WRITE);
                 FileLock free = tryLock(channel)) {
-            return free == null
-                    ? ProcessHandle.of(Long.parseLong(owner(channel)))
-                    : Optional.empty();
+            return free == null ? ProcessHandle.of(Long.parseLong(owner(channel))) : Optional.empty();
         } catch (IOException e) {
             throw StoreException.ofFileError(directory, e);
         }

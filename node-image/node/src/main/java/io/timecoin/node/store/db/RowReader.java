@@ -70,8 +70,7 @@ public final class RowReader {
     }
 
     /** Reads and {@linkplain #decode decodes} a value. */
-    public <T> Optional<T> get(
-            Column column, Bytes key, Supplier<String> what, Function<Bytes, ? extends T> decoder) {
+    public <T> Optional<T> get(Column column, Bytes key, Supplier<String> what, Function<Bytes, ? extends T> decoder) {
         return get(column, key).map(image -> decode(what, image, decoder));
     }
 
@@ -85,8 +84,7 @@ public final class RowReader {
         try {
             return decoder.apply(image);
         } catch (IllegalArgumentException e) {
-            throw StoreException.corrupt(
-                    database.dataDirectory(), what.get() + ": " + e.getMessage(), e);
+            throw StoreException.corrupt(database.dataDirectory(), what.get() + ": " + e.getMessage(), e);
         }
     }
 
@@ -111,10 +109,7 @@ public final class RowReader {
                         column,
                         family -> {
                             List<byte[]> values =
-                                    rocks.multiGetAsList(
-                                            options,
-                                            Collections.nCopies(keys.size(), family),
-                                            wanted);
+                                    rocks.multiGetAsList(options, Collections.nCopies(keys.size(), family), wanted);
                             return IntStream.range(0, keys.size())
                                     .filter(i -> values.get(i) != null)
                                     .mapToObj(i -> new Row(keys.get(i), Bytes.of(values.get(i))))
@@ -152,13 +147,10 @@ public final class RowReader {
                         column,
                         family -> {
                             try (Slice end = new Slice(to.toArray());
-                                    ReadOptions bounded =
-                                            new ReadOptions(options).setIterateUpperBound(end);
+                                    ReadOptions bounded = new ReadOptions(options).setIterateUpperBound(end);
                                     RocksIterator rows = rocks.newIterator(family, bounded)) {
                                 List<Bytes> keys = new ArrayList<>();
-                                for (rows.seek(from.toArray());
-                                        rows.isValid() && keys.size() < limit;
-                                        rows.next()) {
+                                for (rows.seek(from.toArray()); rows.isValid() && keys.size() < limit; rows.next()) {
                                     keys.add(Bytes.of(rows.key()));
                                 }
                                 rows.status();
@@ -180,9 +172,7 @@ public final class RowReader {
                             try (ReadOptions once = new ReadOptions(options).setFillCache(false);
                                     RocksIterator rows = rocks.newIterator(family, once)) {
                                 int count = 0;
-                                for (rows.seek(from.toArray());
-                                        count < limit && rows.isValid();
-                                        rows.next()) {
+                                for (rows.seek(from.toArray()); count < limit && rows.isValid(); rows.next()) {
                                     visitor.accept(Bytes.wrap(rows.value()));
                                     count++;
                                 }
@@ -206,8 +196,7 @@ public final class RowReader {
                 });
     }
 
-    private static List<Row> collect(
-            RocksIterator rows, Bytes prefix, int limit, Consumer<RocksIterator> next) {
+    private static List<Row> collect(RocksIterator rows, Bytes prefix, int limit, Consumer<RocksIterator> next) {
         List<Row> found = new ArrayList<>();
         while (rows.isValid() && found.size() < limit) {
             Bytes key = Bytes.of(rows.key());

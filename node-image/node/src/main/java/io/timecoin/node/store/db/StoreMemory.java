@@ -19,8 +19,6 @@ public record StoreMemory(int scale) {
 
     /** Derives it from the heap's limit in bytes, which is a fixed share of the node's memory. */
     public static StoreMemory besideHeap(long maxHeap) {
-        return new StoreMemory(
-                Math.clamp(
-                        DEFAULT.scale() + (maxHeap - DEFAULT_HEAP) / HEAP_PER_UNIT, 1, MAX_SCALE));
+        return new StoreMemory(Math.clamp(DEFAULT.scale() + (maxHeap - DEFAULT_HEAP) / HEAP_PER_UNIT, 1, MAX_SCALE));
     }
 }

@@ -23,9 +23,7 @@ record TornLog(Path file, long content, long length) {
     static Optional<TornLog> of(Path database) throws IOException {
         Optional<Path> newest;
         try (Stream<Path> files = Files.list(database)) {
-            newest =
-                    files.filter(file -> file.toString().endsWith(".log"))
-                            .max(Comparator.naturalOrder());
+            newest = files.filter(file -> file.toString().endsWith(".log")).max(Comparator.naturalOrder());
         }
         if (newest.isEmpty()) {
             return Optional.empty();

@@ -27,8 +27,7 @@ final class ForeignFiles {
                 .flatMap(entry -> owner(entry).filter(owner -> !owner.equals(user)).stream())
                 .findFirst()
                 .map(owner ->
-                        "It has files of the user %s: run `sudo chown -R %s %s`"
-                                .formatted(owner, user, directory));
+                        "It has files of the user %s: run `sudo chown -R %s %s`".formatted(owner, user, directory));
     }
 
     /** Unlike {@link Files#walk}, this passes over a directory that cannot be read. */

@@ -90,9 +90,7 @@ public final class StoreException extends RuntimeException {
                 if (text.contains("Permission denied")) {
                     yield notWritable(directory, text, error);
                 }
-                yield text.contains(DATABASE_LOCK)
-                        ? inUse(directory, "")
-                        : corrupt(directory, text, error);
+                yield text.contains(DATABASE_LOCK) ? inUse(directory, "") : corrupt(directory, text, error);
             }
         };
     }
@@ -146,8 +144,7 @@ public final class StoreException extends RuntimeException {
                 Reason.FOREIGN_GENESIS,
                 directory,
                 "it belongs to the network with genesis " + found + ", not " + wanted,
-                "Set dataDir to this network's own directory, or genesisFile to the genesis of the"
-                        + " data");
+                "Set dataDir to this network's own directory, or genesisFile to the genesis of the" + " data");
     }
 
     public static StoreException wrongKey(Path directory, String found, String wanted) {
@@ -159,8 +156,7 @@ public final class StoreException extends RuntimeException {
                         + " dataDir to this key's own directory");
     }
 
-    public static StoreException untrusted(
-            Path directory, long height, String found, String wanted) {
+    public static StoreException untrusted(Path directory, long height, String found, String wanted) {
         return new StoreException(
                 Reason.NOT_TRUSTED,
                 directory,
@@ -189,13 +185,12 @@ public final class StoreException extends RuntimeException {
     /** Reports a payment or a finality certificate that no honest node would have stored. */
     public static StoreException forged(Path directory, String what, String why) {
         return new StoreException(
-                Reason.NOT_TRUSTED,
-                directory,
-                what + " is invalid (" + why + ")",
-                "Use a backup from another node");
+                Reason.NOT_TRUSTED, directory, what + " is invalid (" + why + ")", "Use a backup from another node");
     }
 
-    /** Reports that the pruned part of a copy does not lead to its voters, and which trusted blocks would do instead. */
+    /**
+     * Reports that the pruned part of a copy does not lead to its voters, and which trusted blocks would do instead.
+     */
     public static StoreException unprovenVoters(Path directory, String why, long from, long head) {
         return new StoreException(
                 Reason.UNPROVEN,
@@ -228,16 +223,13 @@ public final class StoreException extends RuntimeException {
     }
 
     /** Reports a format that is too new, with the last finalized version if the store records one. */
-    public static StoreException newerFormat(
-            Path directory, int found, int supported, Optional<String> finalVersion) {
+    public static StoreException newerFormat(Path directory, int found, int supported, Optional<String> finalVersion) {
         return new StoreException(
                 Reason.NEWER_FORMAT,
                 directory,
                 "it has format " + found + " and this version reads up to " + supported,
                 "Run "
-                        + finalVersion
-                                .map(version -> "version " + version)
-                                .orElse("the version that wrote it")
+                        + finalVersion.map(version -> "version " + version).orElse("the version that wrote it")
                         + " or a later one, or go back with `time-node restore` and a backup from"
                         + " before");
     }
@@ -255,9 +247,7 @@ public final class StoreException extends RuntimeException {
         return new StoreException(
                 Reason.NOT_WRITABLE,
                 directory,
-                "it belongs to the user "
-                        + owner
-                        + ", who could not use the files that root writes",
+                "it belongs to the user " + owner + ", who could not use the files that root writes",
                 "Run `sudo -u " + owner + " " + command + "`");
     }
 
@@ -282,15 +272,11 @@ public final class StoreException extends RuntimeException {
 
     public static StoreException fileExists(Path file) {
         return new StoreException(
-                Reason.NOT_WRITABLE,
-                file,
-                "the file already exists",
-                "Name another file, or remove this one");
+                Reason.NOT_WRITABLE, file, "the file already exists", "Name another file, or remove this one");
     }
 
     public static StoreException noSnapshot(Path file) {
-        return new StoreException(
-                Reason.NOT_WRITABLE, file, "there is no such file", "Check the path");
+        return new StoreException(Reason.NOT_WRITABLE, file, "there is no such file", "Check the path");
     }
 
     public static StoreException badSnapshot(Path file, String what) {
@@ -329,10 +315,7 @@ public final class StoreException extends RuntimeException {
         return new StoreException(
                 Reason.NOT_TRUSTED,
                 file,
-                "the outputs of the snapshot are "
-                        + found
-                        + ", and its block is certified with "
-                        + certified,
+                "the outputs of the snapshot are " + found + ", and its block is certified with " + certified,
                 "Do not use it; get a snapshot from another node");
     }
 
@@ -340,10 +323,7 @@ public final class StoreException extends RuntimeException {
         return new StoreException(
                 Reason.NOT_TRUSTED,
                 file,
-                "the headers of the snapshot go down to "
-                        + lowest
-                        + " and not to the trusted block "
-                        + trusted,
+                "the headers of the snapshot go down to " + lowest + " and not to the trusted block " + trusted,
                 "Export one from a node that keeps all blocks, or trust a later block");
     }
 

@@ -13,17 +13,10 @@ import java.util.Optional;
  * @param isComplete whether it has passed all of them
  * @param units of 10^-8 TIME
  */
-public record CoinCount(
-        long height,
-        Hash block,
-        Optional<OutPoint> last,
-        boolean isComplete,
-        long coins,
-        long units) {
+public record CoinCount(long height, Hash block, Optional<OutPoint> last, boolean isComplete, long coins, long units) {
 
     /** A count that has not begun, and belongs to no block. */
-    public static final CoinCount NONE =
-            new CoinCount(-1, Hash.ZERO, Optional.empty(), false, 0, 0);
+    public static final CoinCount NONE = new CoinCount(-1, Hash.ZERO, Optional.empty(), false, 0, 0);
 
     /** Returns the same numbers for another block. */
     public CoinCount at(long otherHeight, Hash otherBlock) {
@@ -32,13 +25,7 @@ public record CoinCount(
 
     /** Adds outputs, or subtracts them if the numbers are negative. */
     public CoinCount plus(long moreCoins, long moreUnits) {
-        return new CoinCount(
-                height,
-                block,
-                last,
-                isComplete,
-                coins + moreCoins,
-                Math.addExact(units, moreUnits));
+        return new CoinCount(height, block, last, isComplete, coins + moreCoins, Math.addExact(units, moreUnits));
     }
 
     /** Returns the count that has passed this outpoint too. */
@@ -53,8 +40,7 @@ public record CoinCount(
     /** Whether the count has passed this outpoint. */
     public boolean covers(OutPoint outpoint) {
         return isComplete
-                || last.filter(end -> Bincode.encode(outpoint).compareTo(Bincode.encode(end)) <= 0)
-                        .isPresent();
+                || last.filter(end -> Bincode.encode(outpoint).compareTo(Bincode.encode(end)) <= 0).isPresent();
     }
 
     /** Estimates the progress, from 0 to 99. */
@@ -64,7 +50,6 @@ public record CoinCount(
 
     /** Estimates the percentage of all outpoints that precede this one. Txids are hashes, so they are spread evenly. */
     public static int percentBelow(OutPoint outpoint) {
-        return (int)
-                ((Integer.toUnsignedLong(outpoint.txid().bytes().head()) * 100) >>> Integer.SIZE);
+        return (int) ((Integer.toUnsignedLong(outpoint.txid().bytes().head()) * 100) >>> Integer.SIZE);
     }
 }

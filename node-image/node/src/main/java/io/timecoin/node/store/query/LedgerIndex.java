@@ -65,16 +65,14 @@ public interface LedgerIndex {
      *
      * @param before the last entry of the previous page
      */
-    List<TransactionLocation> history(
-            Bytes script, Optional<TransactionLocation> before, int limit);
+    List<TransactionLocation> history(Bytes script, Optional<TransactionLocation> before, int limit);
 
     /**
      * Like {@link #history}, oldest first.
      *
      * @param after the last entry of the previous page
      */
-    List<TransactionLocation> historyAfter(
-            Bytes script, Optional<TransactionLocation> after, int limit);
+    List<TransactionLocation> historyAfter(Bytes script, Optional<TransactionLocation> after, int limit);
 
     /** Returns this node's lock on an output. */
     Optional<OutputLock> lock(OutPoint outpoint);

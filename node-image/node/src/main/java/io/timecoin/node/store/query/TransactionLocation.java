@@ -10,6 +10,5 @@ import java.util.Comparator;
 public record TransactionLocation(long height, int index) {
     /** Oldest first. */
     public static final Comparator<TransactionLocation> CHAIN_ORDER =
-            Comparator.comparingLong(TransactionLocation::height)
-                    .thenComparingInt(TransactionLocation::index);
+            Comparator.comparingLong(TransactionLocation::height).thenComparingInt(TransactionLocation::index);
 }

@@ -81,8 +81,7 @@ public final class BlockHashIndex {
 
     private void index(long begins, List<Database.Row> certificates) {
         database.write(writes -> {
-            certificates.forEach(
-                    row -> put(writes, StoreCodec.blockOf(row.value()).bytes(), row.key()));
+            certificates.forEach(row -> put(writes, StoreCodec.blockOf(row.value()).bytes(), row.key()));
             putRange(writes, begins, StoreCodec.toHeight(certificates.getLast().key()));
         });
     }

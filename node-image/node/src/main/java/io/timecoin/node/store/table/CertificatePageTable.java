@@ -42,8 +42,7 @@ public final class CertificatePageTable {
 
     /** Finds a certificate in a page; empty if the page was pruned. */
     public Optional<FinalityCertificate> find(long number, Hash txid) {
-        Optional<Page> page =
-                lastRead.filter(known -> known.number() == number).or(() -> read(number));
+        Optional<Page> page = lastRead.filter(known -> known.number() == number).or(() -> read(number));
         lastRead = page;
         return page.stream()
                 .flatMap(found -> found.certificates().stream())

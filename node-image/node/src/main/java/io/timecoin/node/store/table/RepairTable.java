@@ -17,16 +17,16 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Stores what a repair sets aside until the chain is back at the old head: that head, and the certificates of pending payments. The rows are
- * beside the consensus record, so they stay out of backups, and older versions ignore them.
+ * Stores what a repair sets aside until the chain is back at the old head: that head, and the certificates of pending
+ * payments. The rows are beside the consensus record, so they stay out of backups, and older versions ignore them.
  */
 public final class RepairTable {
     /** The key of the {@link RepairedStore}. */
     public static final Bytes HEAD = Bytes.utf8("store-before-repair");
 
     /**
-     * The key of an empty row in {@link Column#META} that stands for {@link RepairedStore#isWhole}. No release copies unknown rows of that
-     * column in a repair, so one that drops the reported payments drops this too.
+     * The key of an empty row in {@link Column#META} that stands for {@link RepairedStore#isWhole}. No release copies
+     * unknown rows of that column in a repair, so one that drops the reported payments drops this too.
      */
     public static final Bytes WHOLE = Bytes.utf8("handover-before-repair-is-whole");
 
@@ -35,7 +35,10 @@ public final class RepairTable {
     /** Sorts after every key with the prefix {@link #PAGES}. */
     private static final Bytes PAGES_END = Bytes.utf8("certificates-before-repair0");
 
-    /** A repair holds the pages in memory. Beyond this it drops the newest certificates, which the voters have too unless one of them is faulty. */
+    /**
+     * A repair holds the pages in memory. Beyond this it drops the newest certificates, which the voters have too
+     * unless one of them is faulty.
+     */
     private static final long MAX_BYTES = 32_000_000;
 
     private final RowReader rows;
@@ -76,8 +79,7 @@ public final class RepairTable {
                 .gather(Gatherers.windowFixed(CertificatePage.CAPACITY))
                 .map(CertificatePage::encode)
                 .takeWhile(page -> bytes.addAndGet(page.length()) <= MAX_BYTES)
-                .forEach(page ->
-                        pages.add(new Database.Row(PAGES.concat(Sha256.hash(page).bytes()), page)));
+                .forEach(page -> pages.add(new Database.Row(PAGES.concat(Sha256.hash(page).bytes()), page)));
         return pages;
     }
 

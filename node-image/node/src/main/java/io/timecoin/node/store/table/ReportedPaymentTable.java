@@ -48,17 +48,12 @@ public record ReportedPaymentTable(RowReader rows) {
     }
 
     public Optional<ReportedPayment> find(Hash txid) {
-        return rows.get(
-                Column.REPORTED,
-                key(txid),
-                () -> "reported payment " + txid,
-                ReportedPaymentTable::decode);
+        return rows.get(Column.REPORTED, key(txid), () -> "reported payment " + txid, ReportedPaymentTable::decode);
     }
 
     public Optional<Hash> next(Hash awaited, Hash after) {
         return firstTxid(
-                LedgerCodec.after(indexKey(awaited, after)),
-                BY_PARENT.concat(awaited.bytes()).concat(LAST_TXID));
+                LedgerCodec.after(indexKey(awaited, after)), BY_PARENT.concat(awaited.bytes()).concat(LAST_TXID));
     }
 
     /** Streams all payments, reading each one lazily. */
@@ -79,11 +74,7 @@ public record ReportedPaymentTable(RowReader rows) {
     private static ReportedPayment decode(Bytes value) {
         return BincodeReader.readAll(
                 value,
-                in ->
-                        new ReportedPayment(
-                                Bincode.decodeTransaction(in.bytes()),
-                                new PublicKey(in.bytes()),
-                                in.hash()));
+                in -> new ReportedPayment(Bincode.decodeTransaction(in.bytes()), new PublicKey(in.bytes()), in.hash()));
     }
 
     private static Bytes key(Hash txid) {

@@ -34,8 +34,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Verifies the blocks, commit certificates, membership and UTXO set of a copy in one pass from the lowest height to the head.
- * An instance runs once.
+ * Verifies the blocks, commit certificates, membership and UTXO set of a copy in one pass from the lowest height to the
+ * head. An instance runs once.
  */
 final class ChainCheck {
     private static final String BLOCKS = "the blocks";
@@ -69,8 +69,7 @@ final class ChainCheck {
         this.head = head;
         this.out = out;
         this.signatures = new DeferredSignatures(verifier.signatures());
-        this.proof =
-                new MembershipProof(verifier.genesis(), this::verifyLater, verifier.recoveries());
+        this.proof = new MembershipProof(verifier.genesis(), this::verifyLater, verifier.recoveries());
         CertifiedBlock genesis = CertifiedBlock.genesis(verifier.genesis());
         this.last = genesis.certificate();
         out.accept(new VerifiedItem.StoredBlock(genesis, List.of()));
@@ -92,8 +91,7 @@ final class ChainCheck {
         VerifiedItem.Chain chain = checkFrom(lowest);
         if (chain.baseHeight() > store.baseHeight()) {
             throw copy.corrupt(
-                    "its certificates begin at %d, and not at %d"
-                            .formatted(chain.baseHeight(), store.baseHeight()));
+                    "its certificates begin at %d, and not at %d".formatted(chain.baseHeight(), store.baseHeight()));
         }
         return chain;
     }
@@ -114,12 +112,9 @@ final class ChainCheck {
         if (branch.isRewound() && !copy.changesBelow(first).contains(branch.height())) {
             throw copy.corrupt("it does not list its rewind block " + branch.height());
         }
-        proof =
-                proof.startingAt(
-                        first, verifier.trustsVoters() ? claimed : withoutEarlierSets(claimed));
+        proof = proof.startingAt(first, verifier.trustsVoters() ? claimed : withoutEarlierSets(claimed));
         noteVoters();
-        copy.changesBelow(first)
-                .forEach(height -> out.accept(new VerifiedItem.MembershipChanged(height)));
+        copy.changesBelow(first).forEach(height -> out.accept(new VerifiedItem.MembershipChanged(height)));
         return checkFrom(first);
     }
 
@@ -138,17 +133,18 @@ final class ChainCheck {
     }
 
     private Membership claimedMembership() {
-        return store.membership()
-                .orElseGet(() -> Membership.genesis(verifier.genesis().memberSet()));
+        return store.membership().orElseGet(() -> Membership.genesis(verifier.genesis().memberSet()));
     }
 
-    /** Checks what is left of the heights below the lowest block: certificates, and the blocks that changed the membership. */
+    /**
+     * Checks what is left of the heights below the lowest block: certificates, and the blocks that changed the
+     * membership.
+     */
     private void checkPruned(long lowest) {
         store.lostChanges().stream()
                 .findFirst()
                 .ifPresent(lost -> {
-                    throw copy.unproven(
-                            "block " + lost + " changed the masternodes, and was pruned");
+                    throw copy.unproven("block " + lost + " changed the masternodes, and was pruned");
                 });
         Set<Long> changes = Set.copyOf(copy.changesBelow(lowest));
         Bytes end = StoreCodec.key(lowest);
@@ -157,10 +153,7 @@ final class ChainCheck {
                         .map(StoreCodec::toHeight)
                         .toList();
         if (!changes.containsAll(kept)) {
-            throw copy.corrupt(
-                    "a block below "
-                            + lowest
-                            + " is neither pruned nor a change of the masternodes");
+            throw copy.corrupt("a block below " + lowest + " is neither pruned nor a change of the masternodes");
         }
         copy.rows()
                 .pages(Column.CERTIFICATES, StoreCodec.key(1), PAGE)
@@ -181,11 +174,7 @@ final class ChainCheck {
             return;
         }
         CommitCertificate certificate =
-                copy.rows()
-                        .decode(
-                                () -> "certificate " + height,
-                                row.value(),
-                                StoreCodec::toCertificate);
+                copy.rows().decode(() -> "certificate " + height, row.value(), StoreCodec::toCertificate);
         if (certificate.height() != height) {
             throw copy.corrupt("the certificate at " + height + " is of another height");
         }
@@ -196,10 +185,7 @@ final class ChainCheck {
     /** Checks the blocks from this height to the head, and the state that they lead to. */
     private VerifiedItem.Chain checkFrom(long lowest) {
         boolean followsGap = lowest > 1 && !isAnchored;
-        UndoCheck undo =
-                new UndoCheck(
-                        lowest - 1,
-                        Optional.of(last.utxo()).filter(_ -> last.height() == lowest - 1));
+        UndoCheck undo = new UndoCheck(lowest - 1, Optional.of(last.utxo()).filter(_ -> last.height() == lowest - 1));
         BlockHeader newest = verifier.genesis().block().header();
         for (long height = lowest; height <= head.height(); height++) {
             CertifiedBlock block = store.checkedBlock(height);
@@ -211,29 +197,21 @@ final class ChainCheck {
             if (isAnchored && height == verifier.trusted().orElseThrow().height()) {
                 requireCommitment(block);
             }
-            out.accept(
-                    new VerifiedItem.StoredBlock(
-                            block, undo.take(block, store.ledger().spentBy(height))));
+            out.accept(new VerifiedItem.StoredBlock(block, undo.take(block, store.ledger().spentBy(height))));
         }
         signatures.finish();
         if (!withoutEarlierSets(claimedMembership()).equals(withoutEarlierSets(proof.members()))) {
             throw refusal(head.height(), "its membership does not match its blocks", followsGap);
         }
         UtxoAccumulator outputs = checkOutputs();
-        if (!head.equals(
-                new ChainState(newest.height(), newest.hash(), newest.timestamp(), outputs))) {
+        if (!head.equals(new ChainState(newest.height(), newest.hash(), newest.timestamp(), outputs))) {
             throw copy.corrupt("the head and its block differ");
         }
         if (!undo.holds(outputs)) {
             throw copy.corrupt("the undo data does not match the blocks");
         }
         return new VerifiedItem.Chain(
-                head,
-                RuleSet.of(newest).orElseThrow(),
-                proof.members(),
-                lowest,
-                baseHeight,
-                undo.completeAbove());
+                head, RuleSet.of(newest).orElseThrow(), proof.members(), lowest, baseHeight, undo.completeAbove());
     }
 
     /** The proof has compared the commitment, if the block has one. */
@@ -254,17 +232,13 @@ final class ChainCheck {
         return isChange;
     }
 
-    private void take(
-            CommitCertificate certificate, Supplier<Optional<String>> rule, boolean isInGap) {
+    private void take(CommitCertificate certificate, Supplier<Optional<String>> rule, boolean isInGap) {
         long height = certificate.height();
         verifier.trusted()
                 .filter(trusted -> !trusted.admits(height, certificate.block()))
                 .ifPresent(trusted -> {
                     throw StoreException.untrusted(
-                            copy.directory(),
-                            height,
-                            certificate.block().toHex(),
-                            trusted.hash().toHex());
+                            copy.directory(), height, certificate.block().toHex(), trusted.hash().toHex());
                 });
         isVerifiedAlready = copy.wasVerified().test(certificate);
         signatures.require(rule, why -> refusal(height, why, isInGap));
@@ -294,8 +268,7 @@ final class ChainCheck {
         while (!page.isEmpty()) {
             for (Utxo output : page) {
                 if (!output.address().equals(output.scriptPubkey().toUtf8())) {
-                    throw copy.corrupt(
-                            "output " + output.outpoint() + " has another address than its script");
+                    throw copy.corrupt("output " + output.outpoint() + " has another address than its script");
                 }
             }
             sum = sum.plus(ParallelAccumulator.of(page));

@@ -25,9 +25,7 @@ record Copy(
         ProgressListener progress) {
     /** Returns the heights below this one at which the copy says that the membership changed. */
     List<Long> changesBelow(long height) {
-        return rows
-                .keys(Column.CHANGES, StoreCodec.key(1), StoreCodec.key(height), Integer.MAX_VALUE)
-                .stream()
+        return rows.keys(Column.CHANGES, StoreCodec.key(1), StoreCodec.key(height), Integer.MAX_VALUE).stream()
                 .map(StoreCodec::toHeight)
                 .toList();
     }
@@ -39,8 +37,7 @@ record Copy(
     }
 
     StoreException unproven(String why) {
-        return StoreException.unprovenVoters(
-                directory, why, firstUnchangedHeight(), store.height());
+        return StoreException.unprovenVoters(directory, why, firstUnchangedHeight(), store.height());
     }
 
     StoreException corrupt(String what) {

@@ -21,8 +21,7 @@ public sealed interface CopyVerdict {
      *
      * @param needsTrustedVoters whether the head does not commit to the voters, so that the owner must trust them too
      */
-    record NeedsTrustedBlock(Checkpoint head, String problem, boolean needsTrustedVoters)
-            implements Unproven {
+    record NeedsTrustedBlock(Checkpoint head, String problem, boolean needsTrustedVoters) implements Unproven {
         @Override
         public long heights() {
             return head.height() + 1;
@@ -32,10 +31,7 @@ public sealed interface CopyVerdict {
         public String describe() {
             return "unproven: %s; restore it with --set sync.trustedHeight=%d --set sync.trustedHash=%s%s"
                     .formatted(
-                            problem,
-                            head.height(),
-                            head.hash().toHex(),
-                            needsTrustedVoters ? " --trust-voters" : "");
+                            problem, head.height(), head.hash().toHex(), needsTrustedVoters ? " --trust-voters" : "");
         }
     }
 

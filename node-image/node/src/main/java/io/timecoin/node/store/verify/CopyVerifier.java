@@ -31,10 +31,7 @@ public final class CopyVerifier {
      * @param wasVerified whether the signatures of exactly this certificate are known to be valid
      */
     public CopyVerifier(
-            Path directory,
-            Database database,
-            Predicate<CommitCertificate> wasVerified,
-            ProgressListener progress) {
+            Path directory, Database database, Predicate<CommitCertificate> wasVerified, ProgressListener progress) {
         ChainStore store = readable(directory, () -> ChainStore.wrap(directory, database));
         this.copy = new Copy(directory, store, database.rows(), wasVerified, progress);
     }
@@ -65,9 +62,7 @@ public final class CopyVerifier {
             return runner.apply(out -> pass(verifier, false, out));
         } catch (StoreException e) {
             if (e.reason() != StoreException.Reason.UNPROVEN
-                    || verifier.trusted()
-                            .filter(block -> block.height() >= copy.firstUnchangedHeight())
-                            .isEmpty()) {
+                    || verifier.trusted().filter(block -> block.height() >= copy.firstUnchangedHeight()).isEmpty()) {
                 throw e;
             }
             return runner.apply(out -> pass(verifier, true, out));
@@ -82,8 +77,7 @@ public final class CopyVerifier {
     public CopyVerdict assess(ChainVerifier verifier) {
         try {
             Optional<VerifiedItem.Chain> chain = pass(verifier, false, _ -> {}).chain();
-            return new CopyVerdict.Verified(
-                    chain.map(found -> found.head().height() + 1).orElse(0L));
+            return new CopyVerdict.Verified(chain.map(found -> found.head().height() + 1).orElse(0L));
         } catch (StoreException e) {
             requireIntact(e);
             return assessUnproven(verifier, e.problem());
@@ -101,11 +95,9 @@ public final class CopyVerifier {
         try {
             Accepted accepted =
                     verify(
-                            verifier.withTrusted(Optional.of(trusted))
-                                    .withTrustedVoters(!namesVoters),
+                            verifier.withTrusted(Optional.of(trusted)).withTrustedVoters(!namesVoters),
                             pass -> pass.run(_ -> {}));
-            return new CopyVerdict.NeedsTrustedBlock(
-                    trusted, problem, accepted.isUnproven() && !namesVoters);
+            return new CopyVerdict.NeedsTrustedBlock(trusted, problem, accepted.isUnproven() && !namesVoters);
         } catch (StoreException e) {
             requireIntact(e);
             // The passes have ended early, so they may have missed damage.
@@ -127,15 +119,11 @@ public final class CopyVerifier {
                     Optional<VerifiedItem.Chain> verified =
                             claimedHead(verifier)
                                     .map(head -> {
-                                        ChainCheck check =
-                                                new ChainCheck(copy, verifier, head, out);
+                                        ChainCheck check = new ChainCheck(copy, verifier, head, out);
                                         VerifiedItem.Chain chain =
-                                                fromTrusted
-                                                        ? check.fromTrustedBlock()
-                                                        : check.fromGenesis();
+                                                fromTrusted ? check.fromTrustedBlock() : check.fromGenesis();
                                         out.accept(chain);
-                                        new PaymentCheck(copy, verifier, chain, check.voters(), out)
-                                                .run();
+                                        new PaymentCheck(copy, verifier, chain, check.voters(), out).run();
                                         return chain;
                                     });
                     return new Accepted(verified, fromTrusted);
@@ -149,14 +137,12 @@ public final class CopyVerifier {
             throw copy.corrupt("there are blocks and no head");
         }
         if (store.lowest() < 1 || store.lowest() > Math.max(1, store.height())) {
-            throw copy.corrupt(
-                    "its blocks begin at " + store.lowest() + " and end at " + store.height());
+            throw copy.corrupt("its blocks begin at " + store.lowest() + " and end at " + store.height());
         }
         verifier.trusted()
                 .filter(block -> head.isPresent() && block.height() > store.height())
                 .ifPresent(block -> {
-                    throw StoreException.endsBelowTrusted(
-                            copy.directory(), store.height(), block.height());
+                    throw StoreException.endsBelowTrusted(copy.directory(), store.height(), block.height());
                 });
         return head;
     }

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Collects the signatures that sequential rules ask about, and verifies them in parallel afterwards: they are most of the
- * work. It answers every question with yes, so no result counts before {@link #finish} has returned.
+ * Collects the signatures that sequential rules ask about, and verifies them in parallel afterwards: they are most of
+ * the work. It answers every question with yes, so no result counts before {@link #finish} has returned.
  */
 final class DeferredSignatures implements SignatureVerifier {
     /** Signatures per parallel run: under a second of work, and about a megabyte. */
@@ -77,8 +77,7 @@ final class DeferredSignatures implements SignatureVerifier {
                 .filter(entry -> !holds(entry.getKey()))
                 .findFirst()
                 .ifPresent(invalid -> {
-                    throw invalid.getValue()
-                            .apply("the signature of " + invalid.getKey().key() + " is invalid");
+                    throw invalid.getValue().apply("the signature of " + invalid.getKey().key() + " is invalid");
                 });
         unverified.clear();
     }

@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Verifies a copy's finality certificates and its payments that are in no block, once its voters are proved. A forged one
- * refuses the copy. A certificate of voters that the copy does not prove is dropped.
+ * Verifies a copy's finality certificates and its payments that are in no block, once its voters are proved. A forged
+ * one refuses the copy. A certificate of voters that the copy does not prove is dropped.
  */
 final class PaymentCheck {
     private static final String CERTIFICATES = "the finality certificates";
@@ -46,11 +46,7 @@ final class PaymentCheck {
     private final DeferredSignatures signatures;
 
     PaymentCheck(
-            Copy copy,
-            ChainVerifier verifier,
-            VerifiedItem.Chain chain,
-            VoterSets voters,
-            Consumer<VerifiedItem> out) {
+            Copy copy, ChainVerifier verifier, VerifiedItem.Chain chain, VoterSets voters, Consumer<VerifiedItem> out) {
         this.copy = copy;
         this.ledger = copy.store().ledger();
         this.rules = verifier.paymentRules();
@@ -61,13 +57,8 @@ final class PaymentCheck {
     }
 
     void run() {
-        copy.rows()
-                .pages(Column.FINALITY, Bytes.EMPTY, CertificatePage.CAPACITY)
-                .forEach(this::checkRows);
-        copy.rows()
-                .pages(Column.APPROVALS, Bytes.EMPTY, PAGES)
-                .flatMap(List::stream)
-                .forEach(this::checkPage);
+        copy.rows().pages(Column.FINALITY, Bytes.EMPTY, CertificatePage.CAPACITY).forEach(this::checkRows);
+        copy.rows().pages(Column.APPROVALS, Bytes.EMPTY, PAGES).flatMap(List::stream).forEach(this::checkPage);
         checkPending();
         ledger.reportedPayments()
                 .map(ReportedPayment::transaction)
@@ -102,15 +93,11 @@ final class PaymentCheck {
                                 page.value(),
                                 CertificatePage::decode));
         double end = RowNumbers.first(chain.head().height() + 2);
-        copy.progress()
-                .report(
-                        "the pages of certificates",
-                        Math.min(1, StoreCodec.toHeight(page.key()) / end));
+        copy.progress().report("the pages of certificates", Math.min(1, StoreCodec.toHeight(page.key()) / end));
     }
 
     private void checkAll(List<FinalityCertificate> certificates) {
-        out.accept(
-                new VerifiedItem.Certificates(certificates.stream().filter(this::counts).toList()));
+        out.accept(new VerifiedItem.Certificates(certificates.stream().filter(this::counts).toList()));
     }
 
     private void checkPending() {
@@ -121,8 +108,7 @@ final class PaymentCheck {
             Transaction payment = pending.next();
             requireAuthentic(payment);
             Optional<FinalityCertificate> certificate = certificateOf(payment);
-            Optional<FinalityCertificate> recent =
-                    certificate.filter(one -> voters.makesFinal(one.set()));
+            Optional<FinalityCertificate> recent = certificate.filter(one -> voters.makesFinal(one.set()));
             if (certificate.isPresent() && recent.isEmpty()) {
                 certifiedLongAgo.add(payment.txid());
             }
@@ -133,10 +119,7 @@ final class PaymentCheck {
             pending(txid)
                     .ifPresent(payment ->
                             certificateOf(payment)
-                                    .ifPresent(old ->
-                                            out.accept(
-                                                    new VerifiedItem.OldCertificate(
-                                                            payment, old))));
+                                    .ifPresent(old -> out.accept(new VerifiedItem.OldCertificate(payment, old))));
         }
     }
 
@@ -148,20 +131,19 @@ final class PaymentCheck {
         return stored.filter(this::counts).filter(one -> voters.decidesContests(one.set()));
     }
 
-    /** Verifies a finality certificate, and returns false for one that is to be dropped. Every certificate passes here. */
+    /**
+     * Verifies a finality certificate, and returns false for one that is to be dropped. Every certificate passes here.
+     */
     private boolean counts(FinalityCertificate certificate) {
         Optional<MemberSet> set = voters.find(certificate.set());
         if (set.isEmpty()) {
             return false;
         }
-        FinalityVerifier verifier =
-                new FinalityVerifier(rules.chainId(), certificate.set(), set.get(), signatures);
+        FinalityVerifier verifier = new FinalityVerifier(rules.chainId(), certificate.set(), set.get(), signatures);
         Hash txid = certificate.txid();
         signatures.require(
                 () -> verifier.faultOf(certificate),
-                why ->
-                        StoreException.forged(
-                                copy.directory(), "the finality certificate of " + txid, why));
+                why -> StoreException.forged(copy.directory(), "the finality certificate of " + txid, why));
         return true;
     }
 
@@ -169,8 +151,7 @@ final class PaymentCheck {
         rules.faultOfForm(payment)
                 .or(() -> rules.faultOfSignatures(payment))
                 .ifPresent(invalid -> {
-                    throw StoreException.forged(
-                            copy.directory(), "the payment " + payment.txid(), invalid.sentence());
+                    throw StoreException.forged(copy.directory(), "the payment " + payment.txid(), invalid.sentence());
                 });
     }
 

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Verifies the undo data of consecutive blocks, which a pruned copy cannot rebuild: taking the blocks back from the head's
- * UTXO set must give the certified digest below them. A store that began with a snapshot lacks the undo data of its lowest
- * blocks, so the check starts again above each block whose data is incomplete.
+ * Verifies the undo data of consecutive blocks, which a pruned copy cannot rebuild: taking the blocks back from the
+ * head's UTXO set must give the certified digest below them. A store that began with a snapshot lacks the undo data of
+ * its lowest blocks, so the check starts again above each block whose data is incomplete.
  */
 final class UndoCheck {
     private long above;
@@ -33,17 +33,17 @@ final class UndoCheck {
         this.digest = digest;
     }
 
-    /** Takes the next block with the copy's undo data, and returns the outputs that it spent; none if they are unknown. */
+    /**
+     * Takes the next block with the copy's undo data, and returns the outputs that it spent; none if they are unknown.
+     */
     List<Utxo> take(CertifiedBlock block, List<Utxo> stored) {
         Map<OutPoint, TxOutput> known = new HashMap<>();
-        stored.forEach(
-                one -> known.put(one.outpoint(), new TxOutput(one.value(), one.scriptPubkey())));
+        stored.forEach(one -> known.put(one.outpoint(), new TxOutput(one.value(), one.scriptPubkey())));
         List<Utxo> spent = new ArrayList<>();
         List<UtxoChange> inverse = new ArrayList<>();
         boolean isComplete = digest.isPresent();
         for (Transaction transaction : block.block().transactions()) {
-            Utxo.createdBy(transaction)
-                    .forEach(created -> inverse.add(new UtxoChange.Spent(created)));
+            Utxo.createdBy(transaction).forEach(created -> inverse.add(new UtxoChange.Spent(created)));
             for (OutPoint spend : transaction.spends()) {
                 TxOutput output = known.get(spend);
                 if (output == null) {

@@ -26,9 +26,7 @@ final class VoterSets {
 
     /** Notes the earlier sets that a membership names. */
     void addEarlier(Membership membership) {
-        for (long number = membership.number() - membership.earlier().size();
-                number < membership.number();
-                number++) {
+        for (long number = membership.number() - membership.earlier().size(); number < membership.number(); number++) {
             byNumber.put(number, membership.setOf(number).orElseThrow());
         }
     }
@@ -37,7 +35,10 @@ final class VoterSets {
         return Optional.ofNullable(byNumber.get(number));
     }
 
-    /** Whether the set's certificate makes a pending payment final: it is the current set, or the previous one after an ordinary change. */
+    /**
+     * Whether the set's certificate makes a pending payment final: it is the current set, or the previous one after an
+     * ordinary change.
+     */
     boolean makesFinal(long number) {
         return number >= oldestFinal && decidesContests(number);
     }

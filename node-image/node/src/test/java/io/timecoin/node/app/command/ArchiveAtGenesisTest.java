@@ -27,12 +27,7 @@ class ArchiveAtGenesisTest {
             TestNode.connect(nodes);
 
             int code =
-                    Main.commandLine()
-                            .execute(
-                                    "archive",
-                                    archive.toString(),
-                                    "--config",
-                                    node.configFile().toString());
+                    Main.commandLine().execute("archive", archive.toString(), "--config", node.configFile().toString());
 
             assertThat(code).isZero();
             assertThat(log.lines())

@@ -80,10 +80,7 @@ class ArchiveCommandTest {
         startAll();
         first.awaitHeight(3);
         assertThat(run(first, "backup", early)).as("%s", said).isZero();
-        String txid =
-                first.pay(
-                        Address.of(nodes.getLast().signer().publicKey(), NetworkType.TESTNET)
-                                .toString());
+        String txid = first.pay(Address.of(nodes.getLast().signer().publicKey(), NetworkType.TESTNET).toString());
         first.await(
                 "a block with the payment",
                 () -> first.call("gettransaction", txid).path("confirmations").asLong() > 1);
@@ -108,10 +105,7 @@ class ArchiveCommandTest {
     private ChainMirror openMirror() throws Exception {
         return ChainMirror.open(
                 ConfigReader.readMirror(
-                        nodes.getFirst().configFile(),
-                        Map.of(),
-                        Map.of(),
-                        directory.resolve("mirror")));
+                        nodes.getFirst().configFile(), Map.of(), Map.of(), directory.resolve("mirror")));
     }
 
     @Test
@@ -155,9 +149,7 @@ class ArchiveCommandTest {
                 .setOut(writer)
                 .setErr(writer)
                 .execute(
-                        Stream.concat(
-                                        Stream.of(arguments),
-                                        Stream.of("--config", node.configFile().toString()))
+                        Stream.concat(Stream.of(arguments), Stream.of("--config", node.configFile().toString()))
                                 .toArray(String[]::new));
     }
 }

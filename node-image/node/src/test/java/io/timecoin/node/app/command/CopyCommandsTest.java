@@ -27,11 +27,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the commands say about pruned and forged data. Blocks 3 and 4 of the chain changed the voters, and its head is 8. */
+/**
+ * What the commands say about pruned and forged data. Blocks 3 and 4 of the chain changed the voters, and its head is
+ * 8.
+ */
 @Tag("slow")
 class CopyCommandsTest {
-    private final SignedChain chain =
-            SignedChain.withEd25519().activate(RuleSet.THIRD).seat("new").pay(4);
+    private final SignedChain chain = SignedChain.withEd25519().activate(RuleSet.THIRD).seat("new").pay(4);
     @TempDir private Path folder;
     private Path config = Path.of("");
     private String said = "";
@@ -50,8 +52,7 @@ class CopyCommandsTest {
 
     private int run(String... words) {
         return execute(
-                Stream.concat(Stream.of(words), Stream.of("--config", config.toString()))
-                        .toArray(String[]::new));
+                Stream.concat(Stream.of(words), Stream.of("--config", config.toString())).toArray(String[]::new));
     }
 
     private int execute(String... words) {
@@ -72,14 +73,7 @@ class CopyCommandsTest {
         assertThat(said).doesNotContain("time-node:");
 
         String hash = chain.block(2).block().hash().toHex();
-        assertThat(
-                        run(
-                                "restore",
-                                backup(),
-                                "--set",
-                                "sync.trustedHeight=2",
-                                "--set",
-                                "sync.trustedHash=" + hash))
+        assertThat(run("restore", backup(), "--set", "sync.trustedHeight=2", "--set", "sync.trustedHash=" + hash))
                 .isZero();
         assertThat(said).contains("has pruned the trusted block 2", "trust a block from 6 on");
     }
@@ -99,9 +93,7 @@ class CopyCommandsTest {
         assertThat(run("restore", backup())).isEqualTo(NodeExitCode.DATA_REFUSED);
         assertThat(run(("restore " + backup() + " " + options).split(" "))).as(said).isZero();
         assertThat(said).contains("the heights below 6 were dropped", "--trust-voters");
-        assertThat(run(("restore --trust-voters " + backup() + " " + options).split(" ")))
-                .as(said)
-                .isZero();
+        assertThat(run(("restore --trust-voters " + backup() + " " + options).split(" "))).as(said).isZero();
         assertThat(said).doesNotContain("--trust-voters");
     }
 
@@ -109,18 +101,14 @@ class CopyCommandsTest {
     void theRefusalOfAnArchivesUnprovenBackupNamesTheLastProvenOne() throws Exception {
         Path data = writeData(6);
         Archive archive = new Archive(folder.resolve("archive"));
-        ChainVerifier verifier =
-                new ChainVerifier(chain.genesis(), new Ed25519(), Optional.empty(), List.of());
-        Path proven =
-                archive.add(data, verifier, Instant.EPOCH, 1, ProgressListener.NONE).directory();
+        ChainVerifier verifier = new ChainVerifier(chain.genesis(), new Ed25519(), Optional.empty(), List.of());
+        Path proven = archive.add(data, verifier, Instant.EPOCH, 1, ProgressListener.NONE).directory();
         Housework.loseChanges(data);
         archive.add(data, verifier, Instant.EPOCH, 1, ProgressListener.NONE);
 
-        assertThat(run("restore", archive.directory().toString()))
-                .isEqualTo(NodeExitCode.DATA_REFUSED);
+        assertThat(run("restore", archive.directory().toString())).isEqualTo(NodeExitCode.DATA_REFUSED);
 
-        assertThat(said)
-                .contains("does not prove its voters", "The newest proven backup is " + proven);
+        assertThat(said).contains("does not prove its voters", "The newest proven backup is " + proven);
     }
 
     @Test

@@ -31,8 +31,7 @@ class DataOwnerTest {
 
         assertThatThrownBy(() -> DataOwner.require(data, "root", RESYNC))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining(
-                        "`sudo -u " + owner + " time-node resync --config 'my node.yaml'`");
+                .hasMessageContaining("`sudo -u " + owner + " time-node resync --config 'my node.yaml'`");
         DataOwner.require(data, "a member of its group", RESYNC);
         DataOwner.require(data.resolve("new"), "root", RESYNC);
     }

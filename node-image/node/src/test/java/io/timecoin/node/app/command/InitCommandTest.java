@@ -45,8 +45,7 @@ class InitCommandTest {
     }
 
     private int init(Optional<String> typed, String... more) {
-        InitPrompter prompter =
-                new InitPrompter(typed.map(text -> new BufferedReader(new StringReader(text))));
+        InitPrompter prompter = new InitPrompter(typed.map(text -> new BufferedReader(new StringReader(text))));
         CommandLine command = new CommandLine(new InitCommand(prompter));
         command.setOut(new PrintWriter(said, true));
         command.setExecutionExceptionHandler((failure, _, _) -> {
@@ -94,9 +93,7 @@ class InitCommandTest {
     void theGenesisMayBeWhatANodeAnswersToGetGenesis() throws Exception {
         String settings = Files.readString(Path.of(genesis));
         Path answer =
-                Files.writeString(
-                        folder.resolve("answer.json"),
-                        "{\"hash\": \"00\", \"settings\": " + settings + "}");
+                Files.writeString(folder.resolve("answer.json"), "{\"hash\": \"00\", \"settings\": " + settings + "}");
 
         int code = init(Optional.empty(), "--genesis=" + answer);
 
@@ -106,11 +103,7 @@ class InitCommandTest {
 
     @Test
     void theLineOfANetworkStandsForGenesisPeerAndTrustedBlock() throws Exception {
-        int code =
-                init(
-                        Optional.empty(),
-                        "--join=\"" + LINE.replace("/", "/\n  ") + "\"",
-                        "--name=mine");
+        int code = init(Optional.empty(), "--join=\"" + LINE.replace("/", "/\n  ") + "\"", "--name=mine");
 
         assertThat(code).as("%s", said).isEqualTo(NodeExitCode.STOPPED);
         NodeConfig config = config();

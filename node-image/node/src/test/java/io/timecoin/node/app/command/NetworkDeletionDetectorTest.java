@@ -26,14 +26,10 @@ class NetworkDeletionDetectorTest {
         "kubernetes.default.svc " + FREE + ", false",
         "'', false",
     })
-    void itWasOursWhereNoPeerHasANameAndNamesAreAnswered(String known, boolean isOurs)
-            throws ConfigException {
+    void itWasOursWhereNoPeerHasANameAndNamesAreAnswered(String known, boolean isOurs) throws ConfigException {
         NodeConfig.Peers peers = new NodeConfig.Peers.Fixed(List.of(peer(GOLD), peer(FREE)));
 
-        assertThat(
-                        new NetworkDeletionDetector(
-                                        peers, Arrays.asList(known.split(" "))::contains)
-                                .isDeleted())
+        assertThat(new NetworkDeletionDetector(peers, Arrays.asList(known.split(" "))::contains).isDeleted())
                 .isEqualTo(isOurs);
     }
 
@@ -41,10 +37,7 @@ class NetworkDeletionDetectorTest {
     void whoHasNoPeersLosesNone() throws ConfigException {
         NodeConfig.Peers none = new NodeConfig.Peers.Fixed(List.of());
 
-        assertThat(
-                        new NetworkDeletionDetector(
-                                        none, NetworkDeletionDetector.CLUSTER_API_HOST::equals)
-                                .isDeleted())
+        assertThat(new NetworkDeletionDetector(none, NetworkDeletionDetector.CLUSTER_API_HOST::equals).isDeleted())
                 .isFalse();
     }
 

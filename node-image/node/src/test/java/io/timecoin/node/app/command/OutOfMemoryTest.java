@@ -20,22 +20,10 @@ class OutOfMemoryTest {
     void aNodeWithoutMemoryFailsAndDoesNotBlameItsData() throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        Files.readAllLines(FLAGS).stream()
-                .filter(line -> line.startsWith("-"))
-                .forEach(command::add);
-        command.addAll(
-                List.of(
-                        "-Xmx32m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Hoarder.class.getName()));
-        Process process =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        String printed =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        Files.readAllLines(FLAGS).stream().filter(line -> line.startsWith("-")).forEach(command::add);
+        command.addAll(List.of("-Xmx32m", "-cp", System.getProperty("java.class.path"), Hoarder.class.getName()));
+        Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(printed).isEqualTo(NodeExitCode.FAILED);
         assertThat(printed).contains("OutOfMemoryError: Java heap space");

@@ -70,8 +70,7 @@ class PastedValuesTest {
     void aPreflightHasNoDataAndStillGetsAsFarAsTheKey() throws IOException {
         execute("dataDir: $HOME/time", "config", "check", "--set", "keyFile=/dev/null/none");
 
-        assertThat(err.toString().lines().toList().getLast())
-                .startsWith("time-node: /dev/null/none");
+        assertThat(err.toString().lines().toList().getLast()).startsWith("time-node: /dev/null/none");
     }
 
     @ParameterizedTest
@@ -93,23 +92,15 @@ class PastedValuesTest {
         Files.writeString(tokens.resolve("two-lines"), "MARKED0123456789\n# the shop\n");
 
         assertThat(check(yaml.replace("TOKENS", tokens.toString()))).isZero();
-        assertThat(err.toString())
-                .startsWith("warning: ")
-                .contains(warning)
-                .doesNotContain("MARKED");
+        assertThat(err.toString()).startsWith("warning: ").contains(warning).doesNotContain("MARKED");
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "rpc: {listen: 'http://127.0.0.1:24101'}",
-                "peers: [{address: 'tcp://me:MARKED@seed:24100'}]"
-            })
+            strings = {"rpc: {listen: 'http://127.0.0.1:24101'}", "peers: [{address: 'tcp://me:MARKED@seed:24100'}]"})
     void aUrlIsNoAddress(String yaml) throws IOException {
         assertThat(check(yaml)).isEqualTo(NodeExitCode.BAD_CONFIGURATION);
-        assertThat(err.toString())
-                .contains("is a URL; write only host:port")
-                .doesNotContain("MARKED");
+        assertThat(err.toString()).contains("is a URL; write only host:port").doesNotContain("MARKED");
     }
 
     @Test
@@ -131,12 +122,9 @@ class PastedValuesTest {
     }
 
     private int execute(String yaml, String... command) throws IOException {
-        String required =
-                "keyFile: %s\ngenesisHash: %s\n"
-                        .formatted(folder.resolve("key.pem"), "ab".repeat(32));
+        String required = "keyFile: %s\ngenesisHash: %s\n".formatted(folder.resolve("key.pem"), "ab".repeat(32));
         List<String> arguments = new ArrayList<>(List.of(command));
-        arguments.add(
-                "--config=" + Files.writeString(folder.resolve("node.yaml"), required + yaml));
+        arguments.add("--config=" + Files.writeString(folder.resolve("node.yaml"), required + yaml));
         return Main.commandLine()
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(err, true))

@@ -66,9 +66,7 @@ class RepairCommandsTest {
                 .contains("approves payments again at height " + oldHead);
 
         start(nodes.subList(0, 2));
-        repaired.await(
-                "it has caught up with the voter that was down",
-                () -> abstainsAfterARepair(status(repaired)));
+        repaired.await("it has caught up with the voter that was down", () -> abstainsAfterARepair(status(repaired)));
 
         start(nodes.subList(2, 3));
         repaired.await("it approves", () -> status(repaired).payments().approves());
@@ -98,8 +96,7 @@ class RepairCommandsTest {
         first.await("it approves", () -> status(first).payments().approves());
         start(nodes.subList(2, 3));
         first.awaitHeight(oldHead + 1);
-        String txid =
-                first.pay(Address.of(first.signer().publicKey(), NetworkType.TESTNET).toString());
+        String txid = first.pay(Address.of(first.signer().publicKey(), NetworkType.TESTNET).toString());
         first.await(
                 "a block with the payment",
                 () -> first.call("gettransaction", txid).path("confirmations").asLong() > 0);
@@ -142,11 +139,7 @@ class RepairCommandsTest {
         arguments.addAll(List.of("--config", node.configFile().toString()));
         StringWriter said = new StringWriter();
         PrintWriter writer = new PrintWriter(said, true);
-        int code =
-                Main.commandLine()
-                        .setOut(writer)
-                        .setErr(writer)
-                        .execute(arguments.toArray(String[]::new));
+        int code = Main.commandLine().setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
         assertThat(code).as("%s", said).isZero();
         return said.toString();
     }

@@ -27,16 +27,13 @@ class UnwritableLogTest {
         List<TestNode> nodes = TestNode.network(folder, 1);
         try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             peer.setSoTimeout((int) DIAL_TIMEOUT.toMillis());
-            TestNode.connect(
-                    nodes, List.of("{address: \"127.0.0.1:%d\"}".formatted(peer.getLocalPort())));
+            TestNode.connect(nodes, List.of("{address: \"127.0.0.1:%d\"}".formatted(peer.getLocalPort())));
             Process node =
                     new ProcessBuilder(
-                                    Path.of(System.getProperty("java.home"), "bin", "java")
-                                            .toString(),
+                                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                     "-XX:TieredStopAtLevel=1",
                                     "--enable-native-access=ALL-UNNAMED",
-                                    "-Djava.library.path="
-                                            + System.getProperty("java.library.path"),
+                                    "-Djava.library.path=" + System.getProperty("java.library.path"),
                                     "-cp",
                                     System.getProperty("java.class.path"),
                                     Main.class.getName(),

@@ -30,23 +30,20 @@ class AcceptedRecoveriesTest {
 
     AcceptedRecoveriesTest(@TempDir Path folder) throws Exception {
         node = TestNode.network(folder, 1).getFirst();
-        NodeConfig.Peers.InFile peers =
-                (NodeConfig.Peers.InFile) node.setup(Map.of()).config().peers();
+        NodeConfig.Peers.InFile peers = (NodeConfig.Peers.InFile) node.setup(Map.of()).config().peers();
         list = peers.file().resolveSibling(RecoveryList.FILE);
     }
 
     @Test
     void theListAddsToTheSettingAndABadOneChangesNothing() throws Exception {
-        AcceptedRecoveries accepted =
-                node.setup(Map.of("sync.recoveries", FIRST.toString())).recoveries();
+        AcceptedRecoveries accepted = node.setup(Map.of("sync.recoveries", FIRST.toString())).recoveries();
         assertThat(accepted.reload()).isEmpty();
 
         Files.writeString(list, FIRST + "\n\n" + SECOND + "\n");
         assertThat(accepted.reload()).contains(List.of(FIRST, SECOND));
 
         Files.writeString(list, "90-cd");
-        assertThatThrownBy(accepted::reload)
-                .hasMessageContainingAll(list.toString(), "not a recovery ID");
+        assertThatThrownBy(accepted::reload).hasMessageContainingAll(list.toString(), "not a recovery ID");
         assertThat(accepted.current()).containsExactly(FIRST, SECOND);
     }
 
@@ -61,8 +58,7 @@ class AcceptedRecoveriesTest {
         node.start();
         try (RpcClient client = new RpcClient(node.access())) {
             SignedStatement statement =
-                    RecoveryCalls.declare(
-                            client, List.of(NodeId.of(node.signer().publicKey())), false);
+                    RecoveryCalls.declare(client, List.of(NodeId.of(node.signer().publicKey())), false);
             int copies = (3 << 20) / statement.toBytes().length();
             RecoveryCalls.stage(client, new RecoveryRecord(Collections.nCopies(copies, statement)));
 

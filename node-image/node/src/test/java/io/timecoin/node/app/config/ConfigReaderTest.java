@@ -61,8 +61,7 @@ class ConfigReaderTest {
     @Test
     void aMirrorSharesOnlyTheNetworkWithItsNode() throws Exception {
         NodeConfig node =
-                read(
-                        "{network: Mainnet, keepBlocks: 100000, p2p: {advertise: 'a:1'}, rpc: {tokenFile: /token}}");
+                read("{network: Mainnet, keepBlocks: 100000, p2p: {advertise: 'a:1'}, rpc: {tokenFile: /token}}");
 
         NodeConfig mirror = ConfigReader.readMirror(file, Map.of(), Map.of(), directory);
 
@@ -149,11 +148,9 @@ class ConfigReaderTest {
     @Test
     void halfOfATrustedBlockOrAStrangeOneIsRefused() {
         assertThatThrownBy(() -> read("sync: {trustedHeight: 7}"))
-                .hasMessageContaining(
-                        "sync.trustedHeight: give sync.trustedHash of that block too");
+                .hasMessageContaining("sync.trustedHeight: give sync.trustedHash of that block too");
         assertThatThrownBy(() -> read("sync: {trustedHash: %s}".formatted(ID)))
-                .hasMessageContaining(
-                        "sync.trustedHash: give sync.trustedHeight of that block too");
+                .hasMessageContaining("sync.trustedHash: give sync.trustedHeight of that block too");
         assertThatThrownBy(() -> read("sync: {trustedHeight: 0, trustedHash: abc}"))
                 .hasMessageContaining("sync.trustedHeight: \"0\" is not a whole number from 1")
                 .hasMessageContaining("sync.trustedHash: \"abc\" is not a hash of 64");
@@ -162,8 +159,7 @@ class ConfigReaderTest {
     @Test
     void environmentGoesOverFileAndFlagsOverBoth() throws Exception {
         String yaml = "name: file\npingInterval: 1s\nnetwork: Testnet";
-        Map<String, String> environment =
-                Map.of("TIME_NAME", "environment", "TIME_NETWORK", "Mainnet", "PATH", "/bin");
+        Map<String, String> environment = Map.of("TIME_NAME", "environment", "TIME_NETWORK", "Mainnet", "PATH", "/bin");
 
         NodeConfig config = read(yaml, environment, Map.of("name", "flag"));
 
@@ -174,8 +170,7 @@ class ConfigReaderTest {
 
     @Test
     void versionAndCommitComeFromTheImage() throws Exception {
-        NodeConfig config =
-                read("", Map.of("TIME_VERSION", "1.0.1", "TIME_COMMIT", "abc"), Map.of());
+        NodeConfig config = read("", Map.of("TIME_VERSION", "1.0.1", "TIME_COMMIT", "abc"), Map.of());
 
         assertThat(config.version()).isEqualTo("1.0.1");
         assertThat(config.commit()).isEqualTo("abc");
@@ -216,14 +211,12 @@ class ConfigReaderTest {
     void aVariableThatIsNearlyOneOfOursNamesTheOneThatIsMeant(String written, String meant) {
         assertThatThrownBy(() -> read("", Map.of(written, "x"), Map.of()))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith(
-                        "environment variable " + written + ": unknown; do you mean " + meant);
+                .hasMessageStartingWith("environment variable " + written + ": unknown; do you mean " + meant);
     }
 
     @Test
     void aTildeIsTheHomeFolderWhereverAPathStands() throws Exception {
-        String yaml =
-                "dataDir: ~/time data\ngenesisFile: ~\nkeyFile: /~/k.pem\npeersFile: ~/p.yaml";
+        String yaml = "dataDir: ~/time data\ngenesisFile: ~\nkeyFile: /~/k.pem\npeersFile: ~/p.yaml";
         Map<String, String> environment = Map.of("HOME", "/home/a", "TIME_RPC_TOKEN_FILE", "~/t");
 
         NodeConfig config = read(yaml, environment, Map.of());
@@ -231,25 +224,20 @@ class ConfigReaderTest {
         assertThat(config.dataDir()).isEqualTo(Path.of("/home/a/time data"));
         assertThat(config.genesisFile()).isEqualTo(ConfigReader.DEFAULT_GENESIS);
         assertThat(config.keyFile()).isEqualTo(Path.of("/~/k.pem"));
-        assertThat(config.peers())
-                .isEqualTo(new NodeConfig.Peers.InFile(Path.of("/home/a/p.yaml")));
+        assertThat(config.peers()).isEqualTo(new NodeConfig.Peers.InFile(Path.of("/home/a/p.yaml")));
         assertThat(config.rpc().tokenFile()).contains(Path.of("/home/a/t"));
     }
 
     @Test
     void severalValuesAreAListOrWordsWithCommas() throws Exception {
         NodeConfig.Rpc list =
-                read("rpc:\n  origins: [http://a, http://b]\n  methods:\n    - getblock\n    - getblockcount")
-                        .rpc();
+                read("rpc:\n  origins: [http://a, http://b]\n  methods:\n    - getblock\n    - getblockcount").rpc();
 
         assertThat(list.origins()).containsExactlyInAnyOrder("http://a", "http://b");
         assertThat(list.methods()).containsExactlyInAnyOrder("getblock", "getblockcount");
-        assertThat(
-                        read("rpc: {origins: 'http://a, http://b', methods: 'getblock,getblockcount'}")
-                                .rpc())
+        assertThat(read("rpc: {origins: 'http://a, http://b', methods: 'getblock,getblockcount'}").rpc())
                 .isEqualTo(list);
-        assertThatThrownBy(() -> read("name: [a, b]"))
-                .hasMessageEndingWith("name: must be a single value");
+        assertThatThrownBy(() -> read("name: [a, b]")).hasMessageEndingWith("name: must be a single value");
     }
 
     @Test
@@ -275,9 +263,7 @@ class ConfigReaderTest {
         assertThat(((NodeConfig.Peers.Fixed) config.peers()).entries())
                 .containsExactly(
                         new ConfiguredPeer(
-                                Optional.of(NodeId.fromHex(digits)),
-                                new PeerAddress("127.0.0.1", 1),
-                                "1.10"));
+                                Optional.of(NodeId.fromHex(digits)), new PeerAddress("127.0.0.1", 1), "1.10"));
         assertThatThrownBy(() -> read("p2p: {encryption: no}"))
                 .hasMessageContaining("\"no\" is not one of off, preferred, required");
     }
@@ -292,8 +278,7 @@ class ConfigReaderTest {
         "1.5s, PT1.5S",
         "0.5h, PT30M"
     })
-    void lengthsOfTimeAreReadAsPeopleAndKubernetesWriteThem(String written, Duration length)
-            throws Exception {
+    void lengthsOfTimeAreReadAsPeopleAndKubernetesWriteThem(String written, Duration length) throws Exception {
         assertThat(read("pingInterval: " + written).peerTimes().pingInterval()).isEqualTo(length);
     }
 
@@ -330,15 +315,11 @@ class ConfigReaderTest {
                 peers: [{id: xyz, address: "127.0.0.1:1"}, {adress: "127.0.0.1:1"}]
                 """;
 
-        assertThatThrownBy(() ->
-                        read(
-                                yaml,
-                                Map.of("TIME_NETWROK", "Testnet"),
-                                Map.of("log.format", "xml", "log", "json")))
+        assertThatThrownBy(
+                        () -> read(yaml, Map.of("TIME_NETWROK", "Testnet"), Map.of("log.format", "xml", "log", "json")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(file + ": name: \"Gold 0\" is not a name")
-                .hasMessageContaining(
-                        file + ": nam: unknown key; do you mean name?; known keys: name, network")
+                .hasMessageContaining(file + ": nam: unknown key; do you mean name?; known keys: name, network")
                 .hasMessageContaining(file + ": p2p.lisen: unknown key")
                 .hasMessageContaining(file + ": p2p.listen: \"here\" is not host:port")
                 .hasMessageContaining(file + ": rpc: must be keys and values")
@@ -346,8 +327,7 @@ class ConfigReaderTest {
                 .hasMessageContaining(file + ": peers[0].id: \"xyz\" is not a node id")
                 .hasMessageContaining(file + ": peers[1].adress: unknown key; known keys: id")
                 .hasMessageContaining(file + ": peers[1].address: is missing")
-                .hasMessageContaining(
-                        "environment variable TIME_NETWROK: unknown; do you mean TIME_NETWORK?")
+                .hasMessageContaining("environment variable TIME_NETWROK: unknown; do you mean TIME_NETWORK?")
                 .hasMessageContaining("--set log.format: \"xml\" is not one of text, json, ecs")
                 .hasMessageContaining("--set log: unknown key");
     }

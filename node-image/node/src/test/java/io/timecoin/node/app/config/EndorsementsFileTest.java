@@ -38,12 +38,8 @@ class EndorsementsFileTest {
         "peersFile: DIR/shared/peers.yaml, shared/endorsed.yaml",
         "endorsementsFile: DIR/guests.yaml, guests.yaml"
     })
-    void theFileIsBesideThePeersOrTheConfigurationUnlessItIsSet(String settings, String expected)
-            throws Exception {
-        Path file =
-                Files.writeString(
-                        directory.resolve("node.yaml"),
-                        settings.replace("DIR", directory.toString()));
+    void theFileIsBesideThePeersOrTheConfigurationUnlessItIsSet(String settings, String expected) throws Exception {
+        Path file = Files.writeString(directory.resolve("node.yaml"), settings.replace("DIR", directory.toString()));
 
         assertThat(ConfigReader.read(file, Map.of(), Map.of()).endorsementsFile())
                 .isEqualTo(directory.resolve(expected));

@@ -41,13 +41,10 @@ class JoiningNodeTest {
         TestNode joiner = TestNode.joining(directory, first, hash);
         nodes.add(joiner);
 
-        joiner.start(
-                Map.of("sync.trustedHeight", "2", "sync.trustedHash", first.hash(2).orElseThrow()));
+        joiner.start(Map.of("sync.trustedHeight", "2", "sync.trustedHash", first.hash(2).orElseThrow()));
 
         joiner.awaitHeight(2);
-        Genesis kept =
-                GenesisLoader.read(
-                        joiner.setup(Map.of()).config().dataDir().resolve("genesis.json"));
+        Genesis kept = GenesisLoader.read(joiner.setup(Map.of()).config().dataDir().resolve("genesis.json"));
         assertThat(kept.hash()).hasToString(hash);
         assertThat(joiner.hash(2)).isEqualTo(first.hash(2));
     }
@@ -65,8 +62,7 @@ class JoiningNodeTest {
     void commandsOnDataSayWhatTheNodeLacks() throws Exception {
         TestNode node = TestNode.network(directory, 1).getFirst();
         Files.delete(directory.resolve("genesis.json"));
-        NodeConfig config =
-                ConfigReader.read(node.configFile(), Map.of(), Map.of("genesisHash", OTHER));
+        NodeConfig config = ConfigReader.read(node.configFile(), Map.of(), Map.of("genesisHash", OTHER));
 
         assertThatThrownBy(() -> NodeSetup.read(config))
                 .isInstanceOf(ConfigException.class)

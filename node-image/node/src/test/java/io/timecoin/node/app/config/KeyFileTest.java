@@ -33,8 +33,7 @@ class KeyFileTest {
         KeyFile.create(file, SEED);
 
         assertThat(KeyFile.read(file)).isEqualTo(SEED);
-        assertThat(Files.getPosixFilePermissions(file))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     /** Uses the key of RFC 8410, section 10.3, with its public key. {@code PrivateKeyText} has its own tests. */

@@ -66,8 +66,7 @@ class PeersFileTest {
 
     @Test
     void aMissingFileIsToldAndReadWhenItIsThere() throws Exception {
-        assertThatThrownBy(file.peers()::readIfChanged)
-                .hasMessageContaining("there is no such file");
+        assertThatThrownBy(file.peers()::readIfChanged).hasMessageContaining("there is no such file");
         assertThat(file.peers().readIfChanged()).isEmpty();
 
         replace("- {address: 127.0.0.1:1, name: first}");
@@ -80,10 +79,7 @@ class PeersFileTest {
         WatchedFile<List<ConfiguredPeer>> advertised = file.advertised();
         assertThat(advertised.readIfChanged()).isEmpty();
 
-        Path beside =
-                Files.writeString(
-                        directory.resolve("advertised.yaml"),
-                        "- {address: 127.0.0.1:1, name: first}");
+        Path beside = Files.writeString(directory.resolve("advertised.yaml"), "- {address: 127.0.0.1:1, name: first}");
         assertThat(advertised.readIfChanged()).contains(List.of(FIRST));
 
         Files.delete(beside);

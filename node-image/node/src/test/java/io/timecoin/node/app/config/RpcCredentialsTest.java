@@ -72,14 +72,11 @@ class RpcCredentialsTest {
                 .allSatisfy(name -> assertThat(outcome(first, name)).isEqualTo("FORBIDDEN"));
         assertThat(outcome(access("http", "short"), "uptime")).isEqualTo("UNAUTHORIZED");
         try (RpcSocket socket = RpcSocket.open(first, _ -> {})) {
-            assertThatThrownBy(() -> socket.call("stop"))
-                    .hasMessageContaining("a client token cannot call stop");
+            assertThatThrownBy(() -> socket.call("stop")).hasMessageContaining("a client token cannot call stop");
 
             Files.writeString(tokens.resolve("next"), NEXT_TOKEN);
             Files.delete(tokens.resolve("token"));
-            node.await(
-                    "the first token to be revoked",
-                    () -> outcome(first, "uptime").equals("UNAUTHORIZED"));
+            node.await("the first token to be revoked", () -> outcome(first, "uptime").equals("UNAUTHORIZED"));
 
             assertThatThrownBy(() -> socket.call("uptime")).hasMessageContaining("1008");
         }
@@ -88,8 +85,7 @@ class RpcCredentialsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"pkcs1", "sec1", "pkcs8"})
-    void clientsUseTlsOnThePortWhereProbesAndAdministratorsNeedNone(String format)
-            throws Exception {
+    void clientsUseTlsOnThePortWhereProbesAndAdministratorsNeedNone(String format) throws Exception {
         install(format, format);
         node.start(withTls());
         NodeAccess trusting = access("https", TOKEN).trusting(FIXTURES.resolve("ca.crt"));
@@ -120,10 +116,8 @@ class RpcCredentialsTest {
 
     @Test
     void onlyAPodOfTheOperatorDistrustsLoopback() throws Exception {
-        Map<String, String> pod =
-                Map.of("KUBERNETES_SERVICE_HOST", "10.0.0.1", "POD_NAME", "gold-0");
-        NodeConfig withToken =
-                node.setup(Map.of("rpc.tokenFile", tokens.resolve("token").toString())).config();
+        Map<String, String> pod = Map.of("KUBERNETES_SERVICE_HOST", "10.0.0.1", "POD_NAME", "gold-0");
+        NodeConfig withToken = node.setup(Map.of("rpc.tokenFile", tokens.resolve("token").toString())).config();
 
         assertThat(NodeRole.of(withToken, pod)).isEqualTo(NodeRole.POD);
         assertThat(NodeRole.of(withToken, Map.of())).isEqualTo(NodeRole.STANDALONE);
@@ -176,8 +170,7 @@ class RpcCredentialsTest {
 
         assertThat(code).isEqualTo(NodeExitCode.BAD_CONFIGURATION);
         assertThat(said.toString()).contains("expired at 2020");
-        assertThat(node.get("/metrics"))
-                .containsPattern("certificate_expiry_timestamp_seconds.* 1\\.58\\d+E9");
+        assertThat(node.get("/metrics")).containsPattern("certificate_expiry_timestamp_seconds.* 1\\.58\\d+E9");
     }
 
     @Test
@@ -191,8 +184,7 @@ class RpcCredentialsTest {
         Files.delete(tokens.resolve("token"));
         Files.writeString(tokens.resolve("next"), NEXT_TOKEN);
         credentials.reload();
-        assertThat(credentials.clients().tokens().get())
-                .containsExactly(new BearerToken(NEXT_TOKEN));
+        assertThat(credentials.clients().tokens().get()).containsExactly(new BearerToken(NEXT_TOKEN));
 
         Files.move(tokens, tokens.resolveSibling("gone"));
         credentials.reload();
@@ -240,8 +232,7 @@ class RpcCredentialsTest {
     }
 
     private NodeAccess access(String scheme, String token) {
-        return new NodeAccess(
-                URI.create(scheme + "://127.0.0.1:" + node.rpcPort()), Optional.of(token));
+        return new NodeAccess(URI.create(scheme + "://127.0.0.1:" + node.rpcPort()), Optional.of(token));
     }
 
     /** Returns OK, or the failure reason. */

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** No error of the configuration quotes a key or a token. */
 class SecretsInErrorsTest {
-    private static final String PEM =
-            "-----BEGIN PRIVATE KEY-----\nMARKED/x\n-----END PRIVATE KEY-----";
+    private static final String PEM = "-----BEGIN PRIVATE KEY-----\nMARKED/x\n-----END PRIVATE KEY-----";
 
     private final Path folder;
 
@@ -50,11 +49,8 @@ class SecretsInErrorsTest {
     }
 
     private void read(String setting, String value) throws IOException, ConfigException {
-        Map<String, String> flags =
-                new HashMap<>(Map.of("keyFile", folder.resolve("key.pem").toString()));
+        Map<String, String> flags = new HashMap<>(Map.of("keyFile", folder.resolve("key.pem").toString()));
         flags.put(setting, value);
-        SetupFiles.read(
-                ConfigReader.read(
-                        Files.writeString(folder.resolve("node.yaml"), ""), Map.of(), flags));
+        SetupFiles.read(ConfigReader.read(Files.writeString(folder.resolve("node.yaml"), ""), Map.of(), flags));
     }
 }

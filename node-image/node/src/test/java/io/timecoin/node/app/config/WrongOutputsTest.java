@@ -67,8 +67,7 @@ class WrongOutputsTest {
         damaged.awaitHeight(next);
         owner.awaitHeight(next);
         assertThat(damaged.hash(next)).isPresent().isEqualTo(owner.hash(next));
-        assertThat(damaged.get("/metrics"))
-                .containsPattern("time_node_outputs_rebuilt_height [1-9]");
+        assertThat(damaged.get("/metrics")).containsPattern("time_node_outputs_rebuilt_height [1-9]");
         damaged.stop();
         try (ChainStore store = ChainStore.open(setup.config().dataDir(), setup.identity())) {
             assertThat(store.verify()).isGreaterThan(next);

@@ -28,9 +28,7 @@ class ApiDocumentTest {
             InetSocketAddress rpc = node.node().rpcAddress();
             Path data = node.setup(Map.of()).config().dataDir();
             for (PageCommand written : commands) {
-                PageCommand command =
-                        written.with(ADDRESS, "127.0.0.1:" + rpc.getPort())
-                                .with("DATA", data.toString());
+                PageCommand command = written.with(ADDRESS, "127.0.0.1:" + rpc.getPort()).with("DATA", data.toString());
 
                 assertThat(command.run(folder))
                         .as("line %d of %s: %s", written.line(), PAGE, command.text())

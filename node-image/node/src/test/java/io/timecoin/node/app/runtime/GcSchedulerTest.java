@@ -19,8 +19,7 @@ class GcSchedulerTest {
     private int collections;
     private int releases;
     private final GcScheduler gcScheduler =
-            new GcScheduler(
-                    this::collect, () -> releases++, () -> heap, MAX_HEAP, () -> now, () -> delay);
+            new GcScheduler(this::collect, () -> releases++, () -> heap, MAX_HEAP, () -> now, () -> delay);
 
     @Test
     void nothingIsCollectedUntilABlockComesWithoutPayments() {
@@ -102,7 +101,6 @@ class GcSchedulerTest {
     }
 
     private void emptyBlock() {
-        gcScheduler.onReport(
-                new NodeReport.BlockCommitted(1, Hash.ZERO, 0, 3, Duration.ZERO, false));
+        gcScheduler.onReport(new NodeReport.BlockCommitted(1, Hash.ZERO, 0, 3, Duration.ZERO, false));
     }
 }

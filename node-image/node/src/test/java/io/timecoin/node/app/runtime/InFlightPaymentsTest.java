@@ -55,17 +55,14 @@ class InFlightPaymentsTest {
         time.addAndGet(SLOW.toNanos());
         int before = admitted.size();
 
-        admitted.subList(before - inFlight, before).stream()
-                .toList()
-                .forEach(number -> open.release(payment(number)));
+        admitted.subList(before - inFlight, before).stream().toList().forEach(number -> open.release(payment(number)));
 
         assertThat(admitted).hasSize(before + InFlightPayments.MIN_LIMIT);
     }
 
     @Test
     void quickPaymentsWithoutACrowdLeaveTheRoomAsItIs() {
-        IntStream.range(0, InFlightPayments.MIN_LIMIT)
-                .forEach(number -> open.release(payment(number)));
+        IntStream.range(0, InFlightPayments.MIN_LIMIT).forEach(number -> open.release(payment(number)));
 
         IntStream.rangeClosed(1, InFlightPayments.MAX_LIMIT).forEach(number -> enter(-number));
 
@@ -75,10 +72,8 @@ class InFlightPaymentsTest {
     /** Queues many payments while the earlier ones become final immediately. Returns how many are then in flight. */
     private int widen() {
         IntStream.rangeClosed(1, 4 * InFlightPayments.MAX_LIMIT).forEach(number -> enter(-number));
-        IntStream.range(0, InFlightPayments.MIN_LIMIT)
-                .forEach(number -> open.release(payment(number)));
-        IntStream.rangeClosed(1, InFlightPayments.MAX_LIMIT)
-                .forEach(number -> open.release(payment(-number)));
+        IntStream.range(0, InFlightPayments.MIN_LIMIT).forEach(number -> open.release(payment(number)));
+        IntStream.rangeClosed(1, InFlightPayments.MAX_LIMIT).forEach(number -> open.release(payment(-number)));
         return admitted.size() - InFlightPayments.MAX_LIMIT;
     }
 
@@ -104,8 +99,7 @@ class InFlightPaymentsTest {
 
     @Test
     void aBurstWaitsAndLastingOverloadIsRefusedAtOnce() {
-        IntStream.rangeClosed(1, 2 * InFlightPayments.MAX_WAITING)
-                .forEach(number -> enter(-number));
+        IntStream.rangeClosed(1, 2 * InFlightPayments.MAX_WAITING).forEach(number -> enter(-number));
         time.addAndGet(InFlightPayments.OVERLOAD_ENDS_AFTER.toNanos());
         enter(-998);
         assertThat(refused).isEmpty();

@@ -36,8 +36,7 @@ class KnownPeersFileTest {
     @Test
     void blankLinesAndTrailingSpacesAreNoDamage() throws IOException {
         Files.writeString(
-                dataDir.resolve(KnownPeersFile.NAME),
-                "\n" + ID + " one:24100  \r\n   \n" + ID + " two:24100\n\n");
+                dataDir.resolve(KnownPeersFile.NAME), "\n" + ID + " one:24100  \r\n   \n" + ID + " two:24100\n\n");
 
         assertThat(load()).containsExactly(at("one"), at("two"));
     }

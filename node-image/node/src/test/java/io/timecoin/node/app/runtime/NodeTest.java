@@ -104,10 +104,8 @@ class NodeTest {
         node.stop();
         String config = node.configFile().toString();
 
-        assertThat(Main.commandLine().execute("verify", "--config", config))
-                .isEqualTo(NodeExitCode.STOPPED);
-        assertThat(Main.commandLine().execute("resync", "--config", config))
-                .isEqualTo(NodeExitCode.STOPPED);
+        assertThat(Main.commandLine().execute("verify", "--config", config)).isEqualTo(NodeExitCode.STOPPED);
+        assertThat(Main.commandLine().execute("resync", "--config", config)).isEqualTo(NodeExitCode.STOPPED);
 
         try (ChainStore store = openStore(node)) {
             assertThat(store.load().head()).isEmpty();

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 /** The real transport keeps the contract, over loopback. */
 class PeerGatewayTest extends TransportContract {
     /** Linux's {@code IP_MINTTL}. At 255, a socket silently drops every packet, and that needs no privileges. */
-    private static final IntegerUnixChannelOption MIN_TTL =
-            new IntegerUnixChannelOption("IP_MINTTL", 0, 21);
+    private static final IntegerUnixChannelOption MIN_TTL = new IntegerUnixChannelOption("IP_MINTTL", 0, 21);
 
     private final List<Host> running = new ArrayList<>();
     private final List<EventLoopGroup> frozenLoops = new ArrayList<>();
@@ -94,8 +93,7 @@ class PeerGatewayTest extends TransportContract {
     private final class SocketHost implements Host {
         private final PeerGateway gateway =
                 new PeerGateway(
-                        NetworkSettings.defaults(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                        NetworkSettings.defaults(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                         Encryption.OFF);
         private final InetSocketAddress bound;
 

@@ -59,8 +59,7 @@ class PrefetchingVerifierTest {
                     assertThatNoException().isThrownBy(mayEnd::await);
                     return true;
                 };
-        PrefetchingVerifier expected =
-                new PrefetchingVerifier(slow, task -> Thread.ofVirtual().start(task));
+        PrefetchingVerifier expected = new PrefetchingVerifier(slow, task -> Thread.ofVirtual().start(task));
         expected.expect(KEY, GOOD, signature(1));
         begun.await();
 

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 class ProgressPrinterTest {
     private final List<String> lines = new ArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
-    private final ProgressPrinter progress =
-            new ProgressPrinter(lines::add, nanos::get, Duration.ofSeconds(3));
+    private final ProgressPrinter progress = new ProgressPrinter(lines::add, nanos::get, Duration.ofSeconds(3));
 
     private void report(int second, String subject, double done) {
         nanos.set(Duration.ofSeconds(second).toNanos());
@@ -27,9 +26,7 @@ class ProgressPrinterTest {
         }
 
         assertThat(lines)
-                .containsExactly(
-                        "25 % of the UTXO set, about 9 s left",
-                        "50 % of the UTXO set, about 6 s left");
+                .containsExactly("25 % of the UTXO set, about 9 s left", "50 % of the UTXO set, about 6 s left");
     }
 
     @Test

@@ -39,13 +39,7 @@ class ReleasedNetworkTest {
      * @param place the directory in which the network originally ran
      * @param snapshot the name of its snapshot file
      */
-    record Release(
-            String commit,
-            String place,
-            String snapshot,
-            int masternodes,
-            long height,
-            String hash) {}
+    record Release(String commit, String place, String snapshot, int masternodes, long height, String hash) {}
 
     /** Rule set 3 and store 2, after two seatings and a departure, with an archive. */
     private static final Release SEATED =
@@ -154,8 +148,8 @@ class ReleasedNetworkTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void storesAreWholeAndMigrateTheirCopiesReplaceThemAndTheNetworkMakesTheNextBlocks(
-            Release release) throws Exception {
+    void storesAreWholeAndMigrateTheirCopiesReplaceThemAndTheNetworkMakesTheNextBlocks(Release release)
+            throws Exception {
         unpack(release);
         assertThat(nodes).hasSize(release.masternodes());
         long head = 0;
@@ -193,9 +187,7 @@ class ReleasedNetworkTest {
     /** Migrates a copy, so that the node starts in the format of its release. */
     private void assertMigratesWithEveryAnswer(TestNode node) throws Exception {
         NodeSetup setup = node.setup(Map.of());
-        Path copy =
-                Directories.copy(
-                        setup.config().dataDir(), folder.resolve("migrated").resolve(node.name()));
+        Path copy = Directories.copy(setup.config().dataDir(), folder.resolve("migrated").resolve(node.name()));
         try (ChainStore store = ChainStore.open(copy, setup.identity())) {
             long head = store.verify() - 1;
             List<Object> before = LedgerAnswers.of(store, head);
@@ -210,8 +202,7 @@ class ReleasedNetworkTest {
         }
     }
 
-    private void assertHasItsSeatsAndContinuesTheArchive(TestNode restored, Release release)
-            throws Exception {
+    private void assertHasItsSeatsAndContinuesTheArchive(TestNode restored, Release release) throws Exception {
         NodeStatus status = StatusCodec.parse(restored.status().toString());
         assertThat(status.rules().inForce()).isGreaterThanOrEqualTo(3);
         assertThat(status.seats().voters())
@@ -221,11 +212,7 @@ class ReleasedNetworkTest {
         Path archive = folder.resolve("archive");
         ChainMirror mirror =
                 ChainMirror.open(
-                        ConfigReader.readMirror(
-                                restored.configFile(),
-                                Map.of(),
-                                Map.of(),
-                                archive.resolve("mirror")));
+                        ConfigReader.readMirror(restored.configFile(), Map.of(), Map.of(), archive.resolve("mirror")));
         assertThat(mirror.catchUp(Duration.ofSeconds(90))).isGreaterThanOrEqualTo(release.height());
         Path earlier = Archive.findBackup(archive, mirror.setup().genesis().hash());
         Path added =
@@ -238,9 +225,7 @@ class ReleasedNetworkTest {
                                 ProgressListener.NONE)
                         .directory();
 
-        assertThat(Archive.findBackup(archive, mirror.setup().genesis().hash()))
-                .isEqualTo(added)
-                .isNotEqualTo(earlier);
+        assertThat(Archive.findBackup(archive, mirror.setup().genesis().hash())).isEqualTo(added).isNotEqualTo(earlier);
         assertThat(earlier).isDirectory();
     }
 
@@ -248,8 +233,7 @@ class ReleasedNetworkTest {
     void theKnownPeersOfANodeAreRead() throws Exception {
         unpack(WITH_KNOWN_PEERS);
 
-        try (KnownPeersFile file =
-                new KnownPeersFile(nodes.getFirst().configFile().resolveSibling("data"))) {
+        try (KnownPeersFile file = new KnownPeersFile(nodes.getFirst().configFile().resolveSibling("data"))) {
             assertThat(file.load()).hasSize(WITH_KNOWN_PEERS.masternodes() - 1);
         }
     }
@@ -260,7 +244,6 @@ class ReleasedNetworkTest {
         command.add(folder.resolve(command.removeLast()).toString());
         command.addAll(List.of("--config", node.configFile().toString()));
 
-        assertThat(Main.commandLine().execute(command.toArray(String[]::new)))
-                .isEqualTo(NodeExitCode.STOPPED);
+        assertThat(Main.commandLine().execute(command.toArray(String[]::new))).isEqualTo(NodeExitCode.STOPPED);
     }
 }

@@ -35,16 +35,12 @@ class StartupLogTest {
         List<Member> members = new ArrayList<>(joiner.genesis().members());
         members.add(new Member(joiner.signer().publicKey(), MasternodeTier.FREE, "", "joiner"));
 
-        assertThat(startupLines(new MemberSet(members)))
-                .singleElement()
-                .asString()
-                .contains("node started");
+        assertThat(startupLines(new MemberSet(members))).singleElement().asString().contains("node started");
     }
 
     @Test
     void aKeyThatIsNotRegisteredGetsAWarning() {
-        assertThat(startupLines(joiner.genesis().memberSet()))
-                .anyMatch(line -> line.contains(WARNING));
+        assertThat(startupLines(joiner.genesis().memberSet())).anyMatch(line -> line.contains(WARNING));
     }
 
     private List<String> startupLines(MemberSet registered) {

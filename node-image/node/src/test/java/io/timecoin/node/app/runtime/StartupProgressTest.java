@@ -38,8 +38,7 @@ class StartupProgressTest {
     void aNodeInALongStepIsLiveButNotReadyAndSaysHowFarItIs() throws Exception {
         AtomicLong nanos = new AtomicLong();
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        try (StartupProgress progress =
-                new StartupProgress(address, Optional::empty, () -> false, nanos::get)) {
+        try (StartupProgress progress = new StartupProgress(address, Optional::empty, () -> false, nanos::get)) {
             progress.report("the rebuild", 0.25);
             assertThat(answer(request("/health/live"))).startsWith("200 ");
             assertThat(answer(request("/health/ready")))
@@ -83,8 +82,7 @@ class StartupProgressTest {
 
     private static String answer(HttpRequest.Builder request) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> response =
-                    client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             return response.statusCode() + " " + response.body().strip();
         }
     }

@@ -26,7 +26,9 @@ class SubmissionsTest {
     private final Submissions submissions =
             new Submissions(new InFlightPayments(() -> 0), inbox::add, _ -> {}, busy::add);
 
-    /** Clients resend unacknowledged payments, most of which are already final. These must not crowd out new payments. */
+    /**
+     * Clients resend unacknowledged payments, most of which are already final. These must not crowd out new payments.
+     */
     @Test
     void whatIsFinalAlreadyKeepsNoRoom() throws Exception {
         for (int i = 0; i <= InFlightPayments.MIN_LIMIT; i++) {
@@ -55,9 +57,7 @@ class SubmissionsTest {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         SubmissionOutcome.Refused.class,
-                        refused ->
-                                assertThat(refused.reason())
-                                        .isEqualTo(SubmissionOutcome.Reason.BUSY));
+                        refused -> assertThat(refused.reason()).isEqualTo(SubmissionOutcome.Reason.BUSY));
         assertThat(inbox).isEmpty();
         assertThat(busy).containsExactly(BusyCause.IN_FLIGHT);
     }

@@ -122,8 +122,7 @@ public final class TestNode {
                 String config = Files.readString(node.configFile());
                 Files.writeString(
                         node.configFile(),
-                        config.replace(from, directory.toString())
-                                .replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:0"));
+                        config.replace(from, directory.toString()).replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:0"));
                 nodes.add(node);
             }
         }
@@ -132,8 +131,7 @@ public final class TestNode {
     }
 
     /** Creates a node that knows only the genesis hash and one running peer. */
-    public static TestNode joining(Path directory, TestNode peer, String genesisHash)
-            throws Exception {
+    public static TestNode joining(Path directory, TestNode peer, String genesisHash) throws Exception {
         String name = "joiner";
         Path identity = directory.resolve("nodes").resolve(name).resolve("identity");
         KeyFile.generate(Files.createDirectories(identity).resolve("key.pem"));
@@ -145,8 +143,7 @@ public final class TestNode {
                         .replaceAll("genesisFile: .*", "genesisHash: " + genesisHash)
                         .replaceAll(
                                 "peersFile: .*",
-                                "peers: [{address: \"127.0.0.1:%d\"}]"
-                                        .formatted(peer.p2pAddress().getPort())));
+                                "peers: [{address: \"127.0.0.1:%d\"}]".formatted(peer.p2pAddress().getPort())));
         return node;
     }
 
@@ -159,9 +156,7 @@ public final class TestNode {
     public static void connect(List<TestNode> nodes, List<String> others) throws IOException {
         String list =
                 Stream.concat(
-                                nodes.stream()
-                                        .filter(node -> node.running.isPresent())
-                                        .map(TestNode::peerEntry),
+                                nodes.stream().filter(node -> node.running.isPresent()).map(TestNode::peerEntry),
                                 others.stream())
                         .collect(Collectors.joining(", ", "[", "]"));
         Path peers = nodes.getFirst().peersFile();
@@ -185,12 +180,7 @@ public final class TestNode {
                 dialBackoffInitial: 250ms
                 dialBackoffMax: 1s
                 """
-                        .formatted(
-                                name,
-                                file("data"),
-                                network.resolve("genesis.json"),
-                                keyFile(),
-                                peersFile()));
+                        .formatted(name, file("data"), network.resolve("genesis.json"), keyFile(), peersFile()));
     }
 
     private Path file(String file) {
@@ -293,8 +283,7 @@ public final class TestNode {
     public String pay(String address) throws Exception {
         JsonNode coin = call("listunspent", 1).path(0);
         long value = Amounts.units(coin.path("amount").decimalValue()) - TxOutput.UNITS_PER_TIME;
-        OutPoint input =
-                new OutPoint(Hash.fromHex(coin.path("txid").asText()), coin.path("vout").asInt());
+        OutPoint input = new OutPoint(Hash.fromHex(coin.path("txid").asText()), coin.path("vout").asInt());
         Transaction unsigned =
                 new Transaction(
                         1,
@@ -303,10 +292,7 @@ public final class TestNode {
                         0,
                         1);
         Hash chain = Hash.fromHex(call("getblockhash", 0).asText());
-        return call(
-                        "sendrawtransaction",
-                        Bincode.encode(SpendProof.sign(chain, unsigned, signer)).toHex())
-                .asText();
+        return call("sendrawtransaction", Bincode.encode(SpendProof.sign(chain, unsigned, signer)).toHex()).asText();
     }
 
     /** The signer for the node's own coins. */
@@ -354,9 +340,7 @@ public final class TestNode {
     }
 
     void awaitFailedHandshake() throws Exception {
-        await(
-                name() + " with a failed handshake",
-                () -> status().at("/handshakes/failed").asLong() > 0);
+        await(name() + " with a failed handshake", () -> status().at("/handshakes/failed").asLong() > 0);
     }
 
     /** The current node instance. */
@@ -383,9 +367,7 @@ public final class TestNode {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.call()) {
             assertThat(failure).hasNullValue();
-            assertThat(System.nanoTime())
-                    .as(() -> "waiting for " + what + ": " + describe())
-                    .isLessThan(deadline);
+            assertThat(System.nanoTime()).as(() -> "waiting for " + what + ": " + describe()).isLessThan(deadline);
             // Pauses between polls to leave CPU time for the nodes.
             Thread.sleep(LOOK_EVERY);
         }

@@ -78,9 +78,6 @@ class BacklogTest {
     }
 
     private static List<Backlog.Delivery> read(Backlog.Reader reader) {
-        return Stream.generate(reader::next)
-                .takeWhile(Optional::isPresent)
-                .map(Optional::orElseThrow)
-                .toList();
+        return Stream.generate(reader::next).takeWhile(Optional::isPresent).map(Optional::orElseThrow).toList();
     }
 }

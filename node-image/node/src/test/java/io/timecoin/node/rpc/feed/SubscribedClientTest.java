@@ -30,19 +30,13 @@ class SubscribedClientTest {
     private final AtomicInteger wakes = new AtomicInteger();
     private final NoticeFeed feed = new NoticeFeed();
     private final SubscribedClient client =
-            new SubscribedClient(
-                    feed,
-                    new MemoryBudget(HttpLimits.DEFAULT.memoryBytes()),
-                    wakes::incrementAndGet);
+            new SubscribedClient(feed, new MemoryBudget(HttpLimits.DEFAULT.memoryBytes()), wakes::incrementAndGet);
     private final JsonRpc rpc = new JsonRpc(client.methods());
 
     @Test
     void subjectsCountAgainstTheMemoryBudgetUntilTheirSubscriptionEnds() throws Exception {
-        JsonRpc calls =
-                new JsonRpc(new SubscribedClient(feed, new MemoryBudget(200), () -> {}).methods());
-        String subscribe =
-                "{\"id\":1,\"method\":\"subscribe\",\"params\":[\"blocks\",[\"%s\"]]}"
-                        .formatted(Hash.ZERO);
+        JsonRpc calls = new JsonRpc(new SubscribedClient(feed, new MemoryBudget(200), () -> {}).methods());
+        String subscribe = "{\"id\":1,\"method\":\"subscribe\",\"params\":[\"blocks\",[\"%s\"]]}".formatted(Hash.ZERO);
         String unsubscribe = "{\"id\":1,\"method\":\"unsubscribe\",\"params\":[\"1\"]}";
         List<String> answers = new ArrayList<>();
 
@@ -50,9 +44,7 @@ class SubscribedClientTest {
             answers.add(calls.answer(call, _ -> true, DIRECT).orElseThrow().toString());
         }
 
-        assertThat(answers)
-                .map(answer -> answer.contains("BUSY"))
-                .containsExactly(false, true, false, false);
+        assertThat(answers).map(answer -> answer.contains("BUSY")).containsExactly(false, true, false, false);
     }
 
     @Test
@@ -121,29 +113,19 @@ class SubscribedClientTest {
             assertThat(subscribe("\"blocks\"").path("error").isMissingNode()).isTrue();
         }
 
-        assertThat(subscribe("\"blocks\"").at("/error/message").textValue())
-                .contains("at most 32 subscriptions");
+        assertThat(subscribe("\"blocks\"").at("/error/message").textValue()).contains("at most 32 subscriptions");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "finality, TIME0nonsense",
-        "transactions, 7",
-        "masternodes, TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm"
-    })
+    @CsvSource({"finality, TIME0nonsense", "transactions, 7", "masternodes, TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm"})
     void aSubjectThatNoNoticeCanHaveIsRefused(String topic, String subject) throws Exception {
-        assertThat(
-                        subscribe("\"%s\",[\"%s\"]".formatted(topic, subject))
-                                .at("/error/message")
-                                .textValue())
+        assertThat(subscribe("\"%s\",[\"%s\"]".formatted(topic, subject)).at("/error/message").textValue())
                 .startsWith("the topic " + topic + " cannot be filtered by");
     }
 
     private JsonNode subscribe(String params) throws Exception {
         return rpc.answer(
-                        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":["
-                                + params
-                                + "]}",
+                        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":[" + params + "]}",
                         _ -> true,
                         DIRECT)
                 .orElseThrow();
@@ -154,8 +136,7 @@ class SubscribedClientTest {
     }
 
     private void publishOutput(int vout) {
-        ObjectNode event =
-                Json.object().put("outpoint", "ab".repeat(32) + ":" + vout).put("state", "Unspent");
+        ObjectNode event = Json.object().put("outpoint", "ab".repeat(32) + ":" + vout).put("state", "Unspent");
         feed.publish(Topic.UTXOS, () -> new Notice(Topic.UTXOS, Set.of(), event), Stream::empty);
     }
 

@@ -27,9 +27,7 @@ class AccessControlTest {
     private static final String SECRET = "0123456789abcdef";
 
     private final AccessControl access =
-            new AccessControl(
-                    List.of(new BearerToken("another-secret-of-16"), new BearerToken(SECRET)),
-                    Set.of());
+            new AccessControl(List.of(new BearerToken("another-secret-of-16"), new BearerToken(SECRET)), Set.of());
 
     @Test
     void openRoutesAskNobodyForAnything() throws Exception {
@@ -38,12 +36,10 @@ class AccessControlTest {
 
     @Test
     void behindASidecarLoopbackNeedsTheTokenToo() throws Exception {
-        AccessControl inPod =
-                new AccessControl(access.credentials(), ClientAccess.NONE, Set.of(), false);
+        AccessControl inPod = new AccessControl(access.credentials(), ClientAccess.NONE, Set.of(), false);
 
         assertThat(inPod.refusal(request("127.0.0.6", ""), Audience.TRUSTED)).isPresent();
-        assertThat(inPod.refusal(request("127.0.0.6", "Bearer " + SECRET), Audience.TRUSTED))
-                .isEmpty();
+        assertThat(inPod.refusal(request("127.0.0.6", "Bearer " + SECRET), Audience.TRUSTED)).isEmpty();
     }
 
     @Test
@@ -57,8 +53,7 @@ class AccessControlTest {
     void anyCredentialOpensARouteWhereverTheClientIs() throws Exception {
         for (String client : List.of("127.0.0.1", "192.0.2.7")) {
             for (String header : List.of("Bearer " + SECRET, "bearer  another-secret-of-16")) {
-                assertThat(access.refusal(request(client, header), Audience.AUTHENTICATED))
-                        .isEmpty();
+                assertThat(access.refusal(request(client, header), Audience.AUTHENTICATED)).isEmpty();
             }
         }
     }
@@ -74,17 +69,12 @@ class AccessControlTest {
     void clientTokenOpensCallsButNoTrustedRouteEvenOnLoopback() throws Exception {
         AccessControl withClient =
                 new AccessControl(
-                        List.of(),
-                        new ClientAccess(() -> List.of(new BearerToken(SECRET)), false),
-                        Set.of(),
-                        true);
+                        List.of(), new ClientAccess(() -> List.of(new BearerToken(SECRET)), false), Set.of(), true);
 
         for (String address : List.of("127.0.0.1", "192.0.2.7")) {
             Request request = request(address, "Bearer " + SECRET);
             assertThat(withClient.refusal(request, Audience.AUTHENTICATED)).isEmpty();
-            assertThat(withClient.refusal(request, Audience.TRUSTED))
-                    .map(Response::status)
-                    .contains(403);
+            assertThat(withClient.refusal(request, Audience.TRUSTED)).map(Response::status).contains(403);
             assertThat(withClient.isAdministrator(request)).isFalse();
         }
     }
@@ -101,11 +91,7 @@ class AccessControlTest {
     @Test
     void secretMayBeThePasswordOfAnyUser() throws Exception {
         for (String user : List.of("__cookie__", "", "me")) {
-            assertThat(
-                            access.refusal(
-                                    request("::1", basic(user + ":" + SECRET)),
-                                    Audience.AUTHENTICATED))
-                    .isEmpty();
+            assertThat(access.refusal(request("::1", basic(user + ":" + SECRET)), Audience.AUTHENTICATED)).isEmpty();
         }
         assertUnauthorized(Audience.AUTHENTICATED, "127.0.0.1", basic(SECRET + ":"));
         assertUnauthorized(Audience.AUTHENTICATED, "127.0.0.1", basic(SECRET));
@@ -165,18 +151,9 @@ class AccessControlTest {
     private Optional<Response> fromPage(String origin, String host) throws Exception {
         AccessControl named =
                 new AccessControl(
-                        access.credentials(),
-                        Set.of("https://wallet.example/", "localhost:3000", "other.example"));
+                        access.credentials(), Set.of("https://wallet.example/", "localhost:3000", "other.example"));
         return named.refusal(
-                request(
-                        "127.0.0.1",
-                        Map.of(
-                                "authorization",
-                                "Bearer " + SECRET,
-                                "origin",
-                                origin,
-                                "host",
-                                host)),
+                request("127.0.0.1", Map.of("authorization", "Bearer " + SECRET, "origin", origin, "host", host)),
                 Audience.AUTHENTICATED);
     }
 
@@ -191,10 +168,7 @@ class AccessControlTest {
 
     @Test
     void pageIsNeverToldToAskForAPassword() throws Exception {
-        Request page =
-                request(
-                        "127.0.0.1",
-                        Map.of("origin", "http://127.0.0.1:24101", "host", "127.0.0.1:24101"));
+        Request page = request("127.0.0.1", Map.of("origin", "http://127.0.0.1:24101", "host", "127.0.0.1:24101"));
 
         assertThat(access.refusal(page, Audience.AUTHENTICATED))
                 .map(answer -> answer.headers().get("WWW-Authenticate"))
@@ -203,8 +177,7 @@ class AccessControlTest {
 
     @Test
     void pagePresentsItsSecretAsAProtocolOfItsWebSocket() throws Exception {
-        Request page =
-                request("192.0.2.7", Map.of("sec-websocket-protocol", "jsonrpc, bearer." + SECRET));
+        Request page = request("192.0.2.7", Map.of("sec-websocket-protocol", "jsonrpc, bearer." + SECRET));
         Request wrong = request("192.0.2.7", Map.of("sec-websocket-protocol", "jsonrpc, bearer.x"));
 
         assertThat(access.refusal(page, Audience.AUTHENTICATED)).isEmpty();
@@ -233,13 +206,11 @@ class AccessControlTest {
                 .hasMessageContaining("at least 16 characters");
     }
 
-    private void assertUnauthorized(Audience audience, String client, String authorization)
-            throws Exception {
+    private void assertUnauthorized(Audience audience, String client, String authorization) throws Exception {
         assertThat(access.refusal(request(client, authorization), audience))
                 .hasValueSatisfying(answer -> {
                     assertThat(answer.status()).isEqualTo(401);
-                    assertThat(answer.headers())
-                            .containsEntry("WWW-Authenticate", "Basic realm=\"jsonrpc\", Bearer");
+                    assertThat(answer.headers()).containsEntry("WWW-Authenticate", "Basic realm=\"jsonrpc\", Bearer");
                     assertThat(answer.body().toString()).contains("Authorization: Bearer");
                 });
     }
@@ -248,8 +219,7 @@ class AccessControlTest {
         return request(client, authorization, "");
     }
 
-    private static Request request(String client, String authorization, String origin)
-            throws Exception {
+    private static Request request(String client, String authorization, String origin) throws Exception {
         return request(
                 client,
                 Stream.of(
@@ -262,12 +232,6 @@ class AccessControlTest {
 
     private static Request request(String client, Map<String, String> headers) throws Exception {
         return new Request(
-                "POST",
-                "/",
-                headers,
-                InetAddress.ofLiteral(client),
-                false,
-                Bytes.EMPTY,
-                new MemoryBudget(0).lease());
+                "POST", "/", headers, InetAddress.ofLiteral(client), false, Bytes.EMPTY, new MemoryBudget(0).lease());
     }
 }

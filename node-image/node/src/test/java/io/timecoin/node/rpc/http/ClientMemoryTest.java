@@ -40,11 +40,7 @@ class ClientMemoryTest {
     ClientMemoryTest() throws IOException {
         List<Route> routes =
                 List.of(
-                        new Route(
-                                "POST",
-                                "/",
-                                Audience.AUTHENTICATED,
-                                request -> text("" + request.body().length())),
+                        new Route("POST", "/", Audience.AUTHENTICATED, request -> text("" + request.body().length())),
                         new Route("GET", "/large", Audience.ANYONE, _ -> text(large())));
         server =
                 HttpServer.start(
@@ -202,9 +198,7 @@ class ClientMemoryTest {
     private void awaitBuffered(LongPredicate wanted) throws InterruptedException {
         Instant giveUp = Instant.now().plusSeconds(30);
         while (!wanted.test(server.bufferedBytes())) {
-            assertThat(Instant.now())
-                    .as("%d bytes are buffered", server.bufferedBytes())
-                    .isBefore(giveUp);
+            assertThat(Instant.now()).as("%d bytes are buffered", server.bufferedBytes()).isBefore(giveUp);
             Thread.sleep(10);
         }
     }
@@ -236,8 +230,7 @@ class ClientMemoryTest {
     }
 
     private static String post(String headers, int length) {
-        return "POST / HTTP/1.1\r\nHost: x\r\n%sContent-Length: %d\r\n\r\n"
-                .formatted(headers, length);
+        return "POST / HTTP/1.1\r\nHost: x\r\n%sContent-Length: %d\r\n\r\n".formatted(headers, length);
     }
 
     private final class LargeAnswers implements SocketEndpoint.Session {

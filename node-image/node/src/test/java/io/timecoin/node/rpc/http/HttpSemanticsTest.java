@@ -37,10 +37,7 @@ class HttpSemanticsTest {
                 HttpServer.start(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         HttpLimits.DEFAULT,
-                        new Router(
-                                List.of(status, call),
-                                List.of(socket),
-                                new AccessControl(List.of(), Set.of())),
+                        new Router(List.of(status, call), List.of(socket), new AccessControl(List.of(), Set.of())),
                         Optional::empty);
     }
 
@@ -91,8 +88,7 @@ class HttpSemanticsTest {
         "POST /status HTTP/1.1, Host: x, 405, POST is not allowed on /status",
         "GET /ws HTTP/1.1, Host: x, 426, is a WebSocket",
     })
-    void refusalSaysWhatWasWrong(String line, String header, int status, String reason)
-            throws Exception {
+    void refusalSaysWhatWasWrong(String line, String header, int status, String reason) throws Exception {
         assertThat(ask(line + "\r\n" + header.replace("|", "\r\n")))
                 .startsWith("HTTP/1.1 " + status)
                 .contains("{\"error\":\"")

@@ -30,8 +30,7 @@ class HttpServerTest {
 
     /** Room for one call and one read. */
     private static HttpLimits limits(Duration requestTimeout) {
-        return new HttpLimits(
-                1, 1, 0, 0, MAX_BODY, HttpLimits.DEFAULT.memoryBytes(), requestTimeout, LONG);
+        return new HttpLimits(1, 1, 0, 0, MAX_BODY, HttpLimits.DEFAULT.memoryBytes(), requestTimeout, LONG);
     }
 
     private HttpServer start(HttpLimits limits) {
@@ -149,9 +148,7 @@ class HttpServerTest {
     void bodyAboveTheLimitIsRefusedAndTheConnectionGoesOn() throws Exception {
         try (RawClient client = new RawClient(server)) {
             client.send(post("x".repeat(MAX_BODY + 1)));
-            assertThat(client.answer())
-                    .startsWith("HTTP/1.1 413")
-                    .contains("longer than 20000 bytes");
+            assertThat(client.answer()).startsWith("HTTP/1.1 413").contains("longer than 20000 bytes");
             client.send("GET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(client.answer()).endsWith("hello");
         }
@@ -187,9 +184,7 @@ class HttpServerTest {
         try (RawClient client = new RawClient(server)) {
             client.send("{\"jsonrpc\":\"2.0\"}\r\n\r\n");
 
-            assertThat(client.answer())
-                    .startsWith("HTTP/1.1 400")
-                    .contains("{\"error\":\"malformed HTTP request");
+            assertThat(client.answer()).startsWith("HTTP/1.1 400").contains("{\"error\":\"malformed HTTP request");
             assertThat(client.closedByServer()).isTrue();
         }
     }
@@ -301,7 +296,6 @@ class HttpServerTest {
     }
 
     private static String post(String body) {
-        return "POST /length HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s"
-                .formatted(body.length(), body);
+        return "POST /length HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s".formatted(body.length(), body);
     }
 }

@@ -37,8 +37,7 @@ class WebSocketBurstTest {
                         new AccessControl(List.of(new BearerToken(SECRET)), Set.of()));
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-        try (HttpServer server =
-                        HttpServer.start(anyPort, HttpLimits.DEFAULT, router, Optional::empty);
+        try (HttpServer server = HttpServer.start(anyPort, HttpLimits.DEFAULT, router, Optional::empty);
                 RpcSocket socket = RpcSocket.open(accessTo(server), _ -> {})) {
             List<CompletableFuture<JsonNode>> results =
                     IntStream.range(0, CALLS).mapToObj(_ -> socket.send("any")).toList();
@@ -50,8 +49,7 @@ class WebSocketBurstTest {
     }
 
     private static NodeAccess accessTo(HttpServer server) {
-        return new NodeAccess(
-                URI.create("http://127.0.0.1:" + server.address().getPort()), Optional.of(SECRET));
+        return new NodeAccess(URI.create("http://127.0.0.1:" + server.address().getPort()), Optional.of(SECRET));
     }
 
     private static final class Busy implements SocketEndpoint.Session {
@@ -60,8 +58,7 @@ class WebSocketBurstTest {
         @Override
         public Optional<Payload> answer(String message, MemoryBudget.Lease memory) {
             String id = message.replaceFirst(".*\"id\":(\\d+).*", "$1");
-            return Optional.of(
-                    Payload.of("{\"id\":%s,\"result\":\"%s\"}".formatted(id, LONG_RESULT)));
+            return Optional.of(Payload.of("{\"id\":%s,\"result\":\"%s\"}".formatted(id, LONG_RESULT)));
         }
 
         /** Varies the length, so that the buffer fills up at any point of a frame. */

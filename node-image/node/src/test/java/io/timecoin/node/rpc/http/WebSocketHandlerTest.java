@@ -41,9 +41,7 @@ class WebSocketHandlerTest {
     void open() {
         String secret = "0123456789abcdef";
         AccessControl access = new AccessControl(List.of(new BearerToken(secret)), Set.of());
-        ServerContext server =
-                new ServerContext(
-                        HttpLimits.DEFAULT, new Router(List.of(), List.of(), access), workers);
+        ServerContext server = new ServerContext(HttpLimits.DEFAULT, new Router(List.of(), List.of(), access), workers);
         Request handshake =
                 new Request(
                         "GET",
@@ -54,19 +52,12 @@ class WebSocketHandlerTest {
                         Bytes.EMPTY,
                         server.memory().lease());
         budget = server.memory();
-        IncomingMessages incoming =
-                new IncomingMessages(budget, HttpLimits.DEFAULT.answerTimeout());
+        IncomingMessages incoming = new IncomingMessages(budget, HttpLimits.DEFAULT.answerTimeout());
         channel.freezeTime();
         channel.pipeline()
                 .addLast(incoming)
                 .addLast(WebSocketHandler.idleHandler())
-                .addLast(
-                        new WebSocketHandler(
-                                channel,
-                                handshake,
-                                (_, _, _) -> new Listening(),
-                                incoming,
-                                server));
+                .addLast(new WebSocketHandler(channel, handshake, (_, _, _) -> new Listening(), incoming, server));
     }
 
     @AfterEach
@@ -117,9 +108,7 @@ class WebSocketHandlerTest {
 
     @Test
     void workOnAMessageStopsWhenItsSocketCloses() throws InterruptedException {
-        channel.pipeline()
-                .context(IncomingMessages.class)
-                .fireChannelRead(new TextWebSocketFrame("a long call"));
+        channel.pipeline().context(IncomingMessages.class).fireChannelRead(new TextWebSocketFrame("a long call"));
         begun.await();
 
         var _ = channel.close();
@@ -147,8 +136,7 @@ class WebSocketHandlerTest {
     /** Works on a message until it is interrupted. */
     private final class Listening implements SocketEndpoint.Session {
         @Override
-        public Optional<Payload> answer(String message, MemoryBudget.Lease memory)
-                throws InterruptedException {
+        public Optional<Payload> answer(String message, MemoryBudget.Lease memory) throws InterruptedException {
             try {
                 begun.countDown();
                 new CountDownLatch(1).await();

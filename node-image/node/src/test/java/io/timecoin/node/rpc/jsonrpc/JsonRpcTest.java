@@ -42,16 +42,7 @@ class JsonRpcTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "\"x\"",
-                "1",
-                "-7",
-                "1.50",
-                "123456789012345678901234567890",
-                "1E+400",
-                "null"
-            })
+    @ValueSource(strings = {"\"x\"", "1", "-7", "1.50", "123456789012345678901234567890", "1E+400", "null"})
     void idIsGivenBackAsItCame(String id) throws Exception {
         assertThat(answer("{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"method\":\"count\"}"))
                 .isEqualTo("{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"result\":1}");
@@ -79,8 +70,7 @@ class JsonRpcTest {
     void wrongParametersAreNamed() throws Exception {
         assertThat(call("twice", "[]")).contains("-32602", "height is missing");
         assertThat(call("twice", "[null]")).contains("-32602", "height is missing");
-        assertThat(call("twice", "[\"0\"]"))
-                .contains("-32602", "height must be a whole number, not a string");
+        assertThat(call("twice", "[\"0\"]")).contains("-32602", "height must be a whole number, not a string");
         assertThat(call("twice", "[1.5]")).contains("-32602", "not a number");
         assertThat(call("twice", "[1,2]")).contains("-32602", "twice takes [height]");
         assertThat(call("twice", "{\"hight\":1}")).contains("-32602", "no parameter hight");
@@ -95,15 +85,13 @@ class JsonRpcTest {
 
     @Test
     void unknownMethodIsAnsweredWithTheOnesThatThereAre() throws Exception {
-        assertThat(call("nosuch", "[]"))
-                .contains("-32601", "no method nosuch: there are count, twice, echo");
+        assertThat(call("nosuch", "[]")).contains("-32601", "no method nosuch: there are count, twice, echo");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "{\"jsonrpc\":\"2.0\"} x", "{\"id\":1,\"id\":2}", "nil"})
     void whatIsNotJsonIsAParseError(String text) throws Exception {
-        assertThat(answer(text))
-                .startsWith("{\"jsonrpc\":\"2.0\",\"id\":null,\"error\":{\"code\":-32700,");
+        assertThat(answer(text)).startsWith("{\"jsonrpc\":\"2.0\",\"id\":null,\"error\":{\"code\":-32700,");
     }
 
     @Test
@@ -129,10 +117,8 @@ class JsonRpcTest {
 
     @Test
     void notificationIsCarriedOutAndNotAnswered() throws Exception {
-        assertThat(rpc.answer("{\"jsonrpc\":\"2.0\",\"method\":\"count\"}", UNLIMITED, DIRECT))
-                .isEmpty();
-        assertThat(rpc.answer("{\"jsonrpc\":\"2.0\",\"method\":\"nosuch\"}", UNLIMITED, DIRECT))
-                .isEmpty();
+        assertThat(rpc.answer("{\"jsonrpc\":\"2.0\",\"method\":\"count\"}", UNLIMITED, DIRECT)).isEmpty();
+        assertThat(rpc.answer("{\"jsonrpc\":\"2.0\",\"method\":\"nosuch\"}", UNLIMITED, DIRECT)).isEmpty();
         assertThat(calls).hasValue(1);
     }
 
@@ -155,9 +141,7 @@ class JsonRpcTest {
                                 """
                                 [{"id":1,"method":"count"},{"jsonrpc":"2.0","id":2,"method":"count"}]\
                                 """))
-                .isEqualTo(
-                        "[{\"result\":1,\"error\":null,\"id\":1},"
-                                + "{\"jsonrpc\":\"2.0\",\"id\":2,\"result\":2}]");
+                .isEqualTo("[{\"result\":1,\"error\":null,\"id\":1}," + "{\"jsonrpc\":\"2.0\",\"id\":2,\"result\":2}]");
     }
 
     @Test
@@ -195,8 +179,7 @@ class JsonRpcTest {
 
     @Test
     void batchOfNotificationsHasNoAnswer() throws Exception {
-        assertThat(rpc.answer("[{\"jsonrpc\":\"2.0\",\"method\":\"count\"}]", UNLIMITED, DIRECT))
-                .isEmpty();
+        assertThat(rpc.answer("[{\"jsonrpc\":\"2.0\",\"method\":\"count\"}]", UNLIMITED, DIRECT)).isEmpty();
     }
 
     @Test
@@ -219,8 +202,7 @@ class JsonRpcTest {
                 };
         String one = "{\"jsonrpc\":\"2.0\",\"id\":7,\"method\":\"count\"}";
 
-        String three =
-                rpc.answer("[" + one + "," + one + "," + one + "]", budget, DIRECT).toString();
+        String three = rpc.answer("[" + one + "," + one + "," + one + "]", budget, DIRECT).toString();
         String two = rpc.answer("[" + one + "," + one + "]", budget, DIRECT).toString();
         String last = rpc.answer(one, budget, DIRECT).toString();
 
@@ -264,17 +246,12 @@ class JsonRpcTest {
                                 DIRECT)
                         .orElseThrow();
 
-        assertThat(order)
-                .containsExactly(
-                        "begin a", "begin b", "end b", "end a", "read", "begin c", "end c");
-        assertThat(answers.findValuesAsText("result"))
-                .containsExactly("a", "null", "b", "read", "c");
+        assertThat(order).containsExactly("begin a", "begin b", "end b", "end a", "read", "begin c", "end c");
+        assertThat(answers.findValuesAsText("result")).containsExactly("a", "null", "b", "read", "c");
     }
 
     private String call(String method, String params) throws Exception {
-        return answer(
-                "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":%s}"
-                        .formatted(method, params));
+        return answer("{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":%s}".formatted(method, params));
     }
 
     private String answer(String text) throws Exception {

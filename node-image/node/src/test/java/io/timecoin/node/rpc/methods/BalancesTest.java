@@ -80,8 +80,7 @@ class BalancesTest {
         List<Utxo> foreign = give(OTHER, 2);
         List<Utxo> deposits = give(registration(), 3);
         collateral.addAll(List.of(deposits.get(0).outpoint(), deposits.get(1).outpoint()));
-        Transaction parent =
-                pending(true, coins.get(0), OWNER, OWNER, OWNER, OTHER, registration());
+        Transaction parent = pending(true, coins.get(0), OWNER, OWNER, OWNER, OTHER, registration());
         pending(true, Utxo.createdBy(parent).get(0), OTHER);
         pending(false, Utxo.createdBy(parent).get(1), OWNER);
         pending(false, coins.get(1), OWNER);
@@ -103,18 +102,11 @@ class BalancesTest {
         Balances.OfAddress totals = balances.byAddress().values().iterator().next();
         List<OwnedOutputs.Owned> listed = outputs(store.ledger()).after(Optional.empty()).toList();
         assertThat(totals.confirmed().coins()).isEqualTo(count + 3L);
-        assertTotal(
-                totals.spendable(),
-                count - 2,
-                listed.stream().filter(OwnedOutputs.Owned::isSpendable));
+        assertTotal(totals.spendable(), count - 2, listed.stream().filter(OwnedOutputs.Owned::isSpendable));
         assertTotal(totals.locked(), 5, listed.stream().filter(one -> one.spend().isPresent()));
-        assertTotal(
-                totals.collateral(),
-                2,
-                listed.stream().filter(one -> one.spend().isEmpty() && !one.isSpendable()));
+        assertTotal(totals.collateral(), 2, listed.stream().filter(one -> one.spend().isEmpty() && !one.isSpendable()));
         assertThat(balances.held())
-                .containsExactlyInAnyOrderElementsOf(
-                        listed.stream().filter(one -> !one.isSpendable()).toList());
+                .containsExactlyInAnyOrderElementsOf(listed.stream().filter(one -> !one.isSpendable()).toList());
         assertThat(balances.isHeldComplete()).isTrue();
     }
 
@@ -143,10 +135,8 @@ class BalancesTest {
                 .containsExactly(WalletCalls.MAX_HELD + 5L);
     }
 
-    private static void assertTotal(
-            Balances.Total total, int coins, Stream<OwnedOutputs.Owned> listed) {
-        LongSummaryStatistics values =
-                listed.mapToLong(one -> one.utxo().value()).summaryStatistics();
+    private static void assertTotal(Balances.Total total, int coins, Stream<OwnedOutputs.Owned> listed) {
+        LongSummaryStatistics values = listed.mapToLong(one -> one.utxo().value()).summaryStatistics();
         assertThat(total.coins()).isEqualTo(coins).isEqualTo(values.getCount());
         assertThat(total.units()).isEqualTo(values.getSum());
     }
@@ -157,8 +147,7 @@ class BalancesTest {
                         new Balances(
                                 Map.of(
                                         FakeMoney.OWNER,
-                                        ledger.countCoins(OWNER, CoinCount.NONE, _ -> true)
-                                                .orElseThrow()),
+                                        ledger.countCoins(OWNER, CoinCount.NONE, _ -> true).orElseThrow()),
                                 outputs(countingReads(ledger))));
     }
 
@@ -175,30 +164,20 @@ class BalancesTest {
     }
 
     private OwnedOutputs outputs(LedgerIndex ledger) {
-        return new OwnedOutputs(
-                ledger, Set.of(FakeMoney.OWNER), mempool, collateral, NetworkType.TESTNET);
+        return new OwnedOutputs(ledger, Set.of(FakeMoney.OWNER), mempool, collateral, NetworkType.TESTNET);
     }
 
     private static Bytes registration() {
         Member member = new Member(FakeMoney.JOINING, MasternodeTier.FREE, FakeMoney.OWNER, "mine");
-        return new MembershipRecord.Join(member, ADDRESS, Signature.fromHex("22".repeat(64)))
-                .toScript();
+        return new MembershipRecord.Join(member, ADDRESS, Signature.fromHex("22".repeat(64))).toScript();
     }
 
     private List<Utxo> give(Bytes script, int count) {
         List<Utxo> coins =
-                Stream.generate(() ->
-                                Utxo.of(
-                                        new OutPoint(Sha256.hash(LittleEndian.u64(made)), 0),
-                                        output(script)))
+                Stream.generate(() -> Utxo.of(new OutPoint(Sha256.hash(LittleEndian.u64(made)), 0), output(script)))
                         .limit(count)
                         .toList();
-        store.write(
-                List.of(
-                        chain.next(
-                                coins.stream()
-                                        .map(UtxoChange.Created::new)
-                                        .toArray(UtxoChange[]::new))));
+        store.write(List.of(chain.next(coins.stream().map(UtxoChange.Created::new).toArray(UtxoChange[]::new))));
         return coins;
     }
 

@@ -37,16 +37,14 @@ class CoinMethodsTest {
         node.ledger().reward(1);
         String txid = Sha256.hash(Bytes.utf8("0")).toHex();
 
-        assertThat(call("gettxout", "\"" + txid + "\"").path("confirmations").asLong())
-                .isPositive();
+        assertThat(call("gettxout", "\"" + txid + "\"").path("confirmations").asLong()).isPositive();
     }
 
     @Test
     void aPrunedNodeRefusesToListTransfersAcrossTheGap() throws Exception {
         node.prune(500);
         JsonRpc transfers = new JsonRpc(new TransferMethod(node).methods());
-        String call =
-                "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"listtransfers\",\"params\":[[\"%s\"],\"%s\"]}";
+        String call = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"listtransfers\",\"params\":[[\"%s\"],\"%s\"]}";
 
         assertThat(
                         transfers
@@ -70,15 +68,8 @@ class CoinMethodsTest {
 
         assertThat(call("getbalance").decimalValue()).isEqualByComparingTo("100");
         assertThat(call("listunspent")).hasSize(1);
-        assertThat(
-                        call("listunspent", "0,null,[],null,null,true")
-                                .at("/0/masternode/name")
-                                .asText())
-                .isEqualTo("mine");
-        assertThat(
-                        call("getmasternode", "\"" + FakeMoney.JOINING.toHex() + "\"")
-                                .path("state")
-                                .asText())
+        assertThat(call("listunspent", "0,null,[],null,null,true").at("/0/masternode/name").asText()).isEqualTo("mine");
+        assertThat(call("getmasternode", "\"" + FakeMoney.JOINING.toHex() + "\"").path("state").asText())
                 .isEqualTo("joining");
 
         node.deposit(false);
@@ -120,9 +111,7 @@ class CoinMethodsTest {
     }
 
     private JsonNode call(String method, String parameters) throws InterruptedException {
-        String call =
-                "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}"
-                        .formatted(method, parameters);
+        String call = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}".formatted(method, parameters);
         return rpc.answer(call, _ -> true, DIRECT).orElseThrow().path("result");
     }
 }

@@ -62,9 +62,7 @@ class FinalRegistrationTest {
             List<OutPoint> deposits = new ArrayList<>();
             for (int height = 0; height < 3; height++) {
                 List<Transaction> changes =
-                        Stream.generate(() -> anyChange(random, deposits))
-                                .limit(random.nextInt(4))
-                                .toList();
+                        Stream.generate(() -> anyChange(random, deposits)).limit(random.nextInt(4)).toList();
                 FinalRegistration predicted = of(membership, true, changes);
 
                 Block block =
@@ -79,9 +77,7 @@ class FinalRegistrationTest {
                 membership = membership.after(block, genesis.type(), genesis.admission());
 
                 assertThat(of(membership, true, List.of()))
-                        .isEqualTo(
-                                new FinalRegistration(
-                                        predicted.member(), predicted.deposit(), false));
+                        .isEqualTo(new FinalRegistration(predicted.member(), predicted.deposit(), false));
                 assertThat(predicted.awaitsBlock() || predicted.equals(before)).isTrue();
             }
         }
@@ -93,38 +89,26 @@ class FinalRegistrationTest {
         Transaction change = transaction(coin(), leave(), join("renamed"));
 
         assertThat(of(membership, false, List.of(change)))
-                .isEqualTo(
-                        new FinalRegistration(
-                                Optional.of(member("first")), Optional.empty(), false));
+                .isEqualTo(new FinalRegistration(Optional.of(member("first")), Optional.empty(), false));
         assertThat(of(membership, true, List.of(change)))
                 .isEqualTo(
                         new FinalRegistration(
-                                Optional.of(member("renamed")),
-                                Optional.of(new OutPoint(change.txid(), 1)),
-                                true));
+                                Optional.of(member("renamed")), Optional.of(new OutPoint(change.txid(), 1)), true));
     }
 
     @Test
     void aChangeThatArrivedBeforeItsAncestorStillFollowsIt() {
         Transaction first = transaction(coin(), join("first"), Bytes.utf8(FakeMoney.OWNER));
-        Transaction between =
-                transaction(new OutPoint(first.txid(), 1), Bytes.utf8(FakeMoney.OWNER));
+        Transaction between = transaction(new OutPoint(first.txid(), 1), Bytes.utf8(FakeMoney.OWNER));
         Transaction last = transaction(new OutPoint(between.txid(), 0), leave(), join("last"));
 
-        assertThat(
-                        of(
-                                        Membership.genesis(genesis(false).memberSet()),
-                                        true,
-                                        List.of(last, first, between))
-                                .member())
+        assertThat(of(Membership.genesis(genesis(false).memberSet()), true, List.of(last, first, between)).member())
                 .contains(member("last"));
     }
 
     private Transaction anyChange(Random random, List<OutPoint> deposits) {
         OutPoint input =
-                deposits.isEmpty() || random.nextBoolean()
-                        ? coin()
-                        : deposits.remove(random.nextInt(deposits.size()));
+                deposits.isEmpty() || random.nextBoolean() ? coin() : deposits.remove(random.nextInt(deposits.size()));
         List<Bytes> scripts = new ArrayList<>();
         if (random.nextInt(3) == 0) {
             scripts.add(leave());
@@ -138,16 +122,12 @@ class FinalRegistrationTest {
         return change;
     }
 
-    private static FinalRegistration of(
-            Membership membership, boolean isFinal, List<Transaction> mempool) {
+    private static FinalRegistration of(Membership membership, boolean isFinal, List<Transaction> mempool) {
         List<PendingView> views =
                 mempool.stream()
-                        .map(one ->
-                                new PendingView(
-                                        one.txid(), one, 1, 0, Instant.EPOCH, 0, 1, isFinal))
+                        .map(one -> new PendingView(one.txid(), one, 1, 0, Instant.EPOCH, 0, 1, isFinal))
                         .toList();
-        return FinalRegistration.of(
-                KEY, new NodeQuery.Registry(membership, views), NetworkType.TESTNET);
+        return FinalRegistration.of(KEY, new NodeQuery.Registry(membership, views), NetworkType.TESTNET);
     }
 
     private static Genesis genesis(boolean hasKey) {
@@ -155,14 +135,7 @@ class FinalRegistrationTest {
         if (hasKey) {
             members.add(member("first"));
         }
-        return new Genesis(
-                "test",
-                NetworkType.TESTNET,
-                2,
-                1_764_547_200,
-                AdmissionRule.FREE,
-                members,
-                List.of());
+        return new Genesis("test", NetworkType.TESTNET, 2, 1_764_547_200, AdmissionRule.FREE, members, List.of());
     }
 
     private static Member member(String name) {

@@ -42,9 +42,7 @@ class KeptCountsTest {
         while (address.startsWith("large") && count.coins() < STEPS * KeptCounts.MIN_COINS) {
             steps.add(address);
             now.addAndGet(stepTime.toNanos());
-            count =
-                    count.plus(KeptCounts.MIN_COINS, 1)
-                            .through(new OutPoint(Hash.fromHex("80".repeat(32)), 0));
+            count = count.plus(KeptCounts.MIN_COINS, 1).through(new OutPoint(Hash.fromHex("80".repeat(32)), 0));
             if (!((Predicate<CoinCount>) arguments[2]).test(count)) {
                 return Optional.empty();
             }
@@ -66,9 +64,7 @@ class KeptCountsTest {
                 .hasMessage("counting the coins is 75 % done: call again to continue");
         assertThat(steps).hasSize(8);
 
-        assertThat(counts.of(addresses, ledger).values())
-                .extracting(CoinCount::units)
-                .containsExactly(0L, 10L);
+        assertThat(counts.of(addresses, ledger).values()).extracting(CoinCount::units).containsExactly(0L, 10L);
         assertThat(counts.of(addresses, ledger)).hasSize(2);
         assertThat(steps).hasSize(STEPS);
     }
@@ -76,8 +72,7 @@ class KeptCountsTest {
     @Test
     void aCallEndsInTimeEvenIfEachAddressTakesOnlyOneStep() throws Exception {
         stepTime = KeptCounts.PATIENCE.dividedBy(2);
-        Set<String> addresses =
-                new LinkedHashSet<>(List.of("medium 1", "medium 2", "medium 3", "medium 4"));
+        Set<String> addresses = new LinkedHashSet<>(List.of("medium 1", "medium 2", "medium 3", "medium 4"));
 
         assertThatThrownBy(() -> counts.of(addresses, ledger)).hasMessageContaining("50 % done");
         assertThat(counts.of(addresses, ledger)).hasSize(4);

@@ -22,11 +22,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Replays calls captured from the reference node. Names and structure must match; its wrong values are not reproduced. */
+/**
+ * Replays calls captured from the reference node. Names and structure must match; its wrong values are not reproduced.
+ */
 class MethodVectorsTest {
     private static final JsonNode VECTORS = vectors();
 
-    /** Methods that this node lacks or answers with a different structure, because the reference node returns placeholders. */
+    /**
+     * Methods that this node lacks or answers with a different structure, because the reference node returns
+     * placeholders.
+     */
     private static final Set<String> LATER =
             Set.of(
                     "gettxoutsetinfo",
@@ -97,8 +102,7 @@ class MethodVectorsTest {
         JsonNode info = result("getblockchaininfo", "[]");
         assertThat(info.path("pruned").booleanValue()).isTrue();
         assertThat(info.path("pruneheight").intValue()).isEqualTo(500);
-        assertThat(call("getblock", "[499]").at("/error/message").asText())
-                .contains("pruned", "from 500 on");
+        assertThat(call("getblock", "[499]").at("/error/message").asText()).contains("pruned", "from 500 on");
         assertThat(call("getblock", "[500]").at("/error/message").asText()).contains("not found");
     }
 
@@ -117,8 +121,7 @@ class MethodVectorsTest {
         assertThat(peer.path("addr").textValue()).isEqualTo("127.0.0.1:24100");
         assertThat(peer.path("inbound").booleanValue()).isFalse();
         assertThat(peer.path("tier").textValue()).isEqualTo("Free");
-        assertThat(peer.path("lastseen").longValue() - peer.path("conntime").longValue())
-                .isBetween(9L, 10L);
+        assertThat(peer.path("lastseen").longValue() - peer.path("conntime").longValue()).isBetween(9L, 10L);
         assertThat(peer.path("version").longValue()).isEqualTo(1_000_000);
     }
 
@@ -149,10 +152,8 @@ class MethodVectorsTest {
     @Test
     void balanceIsExactAndOfOneAddressOnly() throws Exception {
         assertThat(result("getbalance", "[]").toString()).isEqualTo("100.00000000");
-        assertThat(result("getbalance", "[\"TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b\"]").toString())
-                .isEqualTo("0.0");
-        assertThat(call("getbalance", "[\"genesis\"]").at("/error/code").intValue())
-                .isEqualTo(-32602);
+        assertThat(result("getbalance", "[\"TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b\"]").toString()).isEqualTo("0.0");
+        assertThat(call("getbalance", "[\"genesis\"]").at("/error/code").intValue()).isEqualTo(-32602);
     }
 
     @Test
@@ -160,8 +161,7 @@ class MethodVectorsTest {
         assertThat(result("listunspent", "[]")).hasSize(1);
         assertThat(result("listunspent", "[2]")).isEmpty();
         assertThat(result("listunspent", "[0,0]")).isEmpty();
-        assertThat(result("listunspent", "[1,9,[\"TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b\"]]"))
-                .isEmpty();
+        assertThat(result("listunspent", "[1,9,[\"TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b\"]]")).isEmpty();
         assertThat(call("listunspent", "[1,9,[\"x\"]]").at("/error/message").textValue())
                 .contains("\"x\" is not a valid address");
     }
@@ -177,10 +177,7 @@ class MethodVectorsTest {
                 .isEqualTo(shown.path("hex").textValue())
                 .hasSize(110);
         assertThat(result("getrawtransaction", "[\"" + txid + "\",true]")).isEqualTo(shown);
-        assertThat(
-                        call("getrawtransaction", "[\"" + "0".repeat(64) + "\"]")
-                                .at("/error/code")
-                                .intValue())
+        assertThat(call("getrawtransaction", "[\"" + "0".repeat(64) + "\"]").at("/error/code").intValue())
                 .isEqualTo(-5);
     }
 
@@ -193,22 +190,20 @@ class MethodVectorsTest {
     }
 
     private JsonNode call(String method, String params) throws Exception {
-        return answer(
-                "{\"jsonrpc\":\"2.0\",\"id\":\"x\",\"method\":\"%s\",\"params\":%s}"
-                        .formatted(method, params));
+        return answer("{\"jsonrpc\":\"2.0\",\"id\":\"x\",\"method\":\"%s\",\"params\":%s}".formatted(method, params));
     }
 
     private JsonNode answer(String request) throws Exception {
         return rpc.answer(request, _ -> true, DIRECT).orElseThrow();
     }
 
-    /** Removes this node's additions: the machine-readable reason of errors, the seat and node id of masternodes, and the fee by size. */
+    /**
+     * Removes this node's additions: the machine-readable reason of errors, the seat and node id of masternodes, and
+     * the fee by size.
+     */
     private static JsonNode withoutAdditions(JsonNode answer) {
-        answer.findParents("seat")
-                .forEach(
-                        masternode -> ((ObjectNode) masternode).remove(List.of("seat", "node_id")));
-        answer.findParents("locked_collateral")
-                .forEach(one -> ((ObjectNode) one).remove("locked_collateral"));
+        answer.findParents("seat").forEach(masternode -> ((ObjectNode) masternode).remove(List.of("seat", "node_id")));
+        answer.findParents("locked_collateral").forEach(one -> ((ObjectNode) one).remove("locked_collateral"));
         answer.findParents("sizefee").forEach(info -> ((ObjectNode) info).remove("sizefee"));
         if (answer.path("error") instanceof ObjectNode error) {
             assertThat(error.remove("data").path("reason").isTextual()).isTrue();
@@ -223,9 +218,7 @@ class MethodVectorsTest {
             value.properties().forEach(field -> fields.put(field.getKey(), shape(field)));
             return fields;
         }
-        return value.isArray() && !value.isEmpty()
-                ? Set.of(shape(value.get(0)))
-                : value.getNodeType();
+        return value.isArray() && !value.isEmpty() ? Set.of(shape(value.get(0))) : value.getNodeType();
     }
 
     /** The reference node reports uptime without heartbeats, while this node may have none yet. */
@@ -237,8 +230,7 @@ class MethodVectorsTest {
 
     private static JsonNode vectors() {
         try (InputStream in =
-                Objects.requireNonNull(
-                        MethodVectorsTest.class.getResourceAsStream("/vectors/rpc.json"))) {
+                Objects.requireNonNull(MethodVectorsTest.class.getResourceAsStream("/vectors/rpc.json"))) {
             return Json.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new AssertionError(e);

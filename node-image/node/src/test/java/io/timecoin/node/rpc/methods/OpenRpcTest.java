@@ -55,11 +55,7 @@ class OpenRpcTest {
     @ParameterizedTest
     @MethodSource("documented")
     void parametersHaveTheDocumentedNamesInTheirOrder(ApiMethod documented) {
-        Method method =
-                methods.stream()
-                        .filter(one -> one.name().equals(documented.name()))
-                        .findFirst()
-                        .orElseThrow();
+        Method method = methods.stream().filter(one -> one.name().equals(documented.name())).findFirst().orElseThrow();
 
         assertThat(documented.parameters().stream().map(ApiMethod.Parameter::name))
                 .containsExactlyElementsOf(method.parameters());
@@ -138,9 +134,7 @@ class OpenRpcTest {
     }
 
     private static List<Error> violations(JsonNode schema, JsonNode value) {
-        Schema compiled =
-                SchemaRegistry.withDialect(Dialects.getDraft7())
-                        .getSchema(DOCUMENT.selfContained(schema));
+        Schema compiled = SchemaRegistry.withDialect(Dialects.getDraft7()).getSchema(DOCUMENT.selfContained(schema));
         return compiled.validate(value);
     }
 }

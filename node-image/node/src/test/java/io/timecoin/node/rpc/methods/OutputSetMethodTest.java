@@ -11,16 +11,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class OutputSetMethodTest {
-    private static final String CALL =
-            "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"gettxoutsetinfo\"}";
+    private static final String CALL = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"gettxoutsetinfo\"}";
 
     private final FakeNode node = new FakeNode();
     private final AtomicLong now = new AtomicLong();
     private final JsonRpc rpc = new JsonRpc(OutputSetMethod.of(node, now::get));
 
     @Test
-    void whileTheOutputsAreReadOthersHearThatTheNodeIsBusyAndALaterCallIsAnswered()
-            throws Exception {
+    void whileTheOutputsAreReadOthersHearThatTheNodeIsBusyAndALaterCallIsAnswered() throws Exception {
         node.ledger().readSlowly();
         Thread first = Thread.ofVirtual().start(this::call);
         node.ledger().awaitReading();

@@ -42,14 +42,9 @@ class ParameterEffectTest {
     private final FakeNode node = new FakeNode();
     private final NoticeFeed feed = new NoticeFeed();
     private final SubscribedClient subscriber =
-            new SubscribedClient(
-                    feed, new MemoryBudget(HttpLimits.DEFAULT.memoryBytes()), () -> {});
+            new SubscribedClient(feed, new MemoryBudget(HttpLimits.DEFAULT.memoryBytes()), () -> {});
     private final JsonRpc rpc =
-            new JsonRpc(
-                    Stream.concat(
-                                    Methods.of(node, _ -> true).stream(),
-                                    subscriber.methods().stream())
-                            .toList());
+            new JsonRpc(Stream.concat(Methods.of(node, _ -> true).stream(), subscriber.methods().stream()).toList());
 
     /**
      * Two calls that differ in one parameter. JSON is written with single quotes.
@@ -109,14 +104,8 @@ class ParameterEffectTest {
                 new Pair("gettxout.include_mempool", "false", "true", "'txid':" + TXID),
                 new Pair("decoderawtransaction.hexstring", payment, coinbase),
                 new Pair("estimatesmartfee.conf_target", "1", "2"),
-                new Pair(
-                        "getmasternode.public_key",
-                        "'" + FakeNode.GOLD.publicKey().toHex() + "'",
-                        UNKNOWN),
-                new Pair(
-                        "getregistration.public_key",
-                        "'" + FakeNode.GOLD.publicKey().toHex() + "'",
-                        UNKNOWN),
+                new Pair("getmasternode.public_key", "'" + FakeNode.GOLD.publicKey().toHex() + "'", UNKNOWN),
+                new Pair("getregistration.public_key", "'" + FakeNode.GOLD.publicKey().toHex() + "'", UNKNOWN),
                 new Pair("previewrecovery.survivors", "[]", "[" + UNKNOWN + "]"),
                 new Pair("declarerecovery.survivors", "[]", "[" + UNKNOWN + "]"),
                 new Pair("previewrecovery.offset", "0", "1", "'survivors':[]"),
@@ -130,11 +119,7 @@ class ParameterEffectTest {
                 new Pair("completerecovery.record", RECORD, "'00'", "'signatures':[]"),
                 new Pair("validateaddress.address", OWNER, "'x'"),
                 new Pair("subscribe.topic", "'finality'", "'blocks'"),
-                new Pair(
-                        "subscribe.subjects",
-                        "[" + TXID + "]",
-                        "[" + UNKNOWN + "]",
-                        "'topic':'finality'"),
+                new Pair("subscribe.subjects", "[" + TXID + "]", "[" + UNKNOWN + "]", "'topic':'finality'"),
                 new Pair("unsubscribe.subscription", "'1'", "'2'"));
     }
 
@@ -143,8 +128,7 @@ class ParameterEffectTest {
         assertThat(
                         DOCUMENT.methods().stream()
                                 .flatMap(method ->
-                                        method.parameters().stream()
-                                                .map(one -> method.name() + "." + one.name()))
+                                        method.parameters().stream().map(one -> method.name() + "." + one.name()))
                                 .filter(parameter -> !parameter.equals(IGNORED)))
                 .containsExactlyInAnyOrderElementsOf(pairs().map(Pair::parameter).toList());
     }
@@ -168,28 +152,18 @@ class ParameterEffectTest {
         if (!pair.parameter().equals(BEFORE_THE_PAYMENT)) {
             call(
                     "sendrawtransaction",
-                    DOCUMENT.method("sendrawtransaction")
-                            .orElseThrow()
-                            .examples()
-                            .getFirst()
-                            .parameters()
-                            .toString());
+                    DOCUMENT.method("sendrawtransaction").orElseThrow().examples().getFirst().parameters().toString());
         }
         String[] name = pair.parameter().split("\\.", 2);
         String others = pair.others();
-        JsonNode answer =
-                call(
-                        name[0],
-                        "{%s'%s':%s}"
-                                .formatted(others.isEmpty() ? "" : others + ",", name[1], value));
+        JsonNode answer = call(name[0], "{%s'%s':%s}".formatted(others.isEmpty() ? "" : others + ",", name[1], value));
         new NotificationPublisher(feed, NetworkType.TESTNET, _ -> Optional.empty())
                 .publish(new FinalityNotice.Finalized(FakeMoney.COINBASE, 3, 4));
         return answer + subscriber.next().orElse("");
     }
 
     private JsonNode call(String method, String parameters) throws Exception {
-        String call =
-                "{'jsonrpc':'2.0','id':1,'method':'%s','params':%s}".formatted(method, parameters);
+        String call = "{'jsonrpc':'2.0','id':1,'method':'%s','params':%s}".formatted(method, parameters);
         return rpc.answer(call.replace('\'', '"'), _ -> true, DIRECT).orElseThrow();
     }
 }

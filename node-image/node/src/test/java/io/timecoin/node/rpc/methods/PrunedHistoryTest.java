@@ -76,22 +76,17 @@ class PrunedHistoryTest {
     void aBlockAboveTheHeadIsNotPruned() throws Exception {
         node.prune(500);
 
-        assertThat(call("getblock 500").path("error").toString())
-                .contains("NOT_FOUND")
-                .doesNotContain("pruned");
+        assertThat(call("getblock 500").path("error").toString()).contains("NOT_FOUND").doesNotContain("pruned");
     }
 
     @Test
     void aPartialHistorySaysWhereItIsComplete() throws Exception {
-        assertThat(call("getaddresshistory " + OWNER).at("/result/0").has("complete_from"))
-                .isFalse();
+        assertThat(call("getaddresshistory " + OWNER).at("/result/0").has("complete_from")).isFalse();
 
         node.prune(500);
 
-        assertThat(call("getaddresshistory " + OWNER).at("/result/0/complete_from").intValue())
-                .isEqualTo(500);
-        assertThat(call("listtransfers [" + OWNER + "]").at("/error/data/pruned_below").intValue())
-                .isEqualTo(500);
+        assertThat(call("getaddresshistory " + OWNER).at("/result/0/complete_from").intValue()).isEqualTo(500);
+        assertThat(call("listtransfers [" + OWNER + "]").at("/error/data/pruned_below").intValue()).isEqualTo(500);
     }
 
     @Test
@@ -109,12 +104,12 @@ class PrunedHistoryTest {
         assertThat(call("getaddresshistory " + OWNER).at("/result/0/spent").isNull()).isTrue();
     }
 
-    /** @param line the method, a space, and its parameters with single quotes */
+    /**
+     * @param line the method, a space, and its parameters with single quotes
+     */
     private JsonNode call(String line) throws InterruptedException {
         String[] parts = line.split(" ", 2);
-        String request =
-                "{'jsonrpc':'2.0','id':1,'method':'%s','params':[%s]}"
-                        .formatted(parts[0], parts[1]);
+        String request = "{'jsonrpc':'2.0','id':1,'method':'%s','params':[%s]}".formatted(parts[0], parts[1]);
         return rpc.answer(request.replace('\'', '"'), _ -> true, DIRECT).orElseThrow();
     }
 }

@@ -27,8 +27,7 @@ class RecoveryMethodsTest {
         JsonRpc rpc = new JsonRpc(RecoveryMethods.of(node, 10 * MEGABYTE));
         assertThat(stage(rpc, 0, MEGABYTE).path("result").asInt()).isEqualTo(MEGABYTE);
 
-        assertThat(error(stage(rpc, MEGABYTE, 1)))
-                .contains("heap of 10 MB holds a record of 1 MB at most");
+        assertThat(error(stage(rpc, MEGABYTE, 1))).contains("heap of 10 MB holds a record of 1 MB at most");
 
         assertThat(error(stage(rpc, MEGABYTE, 1))).contains("the 0 bytes staged so far");
     }
@@ -43,16 +42,10 @@ class RecoveryMethodsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"previewrecovery", "declarerecovery"})
-    void aStatementIsRefusedBeforeItIsBuiltIfItsPaymentsDoNotFit(String method)
-            throws InterruptedException {
+    void aStatementIsRefusedBeforeItIsBuiltIfItsPaymentsDoNotFit(String method) throws InterruptedException {
         node.ledger()
                 .storeLocked(
-                        new Transaction(
-                                1,
-                                List.of(),
-                                List.of(new TxOutput(1, Bytes.of(new byte[MEGABYTE]))),
-                                0,
-                                0));
+                        new Transaction(1, List.of(), List.of(new TxOutput(1, Bytes.of(new byte[MEGABYTE]))), 0, 0));
         JsonRpc rpc = new JsonRpc(RecoveryMethods.of(node, 10 * MEGABYTE));
 
         JsonNode answer = call(rpc, method, "[\"%s\"]".formatted("01".repeat(NodeId.LENGTH)));
@@ -65,11 +58,9 @@ class RecoveryMethodsTest {
         return call(rpc, "stagerecovery", "%d,\"%s\"".formatted(offset, "00".repeat(bytes)));
     }
 
-    private static JsonNode call(JsonRpc rpc, String method, String parameters)
-            throws InterruptedException {
+    private static JsonNode call(JsonRpc rpc, String method, String parameters) throws InterruptedException {
         String request =
-                "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}"
-                        .formatted(method, parameters);
+                "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}".formatted(method, parameters);
         return rpc.answer(request, _ -> true, DIRECT).orElseThrow();
     }
 

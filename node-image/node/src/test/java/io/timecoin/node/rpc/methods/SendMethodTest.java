@@ -52,17 +52,14 @@ class SendMethodTest {
     void theLimitIsTheRateForTheSizeRoundedUp() throws Exception {
         long allowed = Bincode.size(pay(FakeMoney.COIN, TIME)) * TIME / 1_000 + 1;
 
-        assertThat(send(pay(FakeMoney.COIN, 100 * TIME - allowed - 1), "1.00000001").has("error"))
-                .isTrue();
-        assertThat(send(pay(FakeMoney.COIN, 100 * TIME - allowed), "1.00000001").has("error"))
-                .isFalse();
+        assertThat(send(pay(FakeMoney.COIN, 100 * TIME - allowed - 1), "1.00000001").has("error")).isTrue();
+        assertThat(send(pay(FakeMoney.COIN, 100 * TIME - allowed), "1.00000001").has("error")).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"-1, -8", "0.000000001, -8", "1e99, -8", "\"much\", -8", "true, -32602"})
     void aMalformedLimitSendsNothing(String rate, int code) throws Exception {
-        assertThat(send(pay(FakeMoney.COIN, TIME), rate).at("/error/code").intValue())
-                .isEqualTo(code);
+        assertThat(send(pay(FakeMoney.COIN, TIME), rate).at("/error/code").intValue()).isEqualTo(code);
         assertThat(node.registry().mempool()).isEmpty();
     }
 

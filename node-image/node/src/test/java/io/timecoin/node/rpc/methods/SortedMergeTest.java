@@ -18,10 +18,7 @@ class SortedMergeTest {
     void everyElementComesOnceAndInOrder(int below) {
         assertThat(
                         SortedMerge.of(
-                                List.of(
-                                        multiples(2, below),
-                                        multiples(1, below),
-                                        multiples(3, below)),
+                                List.of(multiples(2, below), multiples(1, below), multiples(3, below)),
                                 Comparator.<Integer>naturalOrder()))
                 .containsExactlyElementsOf(IntStream.range(0, below).boxed().toList());
     }

@@ -114,8 +114,7 @@ class ArchiveTest {
         Path dropped = directory.resolve("archive/dropped");
         assertThat(dropped.toFile().list()).hasSize(2);
         assertThat(Archive.findBackup(directory, chain.genesis().hash())).isEqualTo(current);
-        assertThat(Archive.findBackup(directory.resolve("archive"), chain.genesis().hash()))
-                .isEqualTo(current);
+        assertThat(Archive.findBackup(directory.resolve("archive"), chain.genesis().hash())).isEqualTo(current);
         add("archive", 4);
         add("archive", 5);
         assertThat(dropped.toFile().list()).containsExactly(highest.getFileName().toString());

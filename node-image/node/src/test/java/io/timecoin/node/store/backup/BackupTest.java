@@ -77,8 +77,7 @@ class BackupTest {
         try (ChainStore running = openWith(4)) {
             assertThat(Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE))
                     .isEqualTo(new CopyVerdict.Verified(4));
-            StoredState then =
-                    new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.empty());
+            StoredState then = new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.empty());
             chain.write(running, 2, RECORD);
 
             assertThat(running.verify()).isEqualTo(6);
@@ -96,20 +95,13 @@ class BackupTest {
     @Test
     void aRestoredNodeGoesOnFromTheCopyAndKnowsWhatItsKeyHasSigned() {
         haveThreeBlocksAndTheirBackup();
-        StoredState then =
-                new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.of(RECORD));
+        StoredState then = new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.of(RECORD));
         try (ChainStore later = ChainStore.open(data(), chain.identity())) {
             chain.write(later, 2, RECORD);
         }
 
         Path aside =
-                Backup.restore(
-                                backup(),
-                                data(),
-                                chain.identity(),
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE)
+                Backup.restore(backup(), data(), chain.identity(), chain.proof(), false, ProgressListener.NONE)
                         .aside()
                         .orElseThrow();
 
@@ -123,26 +115,15 @@ class BackupTest {
     void anotherMasternodeMayBeginWithTheCopy() {
         haveThreeBlocksAndTheirBackup();
         StoreIdentity other =
-                new StoreIdentity(
-                        chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
+                new StoreIdentity(chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
         Path elsewhere = directory.resolve("elsewhere");
 
-        assertThat(
-                        Backup.restore(
-                                        backup(),
-                                        elsewhere,
-                                        other,
-                                        chain.proof(),
-                                        false,
-                                        ProgressListener.NONE)
-                                .aside())
+        assertThat(Backup.restore(backup(), elsewhere, other, chain.proof(), false, ProgressListener.NONE).aside())
                 .isEmpty();
 
         try (ChainStore store = ChainStore.open(elsewhere, other)) {
             assertThat(store.load())
-                    .isEqualTo(
-                            new StoredState(
-                                    Optional.of(chain.head()), Optional.empty(), Optional.empty()));
+                    .isEqualTo(new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.empty()));
         }
     }
 
@@ -153,34 +134,19 @@ class BackupTest {
 
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
-                () ->
-                        Backup.restore(
-                                backup(),
-                                data(),
-                                chain.identity(),
-                                nobodySigned,
-                                false,
-                                ProgressListener.NONE));
+                () -> Backup.restore(backup(), data(), chain.identity(), nobodySigned, false, ProgressListener.NONE));
     }
 
     @Test
     void aCopyWithOtherOutputsThanItsHeadIsRefused() {
         haveThreeBlocksAndTheirBackup();
         try (Database copy = Database.open(backup().resolve("chain"))) {
-            copy.write(
-                    writes -> writes.delete(Column.UTXOS, Bincode.encode(anOutput().outpoint())));
+            copy.write(writes -> writes.delete(Column.UTXOS, Bincode.encode(anOutput().outpoint())));
         }
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () ->
-                        Backup.restore(
-                                backup(),
-                                data(),
-                                chain.identity(),
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE));
+                () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false, ProgressListener.NONE));
     }
 
     @Test
@@ -193,23 +159,10 @@ class BackupTest {
         ChainVerifier wrong = chain.proof(Optional.of(new Checkpoint(1, second)));
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
-                () ->
-                        Backup.restore(
-                                backup(),
-                                data(),
-                                chain.identity(),
-                                wrong,
-                                false,
-                                ProgressListener.NONE));
+                () -> Backup.restore(backup(), data(), chain.identity(), wrong, false, ProgressListener.NONE));
         ChainVerifier later = chain.proof(Optional.of(new Checkpoint(3, second)));
-        assertThatThrownBy(() ->
-                        Backup.restore(
-                                backup(),
-                                data(),
-                                chain.identity(),
-                                later,
-                                false,
-                                ProgressListener.NONE))
+        assertThatThrownBy(
+                        () -> Backup.restore(backup(), data(), chain.identity(), later, false, ProgressListener.NONE))
                 .hasMessageContaining("it ends at block 2, below the trusted block 3");
     }
 
@@ -229,14 +182,7 @@ class BackupTest {
                 () -> Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE));
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () ->
-                        Backup.restore(
-                                backup(),
-                                data(),
-                                chain.identity(),
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE));
+                () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false, ProgressListener.NONE));
     }
 
     @Test
@@ -247,12 +193,7 @@ class BackupTest {
                     StoreException.Reason.IN_USE,
                     () ->
                             Backup.restore(
-                                    backup(),
-                                    data(),
-                                    chain.identity(),
-                                    chain.proof(),
-                                    false,
-                                    ProgressListener.NONE));
+                                    backup(), data(), chain.identity(), chain.proof(), false, ProgressListener.NONE));
             assertThat(running.verify()).isEqualTo(3);
         }
     }
@@ -260,19 +201,11 @@ class BackupTest {
     @Test
     void theCopyOfAnotherNetworkIsRefusedAndTheDataStay() {
         haveThreeBlocksAndTheirBackup();
-        StoreIdentity foreign =
-                new StoreIdentity(new TestChain("another").genesis(), chain.identity().key());
+        StoreIdentity foreign = new StoreIdentity(new TestChain("another").genesis(), chain.identity().key());
 
         assertRefused(
                 StoreException.Reason.FOREIGN_GENESIS,
-                () ->
-                        Backup.restore(
-                                backup(),
-                                data(),
-                                foreign,
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE));
+                () -> Backup.restore(backup(), data(), foreign, chain.proof(), false, ProgressListener.NONE));
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.verify()).isEqualTo(3);
@@ -290,14 +223,7 @@ class BackupTest {
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () ->
-                        Backup.restore(
-                                backup(),
-                                data(),
-                                chain.identity(),
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE));
+                () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false, ProgressListener.NONE));
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.verify()).isEqualTo(3);
@@ -311,16 +237,8 @@ class BackupTest {
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () ->
-                        Backup.restore(
-                                backup(),
-                                data(),
-                                chain.identity(),
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE));
-        Backup.restore(
-                backup(), data(), chain.identity(), chain.proof(), true, ProgressListener.NONE);
+                () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false, ProgressListener.NONE));
+        Backup.restore(backup(), data(), chain.identity(), chain.proof(), true, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.load().head()).contains(chain.head());

@@ -31,10 +31,7 @@ class HistoricalUtxoSetTest {
 
             HistoricalUtxoSet outputs = new HistoricalUtxoSet(store, height, room);
 
-            assertThat(
-                            Stream.generate(outputs::next)
-                                    .takeWhile(page -> !page.isEmpty())
-                                    .flatMap(List::stream))
+            assertThat(Stream.generate(outputs::next).takeWhile(page -> !page.isEmpty()).flatMap(List::stream))
                     .containsExactlyElementsOf(then);
         }
     }

@@ -51,9 +51,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Generates copies in which exactly one item is wrong. Each is refused, or restores to the same store as the clean copy.
- * The one exception is inherent: no copy can prove that it is complete, so a removed payment or certificate is just missing.
- * The system property copies.seeds sets the number of seeds, of which each has another kind of chain.
+ * Generates copies in which exactly one item is wrong. Each is refused, or restores to the same store as the clean
+ * copy. The one exception is inherent: no copy can prove that it is complete, so a removed payment or certificate is
+ * just missing. The system property copies.seeds sets the number of seeds, of which each has another kind of chain.
  */
 @Tag("slow")
 class OneWrongItemTest {
@@ -61,12 +61,7 @@ class OneWrongItemTest {
 
     /** The columns whose rows a genuine copy may lack. */
     private static final Set<Column> OPTIONAL =
-            EnumSet.of(
-                    Column.PENDING,
-                    Column.FINALITY,
-                    Column.APPROVALS,
-                    Column.JOURNAL,
-                    Column.REPORTED);
+            EnumSet.of(Column.PENDING, Column.FINALITY, Column.APPROVALS, Column.JOURNAL, Column.REPORTED);
 
     @TempDir private Path folder;
 
@@ -93,8 +88,7 @@ class OneWrongItemTest {
 
     /** A value has the most positions, so it is changed most often. */
     private static final List<Fault> FAULTS =
-            Stream.concat(Collections.nCopies(3, Fault.VALUE).stream(), Stream.of(Fault.values()))
-                    .toList();
+            Stream.concat(Collections.nCopies(3, Fault.VALUE).stream(), Stream.of(Fault.values())).toList();
 
     /** A seed's chain with its clean copies. */
     private final class Run {
@@ -111,17 +105,11 @@ class OneWrongItemTest {
             this.directory = folder.resolve(kind + seed);
             // The first two seeds have both store formats.
             this.rules =
-                    shape == Shape.UNPROVEN
-                            ? RuleSet.THIRD
-                            : RuleSet.of(1 + Math.floorMod(seed + 2, 3)).orElseThrow();
+                    shape == Shape.UNPROVEN ? RuleSet.THIRD : RuleSet.of(1 + Math.floorMod(seed + 2, 3)).orElseThrow();
             if (shape != Shape.AT_GENESIS) {
-                chain.pay(random.nextInt(1, 3))
-                        .activate(rules)
-                        .seat("one")
-                        .pay(random.nextInt(1, 3));
+                chain.pay(random.nextInt(1, 3)).activate(rules).seat("one").pay(random.nextInt(1, 3));
                 List<Runnable> events =
-                        new ArrayList<>(
-                                List.of(chain::recover, chain::rewind, () -> chain.seat("two")));
+                        new ArrayList<>(List.of(chain::recover, chain::rewind, () -> chain.seat("two")));
                 Collections.shuffle(events, random);
                 events.subList(0, random.nextInt(1, events.size() + 1)).forEach(Runnable::run);
                 addPending();
@@ -147,8 +135,7 @@ class OneWrongItemTest {
                     new Write.Lock(chain.spend(contested), 1),
                     new Write.Contest(contested.outpoint(), 1),
                     new Write.SaveReported(
-                            new ReportedPayment(
-                                    chain.spend(chain.coin()), voter, ReportedPayment.UNCHECKED)),
+                            new ReportedPayment(chain.spend(chain.coin()), voter, ReportedPayment.UNCHECKED)),
                     new Write.SaveEvidence(new Evidence.TwoProposals(voter, 1, 0, signed, signed)),
                     new Write.SaveRecord(TestChain.record(chain.height()).toBytes()),
                     new Write.SaveAbsences(new TreeMap<>(Map.of(voter, Duration.ofDays(1)))),
@@ -164,13 +151,7 @@ class OneWrongItemTest {
                 case PRUNED -> chain.writeTo(data, lowest);
                 case UNPROVEN -> Housework.loseChanges(chain.writeTo(data, lowest));
                 case FROM_SNAPSHOT ->
-                        Snapshot.restore(
-                                export(),
-                                data,
-                                chain.identity(),
-                                verifier(),
-                                false,
-                                ProgressListener.NONE);
+                        Snapshot.restore(export(), data, chain.identity(), verifier(), false, ProgressListener.NONE);
             }
             return data;
         }
@@ -274,12 +255,7 @@ class OneWrongItemTest {
                             ProgressListener.NONE);
                     run.chain.pay(1);
                     Path newest =
-                            archive.add(
-                                            run.writeStore(),
-                                            run.verifier(),
-                                            Instant.EPOCH,
-                                            2,
-                                            ProgressListener.NONE)
+                            archive.add(run.writeStore(), run.verifier(), Instant.EPOCH, 2, ProgressListener.NONE)
                                     .directory();
                     // These columns decide which backup is chosen.
                     tryRows(
@@ -290,19 +266,12 @@ class OneWrongItemTest {
                             1);
                     var clean = run.restore(archive.directory());
                     try (Database database = Database.open(newest.resolve("chain"))) {
+                        database.write(writes -> writes.put(Column.META, Bytes.utf8("genesis"), Hash.ZERO.bytes()));
+                        assertThat(run.restore(archive.directory())).as("the older one is not taken instead").isEmpty();
                         database.write(writes ->
-                                writes.put(Column.META, Bytes.utf8("genesis"), Hash.ZERO.bytes()));
-                        assertThat(run.restore(archive.directory()))
-                                .as("the older one is not taken instead")
-                                .isEmpty();
-                        database.write(writes ->
-                                writes.put(
-                                        Column.META,
-                                        Bytes.utf8("genesis"),
-                                        run.chain.genesis().hash().bytes()));
+                                writes.put(Column.META, Bytes.utf8("genesis"), run.chain.genesis().hash().bytes()));
                     }
-                    for (String name :
-                            List.of("../latest", "genesis.json", "block-hashes", "verified")) {
+                    for (String name : List.of("../latest", "genesis.json", "block-hashes", "verified")) {
                         write(newest.resolve(name), run.flipped(read(newest.resolve(name))));
                     }
                     assertThat(run.restore(archive.directory())).isEqualTo(clean);
@@ -310,11 +279,10 @@ class OneWrongItemTest {
     }
 
     /**
-     * Tries faults in each column, one at a time. A restore takes far longer than its verification, so after a column's first
-     * fault it runs only if the verification passes on other items than for the clean copy.
+     * Tries faults in each column, one at a time. A restore takes far longer than its verification, so after a column's
+     * first fault it runs only if the verification passes on other items than for the clean copy.
      */
-    private void tryRows(
-            Run run, Path source, Path backup, List<Column> columns, int faultsPerColumn) {
+    private void tryRows(Run run, Path source, Path backup, List<Column> columns, int faultsPerColumn) {
         Map<Column, Map<Bytes, Bytes>> clean = run.restore(source).orElseThrow();
         try (Database database = Database.open(backup.resolve("chain"));
                 Database competing = Database.open(writeCompetingChain(run).resolve("chain"))) {
@@ -322,32 +290,19 @@ class OneWrongItemTest {
             for (Column column : columns) {
                 List<Database.Row> rows = StoreRows.raw(database, column);
                 List<Database.Row> foreign =
-                        StoreRows.raw(competing, column).stream()
-                                .filter(row -> !rows.contains(row))
-                                .toList();
+                        StoreRows.raw(competing, column).stream().filter(row -> !rows.contains(row)).toList();
                 for (int trial = 0; trial < faultsPerColumn; trial++) {
                     Change change = generate(run, rows, foreign);
                     Optional<Bytes> before = database.rows().get(column, change.key());
                     set(database, column, change.key(), change.value());
-                    if (trial == 0
-                            || run.verify(database)
-                                    .filter(items -> !items.equals(cleanItems))
-                                    .isPresent()) {
+                    if (trial == 0 || run.verify(database).filter(items -> !items.equals(cleanItems)).isPresent()) {
                         String what =
                                 "%s, rule set %s: %s row %s of %s"
-                                        .formatted(
-                                                run.shape,
-                                                run.rules,
-                                                change.fault(),
-                                                change.key(),
-                                                column);
+                                        .formatted(run.shape, run.rules, change.fault(), change.key(), column);
                         // A further row of the journal can release the payments of earlier ones.
                         Set<Column> mayShrink =
-                                before.isPresent() || column == Column.JOURNAL
-                                        ? mayShrink(run, column)
-                                        : Set.of();
-                        run.restore(source)
-                                .ifPresent(found -> assertSame(run, what, found, clean, mayShrink));
+                                before.isPresent() || column == Column.JOURNAL ? mayShrink(run, column) : Set.of();
+                        run.restore(source).ifPresent(found -> assertSame(run, what, found, clean, mayShrink));
                     }
                     set(database, column, change.key(), before);
                 }
@@ -361,11 +316,7 @@ class OneWrongItemTest {
     private static Change generate(Run run, List<Database.Row> rows, List<Database.Row> foreign) {
         Fault fault = rows.isEmpty() ? Fault.FOREIGN : run.any(FAULTS);
         Database.Row junk = new Database.Row(run.flipped(Hash.ZERO.bytes()), Bytes.EMPTY);
-        Database.Row row =
-                run.any(
-                        fault != Fault.FOREIGN
-                                ? rows
-                                : foreign.isEmpty() ? List.of(junk) : foreign);
+        Database.Row row = run.any(fault != Fault.FOREIGN ? rows : foreign.isEmpty() ? List.of(junk) : foreign);
         return new Change(
                 fault,
                 fault == Fault.ADDED ? run.flipped(row.key()) : row.key(),
@@ -379,21 +330,18 @@ class OneWrongItemTest {
 
     /** The competing chain has the same genesis, but none of its signatures is by the real voters or owners. */
     private static Path writeCompetingChain(Run run) {
-        SignedChain competing =
-                SignedChain.forged().pay(3).activate(run.rules).seat("thief").pay(6);
+        SignedChain competing = SignedChain.forged().pay(3).activate(run.rules).seat("thief").pay(6);
         competing.makeFinal(competing.spend(competing.coin()));
         competing.add(
                 new Write.SaveReported(
-                        new ReportedPayment(
-                                competing.unsigned(), competing.identity().key(), Hash.ZERO)),
+                        new ReportedPayment(competing.unsigned(), competing.identity().key(), Hash.ZERO)),
                 new Write.Adopted(9));
         return competing.writeTo(run.directory.resolve("competing"), 1);
     }
 
     private static void set(Database database, Column column, Bytes key, Optional<Bytes> value) {
         database.write(writes ->
-                value.ifPresentOrElse(
-                        bytes -> writes.put(column, key, bytes), () -> writes.delete(column, key)));
+                value.ifPresentOrElse(bytes -> writes.put(column, key, bytes), () -> writes.delete(column, key)));
     }
 
     /** Returns the columns of the restored store that may lack rows, if a row of this column is gone from the copy. */
@@ -421,9 +369,7 @@ class OneWrongItemTest {
                 // A payment holds the coin although the spend that it conflicts with is gone.
                 assertThat(expected.keySet()).as("%s: %s", what, column).containsAll(rows.keySet());
             } else if (mayShrink.contains(column)) {
-                assertThat(rows.entrySet())
-                        .as("%s: %s", what, column)
-                        .isSubsetOf(expected.entrySet());
+                assertThat(rows.entrySet()).as("%s: %s", what, column).isSubsetOf(expected.entrySet());
             } else {
                 assertThat(rows).as("%s: %s", what, column).isEqualTo(expected);
             }
@@ -452,20 +398,12 @@ class OneWrongItemTest {
                     List<Bytes> records = records(whole);
                     // Half of the faults are in the proof, which has far fewer records than the
                     // outputs.
-                    int proof =
-                            records.lastIndexOf(
-                                    Bincode.encode(run.chain.block(1).block().header()));
+                    int proof = records.lastIndexOf(Bincode.encode(run.chain.block(1).block().header()));
                     for (int trial = 0; trial < 10; trial++) {
                         List<Bytes> changed = new ArrayList<>(records);
                         int at = run.random.nextInt(trial % 2 == 0 ? proof + 2 : records.size());
                         Fault fault =
-                                run.any(
-                                        List.of(
-                                                Fault.VALUE,
-                                                Fault.VALUE,
-                                                Fault.REMOVED,
-                                                Fault.ADDED,
-                                                Fault.SWAPPED));
+                                run.any(List.of(Fault.VALUE, Fault.VALUE, Fault.REMOVED, Fault.ADDED, Fault.SWAPPED));
                         switch (fault) {
                             case VALUE -> changed.set(at, run.flipped(records.get(at)));
                             case REMOVED -> changed.remove(at);
@@ -474,12 +412,9 @@ class OneWrongItemTest {
                         }
                         write(file, sealed(whole, changed));
                         String what = "rule set %s: %s record %d".formatted(run.rules, fault, at);
-                        run.outcome(restore)
-                                .ifPresent(found -> assertSame(run, what, found, clean, Set.of()));
+                        run.outcome(restore).ifPresent(found -> assertSame(run, what, found, clean, Set.of()));
                     }
-                    assertThat(sealed(whole, records))
-                            .as("the faults were the only change")
-                            .isEqualTo(whole);
+                    assertThat(sealed(whole, records)).as("the faults were the only change").isEqualTo(whole);
                 });
     }
 
@@ -487,10 +422,7 @@ class OneWrongItemTest {
     private static final int SNAPSHOT_SUFFIX = Long.BYTES + Hash.LENGTH;
 
     private static List<Bytes> records(Bytes snapshot) {
-        ByteBuffer in =
-                ByteBuffer.wrap(
-                        snapshot.slice(SNAPSHOT_PREFIX, snapshot.length() - SNAPSHOT_SUFFIX)
-                                .toArray());
+        ByteBuffer in = ByteBuffer.wrap(snapshot.slice(SNAPSHOT_PREFIX, snapshot.length() - SNAPSHOT_SUFFIX).toArray());
         List<Bytes> records = new ArrayList<>();
         while (in.hasRemaining()) {
             byte[] record = new byte[in.getInt()];
@@ -505,18 +437,10 @@ class OneWrongItemTest {
         Bytes content = snapshot.slice(0, SNAPSHOT_PREFIX);
         for (Bytes record : records) {
             content =
-                    content.concat(
-                                    Bytes.of(
-                                            ByteBuffer.allocate(Integer.BYTES)
-                                                    .putInt(record.length())
-                                                    .array()))
+                    content.concat(Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(record.length()).array()))
                             .concat(record);
         }
-        content =
-                content.concat(
-                        snapshot.slice(
-                                snapshot.length() - SNAPSHOT_SUFFIX,
-                                snapshot.length() - Hash.LENGTH));
+        content = content.concat(snapshot.slice(snapshot.length() - SNAPSHOT_SUFFIX, snapshot.length() - Hash.LENGTH));
         return content.concat(Sha256.hash(content).bytes());
     }
 

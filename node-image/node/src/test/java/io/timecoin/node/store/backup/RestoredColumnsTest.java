@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every column of a backup is verified, rebuilt or dropped, as the table in backup-reference.md says. */
 class RestoredColumnsTest {
     private static final Path MANUAL = Path.of("../../docs/backup-reference.md");
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| (`[^|]+`) \\| (verified|rebuilt|dropped) \\|");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[^|]+`) \\| (verified|rebuilt|dropped) \\|");
     private static final Bytes JUNK = Bytes.fromHex("ab".repeat(36));
 
     @TempDir private Path folder;
@@ -40,9 +39,7 @@ class RestoredColumnsTest {
         for (MatchResult row : ROW.matcher(Files.readString(MANUAL)).results().toList()) {
             for (Column column : Column.values()) {
                 if (row.group(1).contains("`" + column.familyName() + "`")) {
-                    assertThat(treatments.put(column, row.group(2)))
-                            .as("%s has one row", column)
-                            .isNull();
+                    assertThat(treatments.put(column, row.group(2))).as("%s has one row", column).isNull();
                 }
             }
         }
@@ -103,13 +100,11 @@ class RestoredColumnsTest {
                             Bytes key = keys.getOrDefault(column, JUNK);
                             Optional<Bytes> before = database.rows().get(column, key);
                             database.write(writes -> writes.put(column, key, JUNK));
-                            assertThatThrownBy(
-                                            () -> restore(chain, data, column.name()), "%s", column)
+                            assertThatThrownBy(() -> restore(chain, data, column.name()), "%s", column)
                                     .isInstanceOf(StoreException.class);
                             database.write(writes ->
                                     before.ifPresentOrElse(
-                                            value -> writes.put(column, key, value),
-                                            () -> writes.delete(column, key)));
+                                            value -> writes.put(column, key, value), () -> writes.delete(column, key)));
                         }
                     });
         }
@@ -117,13 +112,7 @@ class RestoredColumnsTest {
     }
 
     private Map<Column, Map<Bytes, Bytes>> restore(SignedChain chain, Path backup, String name) {
-        Backup.restore(
-                backup,
-                folder.resolve(name),
-                chain.identity(),
-                chain.verifier(),
-                false,
-                ProgressListener.NONE);
+        Backup.restore(backup, folder.resolve(name), chain.identity(), chain.verifier(), false, ProgressListener.NONE);
         return StoreRows.of(folder.resolve(name));
     }
 }

@@ -61,7 +61,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Writes a chain of four founders to a store as a node does. Unlike {@link TestChain}, every signature in it can be verified. */
+/**
+ * Writes a chain of four founders to a store as a node does. Unlike {@link TestChain}, every signature in it can be
+ * verified.
+ */
 public final class SignedChain {
     private static final long COIN = 1_000_000_000;
     private static final long FEE = 2_000_000;
@@ -92,9 +95,7 @@ public final class SignedChain {
     /** Like {@link #stubbed}, with the same genesis and keys, by somebody who has none of the private keys. */
     static SignedChain forged() {
         StubSignatures stubs = new StubSignatures();
-        return new SignedChain(
-                stubs,
-                name -> new Impostor(stubs.signer(name).publicKey(), stubs.signer("forger")));
+        return new SignedChain(stubs, name -> new Impostor(stubs.signer(name).publicKey(), stubs.signer("forger")));
     }
 
     private record Impostor(PublicKey publicKey, Signer forger) implements Signer {
@@ -122,15 +123,11 @@ public final class SignedChain {
                         1_764_547_200,
                         AdmissionRule.FREE,
                         IntStream.range(0, 4).mapToObj(i -> member("founder-" + i)).toList(),
-                        Collections.nCopies(
-                                COINS, new Genesis.Allocation(address(payer).toString(), COIN)));
+                        Collections.nCopies(COINS, new Genesis.Allocation(address(payer).toString(), COIN)));
         head = ChainState.genesis(genesis);
         membership = Membership.genesis(genesis.memberSet());
         commit(CertifiedBlock.genesis(genesis), genesis.changes(), membership);
-        genesis.changes().stream()
-                .map(UtxoChange::utxo)
-                .filter(coin -> coin.value() > 0)
-                .forEach(coins::add);
+        genesis.changes().stream().map(UtxoChange::utxo).filter(coin -> coin.value() > 0).forEach(coins::add);
     }
 
     Signer signer(String name) {
@@ -141,8 +138,7 @@ public final class SignedChain {
 
     private Member member(String name) {
         Signer signer = signer(name);
-        return new Member(
-                signer.publicKey(), MasternodeTier.FREE, address(signer).toString(), name);
+        return new Member(signer.publicKey(), MasternodeTier.FREE, address(signer).toString(), name);
     }
 
     private static Address address(Signer signer) {
@@ -162,8 +158,7 @@ public final class SignedChain {
     }
 
     ChainVerifier trusting(long height) {
-        return verifier()
-                .withTrusted(Optional.of(new Checkpoint(height, block(height).block().hash())));
+        return verifier().withTrusted(Optional.of(new Checkpoint(height, block(height).block().hash())));
     }
 
     public long height() {
@@ -207,16 +202,8 @@ public final class SignedChain {
     public Transaction unsigned() {
         Transaction signed = spend(coins.element());
         Bytes script =
-                new SpendProof(
-                                payer.publicKey(),
-                                new Signature(Bytes.of(new byte[Signature.LENGTH])))
-                        .toScriptSig();
-        return new Transaction(
-                1,
-                List.of(new TxInput(signed.spends().getFirst(), script, 0)),
-                signed.outputs(),
-                0,
-                0);
+                new SpendProof(payer.publicKey(), new Signature(Bytes.of(new byte[Signature.LENGTH]))).toScriptSig();
+        return new Transaction(1, List.of(new TxInput(signed.spends().getFirst(), script, 0)), signed.outputs(), 0, 0);
     }
 
     /** Returns the certificates of one batch of approvals by a quorum of a set. */
@@ -239,9 +226,7 @@ public final class SignedChain {
     }
 
     private List<Signer> signersOf(List<Member> members) {
-        return members.stream()
-                .map(one -> Objects.requireNonNull(signers.get(one.publicKey())))
-                .toList();
+        return members.stream().map(one -> Objects.requireNonNull(signers.get(one.publicKey()))).toList();
     }
 
     /** Adds writes as they are. */
@@ -259,8 +244,7 @@ public final class SignedChain {
     private void makeFinal(List<Transaction> approved) {
         List<Write> batch = new ArrayList<>();
         approved.forEach(payment -> batch.add(new Write.Lock(payment, head.timestamp())));
-        certify(membership.number(), approved)
-                .forEach(one -> batch.add(new Write.SaveCertificate(one)));
+        certify(membership.number(), approved).forEach(one -> batch.add(new Write.SaveCertificate(one)));
         batches.add(batch);
     }
 
@@ -293,12 +277,7 @@ public final class SignedChain {
         Utxo deposit = coin();
         Member member = member(name);
         Bytes script =
-                MembershipRecord.join(
-                                member,
-                                address(payer),
-                                genesis.hash(),
-                                deposit.outpoint(),
-                                signer(name))
+                MembershipRecord.join(member, address(payer), genesis.hash(), deposit.outpoint(), signer(name))
                         .toScript();
         next(Optional.empty(), List.of(spend(deposit, payer, script)));
         if (rules.hasSeats()) {
@@ -311,29 +290,20 @@ public final class SignedChain {
     SignedChain recover() {
         List<Member> survivors = membership.set().members().subList(0, 2);
         List<PublicKey> seated = survivors.stream().map(Member::publicKey).toList();
-        Transaction mark =
-                new RecoveryMark(head.hash(), new TreeSet<>(seated)).transaction(head.timestamp());
-        Block block =
-                BlockBuilder.next(
-                        genesis, head, membership, new BlockTerms(rules), List.of(mark), 0);
+        Transaction mark = new RecoveryMark(head.hash(), new TreeSet<>(seated)).transaction(head.timestamp());
+        Block block = BlockBuilder.next(genesis, head, membership, new BlockTerms(rules), List.of(mark), 0);
         recoveries.add(
                 new RecoveryId(
                         block.height(),
-                        List.of(
-                                RecoveryId.seal(
-                                        genesis.hash(), block.height(), block.hash(), seated))));
+                        List.of(RecoveryId.seal(genesis.hash(), block.height(), block.hash(), seated))));
         append(block, RecoveryId.ROUND, survivors);
         return this;
     }
 
     /** Adds a rewind block, as after a restore of the chain so far. */
     SignedChain rewind() {
-        BlockTerms terms =
-                new BlockTerms(rules, Optional.empty(), Optional.of(head.timestamp() * 1_000));
-        append(
-                BlockBuilder.next(genesis, head, membership, terms, List.of(), 0),
-                0,
-                membership.set().members());
+        BlockTerms terms = new BlockTerms(rules, Optional.empty(), Optional.of(head.timestamp() * 1_000));
+        append(BlockBuilder.next(genesis, head, membership, terms, List.of(), 0), 0, membership.set().members());
         return this;
     }
 
@@ -343,19 +313,13 @@ public final class SignedChain {
         }
         Block block =
                 BlockBuilder.next(
-                        genesis,
-                        head,
-                        membership,
-                        new BlockTerms(rules, motion),
-                        spends,
-                        FEE * spends.size());
+                        genesis, head, membership, new BlockTerms(rules, motion), spends, FEE * spends.size());
         append(block, 0, membership.set().members());
     }
 
     private void append(Block block, int round, List<Member> voters) {
         List<UtxoChange> changes =
-                TransactionEffects.of(block, spend -> Optional.ofNullable(created.get(spend)))
-                        .orElseThrow();
+                TransactionEffects.of(block, spend -> Optional.ofNullable(created.get(spend))).orElseThrow();
         head = head.after(block, changes);
         Hash utxo = head.utxo().digest();
         Hash votingId =
@@ -363,22 +327,13 @@ public final class SignedChain {
                         ? genesis.hash()
                         : membership.branch().after(block).votingId(genesis.hash(), block.height());
         Bytes precommit =
-                SignedBytes.vote(
-                        votingId,
-                        block.height(),
-                        round,
-                        VoteStep.PRECOMMIT,
-                        Optional.of(block.hash()),
-                        utxo);
+                SignedBytes.vote(votingId, block.height(), round, VoteStep.PRECOMMIT, Optional.of(block.hash()), utxo);
         List<CommitSignature> precommits =
                 signersOf(voters).stream()
                         .map(voter -> new CommitSignature(voter.publicKey(), voter.sign(precommit)))
                         .toList();
         commit(
-                new CertifiedBlock(
-                        block,
-                        new CommitCertificate(
-                                block.height(), round, block.hash(), utxo, precommits)),
+                new CertifiedBlock(block, new CommitCertificate(block.height(), round, block.hash(), utxo, precommits)),
                 changes,
                 membership.after(block, genesis.type(), genesis.admission()));
     }
@@ -386,12 +341,7 @@ public final class SignedChain {
     private void commit(CertifiedBlock block, List<UtxoChange> changes, Membership after) {
         changes.forEach(change -> created.put(change.utxo().outpoint(), change.utxo()));
         blocks.add(block);
-        add(
-                new Write.Commit(
-                        block,
-                        head,
-                        changes,
-                        Optional.of(after).filter(other -> !other.equals(membership))));
+        add(new Write.Commit(block, head, changes, Optional.of(after).filter(other -> !other.equals(membership))));
         membership = after;
         sets.put(after.number(), after.set());
     }

@@ -59,8 +59,7 @@ class SnapshotTest {
     }
 
     private StoreIdentity other() {
-        return new StoreIdentity(
-                chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
+        return new StoreIdentity(chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
     }
 
     /** The last block spends the second block's reward. */
@@ -78,8 +77,7 @@ class SnapshotTest {
         try (ChainStore store = ChainStore.open(data, chain.identity())) {
             chain.commits().forEach(commit -> store.write(List.of(commit)));
         }
-        Snapshot.export(
-                data, prepared.resolve("snapshot"), chain.genesis(), NEWEST, ProgressListener.NONE);
+        Snapshot.export(data, prepared.resolve("snapshot"), chain.genesis(), NEWEST, ProgressListener.NONE);
     }
 
     private void haveStore() {
@@ -102,8 +100,7 @@ class SnapshotTest {
     }
 
     private static Utxo reward(TestChain chain, int height) {
-        Transaction coinbase =
-                chain.commits().get(height).block().block().transactions().getFirst();
+        Transaction coinbase = chain.commits().get(height).block().block().transactions().getFirst();
         return Utxo.createdBy(coinbase).getFirst();
     }
 
@@ -119,15 +116,10 @@ class SnapshotTest {
     @Test
     void aNodeBeginsWithTheSnapshotOfARunningOne() {
         try (ChainStore running = written()) {
-            Snapshot.Summary made =
-                    Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE);
+            Snapshot.Summary made = Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE);
 
-            assertThat(made)
-                    .isEqualTo(
-                            new Snapshot.Summary(
-                                    3, chain.head().hash(), chain.head().utxo().digest(), 4));
-            assertThat(Snapshot.verify(file(), chain.proof(), ProgressListener.NONE))
-                    .isEqualTo(made);
+            assertThat(made).isEqualTo(new Snapshot.Summary(3, chain.head().hash(), chain.head().utxo().digest(), 4));
+            assertThat(Snapshot.verify(file(), chain.proof(), ProgressListener.NONE)).isEqualTo(made);
             restore(chain.proof());
 
             assertThat(running.verify()).isEqualTo(4);
@@ -162,8 +154,7 @@ class SnapshotTest {
                     .isEqualTo(full.ledger().history(owner, Optional.empty(), 10))
                     .hasSize(4);
             assertThat(store.ledger().spentBy(3)).containsExactly(reward(1));
-            assertThat(store.ledger().spent(reward(1).outpoint()))
-                    .isEqualTo(full.ledger().spent(reward(1).outpoint()));
+            assertThat(store.ledger().spent(reward(1).outpoint())).isEqualTo(full.ledger().spent(reward(1).outpoint()));
             store.rebuild(chain.genesis());
             assertThat(store.verify()).isEqualTo(4);
         }
@@ -174,8 +165,7 @@ class SnapshotTest {
         haveStore();
 
         Snapshot.Summary made =
-                Snapshot.export(
-                        data(), file(), chain.genesis(), OptionalLong.of(2), ProgressListener.NONE);
+                Snapshot.export(data(), file(), chain.genesis(), OptionalLong.of(2), ProgressListener.NONE);
 
         assertThat(made.outputs()).isEqualTo(3);
         assertThat(made.utxo()).isEqualTo(chain.commits().get(2).after().utxo().digest());
@@ -191,11 +181,7 @@ class SnapshotTest {
                     StoreException.Reason.NO_SUCH_HEIGHT,
                     () ->
                             Snapshot.export(
-                                    data(),
-                                    file(),
-                                    chain.genesis(),
-                                    OptionalLong.of(height),
-                                    ProgressListener.NONE));
+                                    data(), file(), chain.genesis(), OptionalLong.of(height), ProgressListener.NONE));
         }
         assertThat(file()).doesNotExist();
     }
@@ -209,9 +195,7 @@ class SnapshotTest {
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () ->
-                        Snapshot.export(
-                                data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE));
+                () -> Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE));
         assertThat(directory).isDirectoryNotContaining("glob:**snapshot*");
     }
 
@@ -243,8 +227,7 @@ class SnapshotTest {
 
         assertRefused(StoreException.Reason.NOT_TRUSTED, () -> restore(chain.proof()));
         assertRefused(
-                StoreException.Reason.NOT_TRUSTED,
-                () -> Snapshot.verify(file(), chain.proof(), ProgressListener.NONE));
+                StoreException.Reason.NOT_TRUSTED, () -> Snapshot.verify(file(), chain.proof(), ProgressListener.NONE));
         assertNothingBegun();
     }
 
@@ -271,8 +254,7 @@ class SnapshotTest {
         haveStoreAndSnapshot();
 
         assertRefused(
-                StoreException.Reason.NOT_TRUSTED,
-                () -> restore(chain.proof((_, _, _) -> false, Optional.empty())));
+                StoreException.Reason.NOT_TRUSTED, () -> restore(chain.proof((_, _, _) -> false, Optional.empty())));
         assertNothingBegun();
     }
 
@@ -304,14 +286,10 @@ class SnapshotTest {
                 StoreException.Reason.NOT_TRUSTED,
                 () ->
                         Snapshot.verify(
-                                file(),
-                                chain.proof(Optional.of(new Checkpoint(2, first))),
-                                ProgressListener.NONE));
+                                file(), chain.proof(Optional.of(new Checkpoint(2, first))), ProgressListener.NONE));
         assertThatThrownBy(() ->
                         Snapshot.verify(
-                                file(),
-                                chain.proof(Optional.of(new Checkpoint(99, first))),
-                                ProgressListener.NONE))
+                                file(), chain.proof(Optional.of(new Checkpoint(99, first))), ProgressListener.NONE))
                 .hasMessageContaining("below the trusted block 99");
     }
 
@@ -323,15 +301,12 @@ class SnapshotTest {
         Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE);
         Hash first = chain.commits().get(1).block().block().hash();
 
-        assertThat(Snapshot.verify(file(), chain.proof(), ProgressListener.NONE).height())
-                .isEqualTo(3);
+        assertThat(Snapshot.verify(file(), chain.proof(), ProgressListener.NONE).height()).isEqualTo(3);
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
                 () ->
                         Snapshot.verify(
-                                file(),
-                                chain.proof(Optional.of(new Checkpoint(1, first))),
-                                ProgressListener.NONE));
+                                file(), chain.proof(Optional.of(new Checkpoint(1, first))), ProgressListener.NONE));
     }
 
     @Test
@@ -340,14 +315,10 @@ class SnapshotTest {
 
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () ->
-                        Snapshot.export(
-                                data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE));
+                () -> Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE));
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () ->
-                        Snapshot.verify(
-                                directory.resolve("none"), chain.proof(), ProgressListener.NONE));
+                () -> Snapshot.verify(directory.resolve("none"), chain.proof(), ProgressListener.NONE));
     }
 
     @Test
@@ -358,8 +329,7 @@ class SnapshotTest {
         }
 
         Snapshot.Restored restored =
-                Snapshot.restore(
-                        file(), elsewhere(), other(), chain.proof(), false, ProgressListener.NONE);
+                Snapshot.restore(file(), elsewhere(), other(), chain.proof(), false, ProgressListener.NONE);
 
         assertThat(restored.aside()).hasValueSatisfying(aside -> assertThat(aside).exists());
         try (ChainStore store = ChainStore.open(elsewhere(), other());

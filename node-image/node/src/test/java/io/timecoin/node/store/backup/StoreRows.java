@@ -40,17 +40,14 @@ final class StoreRows {
     private static Map<Bytes, Bytes> normalized(Column column, Database.Row row) {
         if (column == Column.APPROVALS) {
             return CertificatePage.decode(row.value()).stream()
-                    .collect(
-                            Collectors.toMap(
-                                    one -> one.txid().bytes(), FinalityCertificate::toBytes));
+                    .collect(Collectors.toMap(one -> one.txid().bytes(), FinalityCertificate::toBytes));
         } else if (column == Column.PLACES) {
             return Map.of(row.key(), row.value().slice(0, LedgerCodec.LOCATION_BYTES));
         } else if (column == Column.UNDO) {
             return LedgerCodec.toUndo(row.value()).stream()
                     .collect(
                             Collectors.toMap(
-                                    spent -> row.key().concat(Bincode.encode(spent.outpoint())),
-                                    Bincode::encode));
+                                    spent -> row.key().concat(Bincode.encode(spent.outpoint())), Bincode::encode));
         }
         return Map.of(row.key(), row.value());
     }

@@ -60,8 +60,7 @@ class UnprovenBackupTest {
     }
 
     private void restore(ChainVerifier verifier) {
-        Backup.restore(
-                backup(), restored(), chain.identity(), verifier, false, ProgressListener.NONE);
+        Backup.restore(backup(), restored(), chain.identity(), verifier, false, ProgressListener.NONE);
     }
 
     @Test
@@ -83,27 +82,18 @@ class UnprovenBackupTest {
         backUp();
 
         for (ChainVerifier verifier :
-                List.of(
-                        chain.verifier(),
-                        chain.trusting(6),
-                        chain.verifier().withTrustedVoters(true))) {
+                List.of(chain.verifier(), chain.trusting(6), chain.verifier().withTrustedVoters(true))) {
             assertThatThrownBy(() -> restore(verifier))
                     .hasMessageContaining("sync.trustedHeight to a height from 7 to 10");
         }
-        assertThatThrownBy(() ->
-                        restore(
-                                chain.verifier()
-                                        .withTrusted(Optional.of(new Checkpoint(8, Hash.ZERO)))))
+        assertThatThrownBy(() -> restore(chain.verifier().withTrusted(Optional.of(new Checkpoint(8, Hash.ZERO)))))
                 .hasMessageContaining("not the trusted");
         restore(chain.trusting(7));
 
         try (ChainStore store = ChainStore.open(restored(), chain.identity())) {
             assertThat(store.verify()).isEqualTo(11);
-            assertThat(store.membership().orElseThrow().hash())
-                    .isEqualTo(chain.membership().hash());
-            assertThat(store.membership().orElseThrow().earlier())
-                    .as("nothing proves them")
-                    .isEmpty();
+            assertThat(store.membership().orElseThrow().hash()).isEqualTo(chain.membership().hash());
+            assertThat(store.membership().orElseThrow().earlier()).as("nothing proves them").isEmpty();
             assertThat(store.certificate(6)).as("nothing proves it").isEmpty();
             assertThat(store.lostChanges()).containsExactly(3L, 4L);
         }
@@ -114,11 +104,9 @@ class UnprovenBackupTest {
         backUp();
         // The same reward addresses and voters, under another number.
         Membership real = chain.membership();
-        Membership forged =
-                new Membership(7, real.set(), real.earlier(), real.waiting(), real.deposits());
+        Membership forged = new Membership(7, real.set(), real.earlier(), real.waiting(), real.deposits());
         try (Database database = Database.open(backup().resolve("chain"))) {
-            database.write(writes ->
-                    writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(forged)));
+            database.write(writes -> writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(forged)));
         }
 
         assertThatThrownBy(() -> restore(chain.trusting(10).withTrustedVoters(true)))
@@ -133,9 +121,7 @@ class UnprovenBackupTest {
         for (Path directory : List.of(data(), restored())) {
             try (ChainStore store = ChainStore.open(directory, chain.identity())) {
                 store.write(
-                        List.of(
-                                new Write.SaveLostChange(chain.block(3)),
-                                new Write.SaveLostChange(chain.block(4))));
+                        List.of(new Write.SaveLostChange(chain.block(3)), new Write.SaveLostChange(chain.block(4))));
             }
             assertThat(Backup.assess(directory, chain.verifier(), ProgressListener.NONE))
                     .isEqualTo(new CopyVerdict.Verified(11));
@@ -158,8 +144,7 @@ class UnprovenBackupTest {
         chain.activate(RuleSet.THIRD).seat("one").pay(2).seat("two");
 
         assertThat(backUpPruned(6)).isInstanceOf(CopyVerdict.Refused.class);
-        assertThatThrownBy(() -> restore(chain.trusting(8)))
-                .hasMessageContaining("use a later backup");
+        assertThatThrownBy(() -> restore(chain.trusting(8))).hasMessageContaining("use a later backup");
     }
 
     @ParameterizedTest
@@ -171,8 +156,7 @@ class UnprovenBackupTest {
                 .isInstanceOfSatisfying(
                         CopyVerdict.Unproven.class,
                         verdict -> assertThat(verdict.describe()).endsWith(" --trust-voters"));
-        assertThatThrownBy(() -> restore(chain.trusting(5)))
-                .hasMessageContaining("add --trust-voters");
+        assertThatThrownBy(() -> restore(chain.trusting(5))).hasMessageContaining("add --trust-voters");
         restore(chain.trusting(5).withTrustedVoters(true));
 
         try (ChainStore store = ChainStore.open(restored(), chain.identity())) {
@@ -201,15 +185,10 @@ class UnprovenBackupTest {
 
         assertThat(Backup.assess(data(), chain.verifier(), ProgressListener.NONE))
                 .isEqualTo(new CopyVerdict.Verified(7));
-        assertThat(
-                        Backup.assess(
-                                data(),
-                                chain.verifier().withRecoveries(List.of()),
-                                ProgressListener.NONE))
+        assertThat(Backup.assess(data(), chain.verifier().withRecoveries(List.of()), ProgressListener.NONE))
                 .isInstanceOfSatisfying(
                         CopyVerdict.Unproven.class,
-                        verdict ->
-                                assertThat(verdict.describe()).contains("belongs to a recovery"));
+                        verdict -> assertThat(verdict.describe()).contains("belongs to a recovery"));
     }
 
     @ParameterizedTest
@@ -227,21 +206,18 @@ class UnprovenBackupTest {
         assertThat(first).doesNotExist();
         assertThat(Archive.findBackup(archive.directory(), genesis)).isEqualTo(second);
         assertThat(Archive.findProven(archive.directory(), genesis)).contains(proven);
-        assertThat(archive.directory().resolve("latest"))
-                .hasContent(proven.getFileName().toString());
+        assertThat(archive.directory().resolve("latest")).hasContent(proven.getFileName().toString());
     }
 
     private Path add(Archive archive, Path data, int keep) {
-        return archive.add(data, chain.verifier(), Instant.EPOCH, keep, ProgressListener.NONE)
-                .directory();
+        return archive.add(data, chain.verifier(), Instant.EPOCH, keep, ProgressListener.NONE).directory();
     }
 
     @Test
     void anArchiveSkipsOnlyTheSignaturesThatItsLastVerifiedBackupHas() {
         Archive archive = new Archive(folder.resolve("archive"));
         add(archive, chain.activate(RuleSet.THIRD).writeTo(data(), 1), 2);
-        ChainVerifier refusing =
-                new ChainVerifier(chain.genesis(), (_, _, _) -> false, Optional.empty(), List.of());
+        ChainVerifier refusing = new ChainVerifier(chain.genesis(), (_, _, _) -> false, Optional.empty(), List.of());
 
         assertThat(archive.add(data(), refusing, Instant.EPOCH, 2, ProgressListener.NONE).verdict())
                 .isEqualTo(new CopyVerdict.Verified(3));
@@ -250,18 +226,10 @@ class UnprovenBackupTest {
             store.write(
                     List.of(
                             new Write.ReplaceCertificate(
-                                    new CommitCertificate(
-                                            1, 1, old.block(), old.utxo(), old.signatures()))));
+                                    new CommitCertificate(1, 1, old.block(), old.utxo(), old.signatures()))));
         }
         for (int run = 0; run < 2; run++) {
-            assertThat(
-                            archive.add(
-                                            data(),
-                                            chain.verifier(),
-                                            Instant.EPOCH,
-                                            2,
-                                            ProgressListener.NONE)
-                                    .verdict())
+            assertThat(archive.add(data(), chain.verifier(), Instant.EPOCH, 2, ProgressListener.NONE).verdict())
                     .isInstanceOf(CopyVerdict.Refused.class);
         }
     }

@@ -61,8 +61,7 @@ class VerifiedRestoreTest {
     }
 
     private void restore(ChainVerifier verifier) {
-        Backup.restore(
-                data(), restored(), chain.identity(), verifier, false, ProgressListener.NONE);
+        Backup.restore(data(), restored(), chain.identity(), verifier, false, ProgressListener.NONE);
     }
 
     private ChainStore writeAndRestore() {
@@ -80,15 +79,9 @@ class VerifiedRestoreTest {
     private void assertRefusedAndUnverified(String problem) {
         assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining(problem);
         assertThat(restored()).isDirectoryNotContaining("glob:**/chain*");
-        assertThat(
-                        Backup.create(
-                                data(),
-                                folder.resolve("backup"),
-                                chain.verifier(),
-                                ProgressListener.NONE))
+        assertThat(Backup.create(data(), folder.resolve("backup"), chain.verifier(), ProgressListener.NONE))
                 .isInstanceOfSatisfying(
-                        CopyVerdict.Refused.class,
-                        refused -> assertThat(refused.problem()).contains(problem));
+                        CopyVerdict.Refused.class, refused -> assertThat(refused.problem()).contains(problem));
     }
 
     @ParameterizedTest(name = "rule set {0}, blocks from {1}")
@@ -98,12 +91,7 @@ class VerifiedRestoreTest {
         chain.writeTo(data(), lowest);
         List<String> passes = new ArrayList<>();
 
-        assertThat(
-                        Backup.create(
-                                data(),
-                                folder.resolve("backup"),
-                                chain.verifier(),
-                                ProgressListener.NONE))
+        assertThat(Backup.create(data(), folder.resolve("backup"), chain.verifier(), ProgressListener.NONE))
                 .isEqualTo(new CopyVerdict.Verified(chain.height() + 1));
         Backup.restore(
                 folder.resolve("backup"),
@@ -122,12 +110,10 @@ class VerifiedRestoreTest {
             assertThat(store.load()).isEqualTo(source.load());
             assertThat(store.membershipChanges(0, 10)).isEqualTo(source.membershipChanges(0, 10));
             assertThat(store.heightOf(chain.block(2).block().hash())).contains(2L);
-            assertThat(LedgerAnswers.of(store, chain.height()))
-                    .isEqualTo(LedgerAnswers.of(source, chain.height()));
+            assertThat(LedgerAnswers.of(store, chain.height())).isEqualTo(LedgerAnswers.of(source, chain.height()));
             assertThat(store.verify()).isEqualTo(chain.height() + 1);
         }
-        assertThat(StoreSummary.read(restored()).format())
-                .isEqualTo(StoreSummary.read(data()).format());
+        assertThat(StoreSummary.read(restored()).format()).isEqualTo(StoreSummary.read(data()).format());
     }
 
     @Test
@@ -139,9 +125,7 @@ class VerifiedRestoreTest {
         restore(chain.verifier());
 
         Map<Column, Map<Bytes, Bytes>> rows = StoreRows.of(restored());
-        Column.derived()
-                .forEach(column ->
-                        assertThat(rows.get(column)).as("%s", column).isEqualTo(whole.get(column)));
+        Column.derived().forEach(column -> assertThat(rows.get(column)).as("%s", column).isEqualTo(whole.get(column)));
     }
 
     @ParameterizedTest
@@ -160,8 +144,7 @@ class VerifiedRestoreTest {
             assertThat(store.ledger().pending()).containsExactlyInAnyOrder(parent, child, waiting);
             for (Transaction payment : List.of(parent, child, waiting)) {
                 assertThat(holder(store, payment)).contains(payment.txid());
-                assertThat(store.ledger().certificate(payment.txid()).isPresent())
-                        .isEqualTo(!payment.equals(waiting));
+                assertThat(store.ledger().certificate(payment.txid()).isPresent()).isEqualTo(!payment.equals(waiting));
             }
         }
     }
@@ -180,17 +163,11 @@ class VerifiedRestoreTest {
             chain.add(new Write.Lock(chain.spend(coin), 1));
         }
         Utxo contested = chain.coin();
-        chain.add(
-                new Write.Lock(chain.spend(contested), 1),
-                new Write.Lock(chain.spend(contested), 1));
+        chain.add(new Write.Lock(chain.spend(contested), 1), new Write.Lock(chain.spend(contested), 1));
 
         try (ChainStore store = writeAndRestore()) {
             winners.forEach(winner -> assertThat(holder(store, winner)).contains(winner.txid()));
-            assertThat(
-                            store.ledger()
-                                    .lock(contested.outpoint())
-                                    .orElseThrow()
-                                    .isContested(contested.outpoint()))
+            assertThat(store.ledger().lock(contested.outpoint()).orElseThrow().isContested(contested.outpoint()))
                     .isTrue();
         }
     }
@@ -204,9 +181,7 @@ class VerifiedRestoreTest {
         Transaction winner = chain.spend(coin);
         Stream.of(ofPrevious, alone, winner, chain.spend(coin))
                 .forEach(payment -> chain.add(new Write.Lock(payment, 1)));
-        Stream.concat(
-                        chain.certify(1, List.of(ofPrevious)).stream(),
-                        chain.certify(0, List.of(alone, winner)).stream())
+        Stream.concat(chain.certify(1, List.of(ofPrevious)).stream(), chain.certify(0, List.of(alone, winner)).stream())
                 .forEach(certificate -> chain.add(new Write.SaveCertificate(certificate)));
 
         try (ChainStore store = writeAndRestore()) {
@@ -238,17 +213,8 @@ class VerifiedRestoreTest {
         try (ChainStore store = writeAndRestore()) {
             assertThat(store.membership()).contains(chain.membership());
             assertThat(store.ledger().certificate(dropped.txid())).isEmpty();
-            assertThat(
-                            store.ledger()
-                                    .lock(coin.outpoint())
-                                    .orElseThrow()
-                                    .isContested(coin.outpoint()))
-                    .isTrue();
-            assertThat(
-                            store.ledger()
-                                    .certificate(
-                                            chain.block(1).block().transactions().getLast().txid()))
-                    .isPresent();
+            assertThat(store.ledger().lock(coin.outpoint()).orElseThrow().isContested(coin.outpoint())).isTrue();
+            assertThat(store.ledger().certificate(chain.block(1).block().transactions().getLast().txid())).isPresent();
         }
     }
 
@@ -257,8 +223,7 @@ class VerifiedRestoreTest {
         Utxo stolen = chain.coin();
         Utxo frozen = chain.coin();
         chain.add(
-                new Write.Lock(chain.spend(stolen, chain.signer("thief")), 1),
-                new Write.Contest(frozen.outpoint(), 1));
+                new Write.Lock(chain.spend(stolen, chain.signer("thief")), 1), new Write.Contest(frozen.outpoint(), 1));
 
         try (ChainStore store = writeAndRestore()) {
             assertThat(store.ledger().pending()).isEmpty();
@@ -290,8 +255,7 @@ class VerifiedRestoreTest {
     void aPaymentThatWasAddedToAnOldBlockRefusesTheCopy() {
         Block old = chain.pay(3).block(1).block();
         chain.writeTo(data(), 1);
-        List<Transaction> body =
-                Stream.concat(old.transactions().stream(), Stream.of(chain.unsigned())).toList();
+        List<Transaction> body = Stream.concat(old.transactions().stream(), Stream.of(chain.unsigned())).toList();
         change(writes ->
                 writes.put(
                         Column.BLOCKS,
@@ -305,15 +269,11 @@ class VerifiedRestoreTest {
     void theCertificateOfAPrunedBlockIsVerifiedToo() {
         CommitCertificate real = chain.pay(4).block(1).certificate();
         CommitCertificate forged =
-                new CommitCertificate(
-                        1, 0, Hash.fromHex("ab".repeat(32)), real.utxo(), real.signatures());
+                new CommitCertificate(1, 0, Hash.fromHex("ab".repeat(32)), real.utxo(), real.signatures());
         chain.writeTo(data(), 3);
-        change(writes ->
-                writes.put(
-                        Column.CERTIFICATES, StoreCodec.key(1), StoreCodec.ofCertificate(forged)));
+        change(writes -> writes.put(Column.CERTIFICATES, StoreCodec.key(1), StoreCodec.ofCertificate(forged)));
 
-        assertThatThrownBy(() -> restore(chain.verifier()))
-                .hasMessageContaining("block 1: the signature of");
+        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("block 1: the signature of");
     }
 
     @Test
@@ -324,12 +284,10 @@ class VerifiedRestoreTest {
             spent = new ArrayList<>(store.ledger().spentBy(3));
         }
         Utxo real = spent.removeFirst();
-        spent.addFirst(
-                Utxo.of(real.outpoint(), new TxOutput(real.value() + 1, real.scriptPubkey())));
+        spent.addFirst(Utxo.of(real.outpoint(), new TxOutput(real.value() + 1, real.scriptPubkey())));
         change(writes -> writes.put(Column.UNDO, StoreCodec.key(3), LedgerCodec.undo(spent)));
 
-        assertThatThrownBy(() -> restore(chain.verifier()))
-                .hasMessageContaining("the undo data does not match");
+        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("the undo data does not match");
     }
 
     @Test
@@ -338,24 +296,16 @@ class VerifiedRestoreTest {
         chain.writeTo(data(), 1);
         change(writes ->
                 CommitWriter.create(
-                        writes,
-                        List.of(
-                                new Utxo(
-                                        real.outpoint(),
-                                        real.value(),
-                                        real.scriptPubkey(),
-                                        "TIME0thief"))));
+                        writes, List.of(new Utxo(real.outpoint(), real.value(), real.scriptPubkey(), "TIME0thief"))));
 
-        assertThatThrownBy(() -> restore(chain.verifier()))
-                .hasMessageContaining("has another address than its script");
+        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("has another address than its script");
     }
 
     @Test
     void aCopyAtHeightZeroBringsNoVotersOfItsOwn() {
         chain.writeTo(data(), 1);
         Membership other = chain.seat("thief").membership();
-        change(writes ->
-                writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(other)));
+        change(writes -> writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(other)));
 
         assertRefusedAndUnverified("its membership does not match its blocks");
     }
@@ -365,8 +315,7 @@ class VerifiedRestoreTest {
         chain.writeTo(data(), 1);
         Utxo invented = Utxo.createdBy(chain.unsigned()).getFirst();
         ChainState first = ChainState.genesis(chain.genesis());
-        ChainState head =
-                new ChainState(0, first.hash(), first.timestamp(), first.utxo().add(invented));
+        ChainState head = new ChainState(0, first.hash(), first.timestamp(), first.utxo().add(invented));
         change(writes -> {
             CommitWriter.create(writes, List.of(invented));
             writes.put(Column.META, Bytes.utf8("head"), StoreCodec.ofHead(head));
@@ -374,8 +323,7 @@ class VerifiedRestoreTest {
                     Column.CERTIFICATES,
                     StoreCodec.key(0),
                     StoreCodec.ofCertificate(
-                            new CommitCertificate(
-                                    0, 0, head.hash(), head.utxo().digest(), List.of())));
+                            new CommitCertificate(0, 0, head.hash(), head.utxo().digest(), List.of())));
         });
 
         assertThatThrownBy(() -> restore(chain.verifier()))
@@ -394,8 +342,7 @@ class VerifiedRestoreTest {
                 OptionalLong.empty(),
                 ProgressListener.NONE);
 
-        Snapshot.restore(
-                file, data(), chain.identity(), chain.verifier(), false, ProgressListener.NONE);
+        Snapshot.restore(file, data(), chain.identity(), chain.verifier(), false, ProgressListener.NONE);
 
         restore(chain.verifier());
         for (Path directory : List.of(data(), restored())) {
@@ -411,12 +358,7 @@ class VerifiedRestoreTest {
     void aStoreThatHasNoBlockYetIsCopiedAndRestored() {
         ChainStore.open(data(), chain.identity()).close();
 
-        assertThat(
-                        Backup.create(
-                                data(),
-                                folder.resolve("backup"),
-                                chain.verifier(),
-                                ProgressListener.NONE))
+        assertThat(Backup.create(data(), folder.resolve("backup"), chain.verifier(), ProgressListener.NONE))
                 .isEqualTo(new CopyVerdict.Verified(0));
         restore(chain.verifier());
 

@@ -22,10 +22,8 @@ class CertificatePageTest {
     @CsvSource({"1, 1", "4, 1", "4, 3", "4, 8", "4, 1024", "100, 8"})
     void anyPartOfTheCertificatesOfSomeBatchesComesBackAsItWas(int masternodes, int batch) {
         payments.begin(1_100);
-        List<FinalityCertificate> all =
-                new ArrayList<>(payments.certify(payments.pay(1_100), masternodes, batch));
-        List<FinalityCertificate> adjacent =
-                List.copyOf(all.subList(5, 5 + CertificatePage.CAPACITY));
+        List<FinalityCertificate> all = new ArrayList<>(payments.certify(payments.pay(1_100), masternodes, batch));
+        List<FinalityCertificate> adjacent = List.copyOf(all.subList(5, 5 + CertificatePage.CAPACITY));
         Collections.shuffle(all, new Random(2));
 
         for (List<FinalityCertificate> page :
@@ -41,8 +39,7 @@ class CertificatePageTest {
 
         for (int length = 0; length < image.length(); length++) {
             Bytes cut = image.slice(0, length);
-            assertThatThrownBy(() -> CertificatePage.decode(cut))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> CertificatePage.decode(cut)).isInstanceOf(IllegalArgumentException.class);
         }
     }
 }

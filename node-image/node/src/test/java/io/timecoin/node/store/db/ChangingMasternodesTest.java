@@ -51,8 +51,7 @@ class ChangingMasternodesTest {
     }
 
     private Utxo reward(int height) {
-        Transaction coinbase =
-                chain.commits().get(height).block().block().transactions().getFirst();
+        Transaction coinbase = chain.commits().get(height).block().block().transactions().getFirst();
         return Utxo.createdBy(coinbase).getFirst();
     }
 
@@ -63,8 +62,7 @@ class ChangingMasternodesTest {
         Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), ProgressListener.NONE);
         Path elsewhere = directory.resolve("elsewhere");
 
-        Snapshot.restore(
-                file, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE);
+        Snapshot.restore(file, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -78,8 +76,7 @@ class ChangingMasternodesTest {
         Path backup = directory.resolve("backup");
         Backup.create(data(), backup, chain.proof(), ProgressListener.NONE);
         Path elsewhere = directory.resolve("elsewhere");
-        Backup.restore(
-                backup, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE);
+        Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -89,12 +86,7 @@ class ChangingMasternodesTest {
         }
         assertThatThrownBy(() ->
                         Backup.restore(
-                                backup,
-                                elsewhere,
-                                chain.identity(),
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE))
+                                backup, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("does not match its blocks");
     }

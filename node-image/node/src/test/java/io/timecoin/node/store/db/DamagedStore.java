@@ -22,12 +22,9 @@ public final class DamagedStore {
 
     /** Increases an output's value by one unit, in a way that no checksum detects. */
     public static void enrich(Path directory, Utxo utxo) {
-        Utxo richer =
-                new Utxo(utxo.outpoint(), utxo.value() + 1, utxo.scriptPubkey(), utxo.address());
+        Utxo richer = new Utxo(utxo.outpoint(), utxo.value() + 1, utxo.scriptPubkey(), utxo.address());
         try (Database database = Database.open(directory.resolve("chain"))) {
-            database.write(writes ->
-                    writes.put(
-                            Column.UTXOS, Bincode.encode(utxo.outpoint()), Bincode.encode(richer)));
+            database.write(writes -> writes.put(Column.UTXOS, Bincode.encode(utxo.outpoint()), Bincode.encode(richer)));
         }
     }
 }

@@ -79,10 +79,7 @@ class DamagedStoreTest {
             DamagedStore.asKilled(data(), copy);
         }
         try (Stream<Path> files = Files.list(copy.resolve("chain"))) {
-            Path log =
-                    files.filter(file -> file.toString().endsWith(".log"))
-                            .max(Path::compareTo)
-                            .orElseThrow();
+            Path log = files.filter(file -> file.toString().endsWith(".log")).max(Path::compareTo).orElseThrow();
             flipByte(log, 500);
         }
 
@@ -104,11 +101,8 @@ class DamagedStoreTest {
         closedStore();
         CommitCertificate other = chain.commits().get(2).block().certificate();
         try (Database database = Database.open(data().resolve("chain"))) {
-            database.write(writes ->
-                    writes.put(
-                            Column.CERTIFICATES,
-                            StoreCodec.key(3),
-                            StoreCodec.ofCertificate(other)));
+            database.write(
+                    writes -> writes.put(Column.CERTIFICATES, StoreCodec.key(3), StoreCodec.ofCertificate(other)));
         }
 
         assertRefused(StoreException.Reason.CORRUPT, () -> open(data()));
@@ -118,8 +112,7 @@ class DamagedStoreTest {
     void aDamagedConsensusRecordIsRefused() {
         closedStore();
         try (Database database = Database.open(data().resolve("chain"))) {
-            database.write(writes ->
-                    writes.put(Column.CONSENSUS, StoreFiles.RECORD, Bytes.utf8("garbage")));
+            database.write(writes -> writes.put(Column.CONSENSUS, StoreFiles.RECORD, Bytes.utf8("garbage")));
         }
 
         assertRefused(StoreException.Reason.CORRUPT, () -> open(data()));
@@ -141,9 +134,7 @@ class DamagedStoreTest {
 
     private Path only(String prefix) throws IOException {
         try (Stream<Path> files = Files.list(data().resolve("chain"))) {
-            return files.filter(file -> file.getFileName().toString().startsWith(prefix))
-                    .findFirst()
-                    .orElseThrow();
+            return files.filter(file -> file.getFileName().toString().startsWith(prefix)).findFirst().orElseThrow();
         }
     }
 

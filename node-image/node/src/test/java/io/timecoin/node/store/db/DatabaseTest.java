@@ -117,7 +117,10 @@ class DatabaseTest {
         }
     }
 
-    /** RocksDB reads the list of files first, so rows that are flushed from the log afterwards are in none of the listed files. */
+    /**
+     * RocksDB reads the list of files first, so rows that are flushed from the log afterwards are in none of the listed
+     * files.
+     */
     @Test
     void whatTheWriterMovesToAFileWhileOthersOpenItIsNotMissed() {
         Path place = directory.resolve("database");
@@ -129,8 +132,7 @@ class DatabaseTest {
                                     place,
                                     (options, path, families, handles) -> {
                                         writer.flush();
-                                        return RocksDB.openReadOnly(
-                                                options, path, families, handles);
+                                        return RocksDB.openReadOnly(options, path, families, handles);
                                     }))
                     .isEmpty();
 
@@ -165,11 +167,7 @@ class DatabaseTest {
         try (Database database = Database.create(place)) {
             database.write(writes -> writes.put(Column.CONSENSUS, KEY, KEY));
             for (int i = 0; i < 2; i++) {
-                Bytes block =
-                        Bytes.of(
-                                new byte
-                                        [StoreMemory.DEFAULT.scale()
-                                                * (int) DatabaseOptions.WRITE_BUFFER]);
+                Bytes block = Bytes.of(new byte[StoreMemory.DEFAULT.scale() * (int) DatabaseOptions.WRITE_BUFFER]);
                 Bytes height = StoreCodec.key(i);
                 database.write(writes -> writes.put(Column.BLOCKS, height, block));
             }
@@ -210,7 +208,6 @@ class DatabaseTest {
 
     private StoreException refused(Status.SubCode code, String words) {
         return StoreException.ofDatabaseError(
-                directory,
-                new RocksDBException(words, new Status(Status.Code.IOError, code, words)));
+                directory, new RocksDBException(words, new Status(Status.Code.IOError, code, words)));
     }
 }

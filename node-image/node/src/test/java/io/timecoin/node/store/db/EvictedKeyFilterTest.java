@@ -31,10 +31,7 @@ class EvictedKeyFilterTest {
     void rowsOfAnEarlierStartAndOfThisOneAreFound(int earlier) {
         List<Bytes> keys =
                 IntStream.range(0, earlier + 2)
-                        .mapToObj(number ->
-                                Bincode.encode(
-                                        new OutPoint(
-                                                Sha256.hash(LittleEndian.u32(number)), number)))
+                        .mapToObj(number -> Bincode.encode(new OutPoint(Sha256.hash(LittleEndian.u32(number)), number)))
                         .toList();
         try (Database database = Database.create(directory.resolve("chain"))) {
             put(database, keys.subList(0, earlier));

@@ -55,15 +55,9 @@ class RecoveredStoreTest {
 
         assertThatThrownBy(() ->
                         Snapshot.restore(
-                                file,
-                                elsewhere,
-                                chain.identity(),
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE))
+                                file, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE))
                 .hasMessageContaining("block 3 belongs to a recovery");
-        Snapshot.restore(
-                file, elsewhere, chain.identity(), accepting(id), false, ProgressListener.NONE);
+        Snapshot.restore(file, elsewhere, chain.identity(), accepting(id), false, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -80,15 +74,9 @@ class RecoveredStoreTest {
 
         assertThatThrownBy(() ->
                         Backup.restore(
-                                backup,
-                                elsewhere,
-                                chain.identity(),
-                                chain.proof(),
-                                false,
-                                ProgressListener.NONE))
+                                backup, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE))
                 .hasMessageContaining("block 3 belongs to a recovery");
-        Backup.restore(
-                backup, elsewhere, chain.identity(), accepting(id), false, ProgressListener.NONE);
+        Backup.restore(backup, elsewhere, chain.identity(), accepting(id), false, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             store.rebuild(chain.genesis());
@@ -122,8 +110,7 @@ class RecoveredStoreTest {
     private RecoveryState declared() {
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             chain.write(store, 3, TestChain.record(3));
-            RecoveryState state =
-                    new RecoveryState(Optional.of(chain.statement()), Optional.empty(), List.of());
+            RecoveryState state = new RecoveryState(Optional.of(chain.statement()), Optional.empty(), List.of());
             store.write(List.of(new Write.SaveRecovery(state)));
             return state;
         }
@@ -131,8 +118,7 @@ class RecoveredStoreTest {
 
     private int storedFormat() {
         try (Database database = Database.open(data().resolve("chain"))) {
-            return StoreCodec.toFormat(
-                    database.rows().get(Column.META, StorageFormats.KEY).orElseThrow());
+            return StoreCodec.toFormat(database.rows().get(Column.META, StorageFormats.KEY).orElseThrow());
         }
     }
 }

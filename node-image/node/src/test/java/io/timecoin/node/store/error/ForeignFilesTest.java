@@ -16,15 +16,8 @@ class ForeignFilesTest {
         String owner = Files.getOwner(log).getName();
 
         assertThat(ForeignFiles.remedy(data, "time", file -> !file.equals(log)))
-                .contains(
-                        "It has files of the user "
-                                + owner
-                                + ": run `sudo chown -R time "
-                                + data
-                                + "`");
-        assertThat(ForeignFiles.remedy(data, owner, _ -> false))
-                .as("a disk that is mounted read-only")
-                .isEmpty();
+                .contains("It has files of the user " + owner + ": run `sudo chown -R time " + data + "`");
+        assertThat(ForeignFiles.remedy(data, owner, _ -> false)).as("a disk that is mounted read-only").isEmpty();
         assertThat(ForeignFiles.remedy(data, "time", file -> !file.equals(ofVolume))).isEmpty();
     }
 }

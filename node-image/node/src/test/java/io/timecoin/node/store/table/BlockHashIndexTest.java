@@ -90,8 +90,7 @@ class BlockHashIndexTest {
     @Test
     void aRebuildMakesTheIndexAnew() {
         try (Database database = Database.open(directory.resolve("chain"))) {
-            database.write(
-                    writes -> writes.put(Column.HASHES, chain.head().hash().bytes(), Bytes.EMPTY));
+            database.write(writes -> writes.put(Column.HASHES, chain.head().hash().bytes(), Bytes.EMPTY));
         }
 
         try (ChainStore store = open()) {

@@ -14,8 +14,7 @@ public record CertifiedBlock(Block block, CommitCertificate certificate) {
     public static CertifiedBlock genesis(Genesis genesis) {
         ChainState state = ChainState.genesis(genesis);
         return new CertifiedBlock(
-                genesis.block(),
-                new CommitCertificate(0, 0, state.hash(), state.utxo().digest(), List.of()));
+                genesis.block(), new CommitCertificate(0, 0, state.hash(), state.utxo().digest(), List.of()));
     }
 
     public long height() {
@@ -24,7 +23,6 @@ public record CertifiedBlock(Block block, CommitCertificate certificate) {
 
     /** Returns the size in bytes of the block's binary form and of the certificate's keys and signatures. */
     public long size() {
-        return Bincode.size(block)
-                + (long) certificate.signatures().size() * (PublicKey.LENGTH + Signature.LENGTH);
+        return Bincode.size(block) + (long) certificate.signatures().size() * (PublicKey.LENGTH + Signature.LENGTH);
     }
 }

@@ -10,8 +10,7 @@ import java.util.List;
  * @param utxo digest of the UTXO accumulator after the block, which every precommit signs
  * @param signatures sorted by voter, without duplicates
  */
-public record CommitCertificate(
-        long height, int round, Hash block, Hash utxo, List<CommitSignature> signatures)
+public record CommitCertificate(long height, int round, Hash block, Hash utxo, List<CommitSignature> signatures)
         implements MemberMessage {
     public CommitCertificate {
         signatures = signatures.stream().sorted(CommitSignature.BY_VOTER).toList();

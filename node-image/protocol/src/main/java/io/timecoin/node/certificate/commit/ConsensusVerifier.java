@@ -37,8 +37,7 @@ public final class ConsensusVerifier {
         return verify(certificate, context.members().quorum());
     }
 
-    private Verification<Verified<CommitCertificate>> verify(
-            CommitCertificate certificate, int needed) {
+    private Verification<Verified<CommitCertificate>> verify(CommitCertificate certificate, int needed) {
         return verdict(certificate, faultOf(certificate, needed));
     }
 
@@ -51,19 +50,12 @@ public final class ConsensusVerifier {
     }
 
     /** Verifies that enough known voters signed to include an honest one. Other signers are ignored. */
-    public Verification<Verified<CommitCertificate>> verifyWitnesses(
-            CommitCertificate certificate) {
+    public Verification<Verified<CommitCertificate>> verifyWitnesses(CommitCertificate certificate) {
         List<CommitSignature> ofMembers =
-                certificate.signatures().stream()
-                        .filter(signed -> context.members().contains(signed.voter()))
-                        .toList();
+                certificate.signatures().stream().filter(signed -> context.members().contains(signed.voter())).toList();
         return verify(
                 new CommitCertificate(
-                        certificate.height(),
-                        certificate.round(),
-                        certificate.block(),
-                        certificate.utxo(),
-                        ofMembers),
+                        certificate.height(), certificate.round(), certificate.block(), certificate.utxo(), ofMembers),
                 context.members().honestWitness());
     }
 
@@ -79,11 +71,7 @@ public final class ConsensusVerifier {
         return faultOfHeightAndRound("vote", vote.height(), vote.round())
                 .or(() -> faultOfUtxo(vote))
                 .or(() -> faultOfVoter(vote.voter()))
-                .or(() ->
-                        faultOfSignature(
-                                vote.voter(),
-                                SignedBytes.vote(context.chainId(), vote),
-                                vote.signature()));
+                .or(() -> faultOfSignature(vote.voter(), SignedBytes.vote(context.chainId(), vote), vote.signature()));
     }
 
     private Optional<Fault> faultOf(Proposal proposal) {
@@ -99,8 +87,7 @@ public final class ConsensusVerifier {
     }
 
     private Optional<Fault> faultOf(CommitCertificate certificate, int needed) {
-        List<PublicKey> voters =
-                certificate.signatures().stream().map(CommitSignature::voter).toList();
+        List<PublicKey> voters = certificate.signatures().stream().map(CommitSignature::voter).toList();
         return faultOfHeightAndRound("certificate", certificate.height(), certificate.round())
                 .or(() -> faultOfVoterCount(voters, needed, Refusal.NO_QUORUM))
                 .or(() -> faultOfBlockHash(Optional.of(certificate.block())))
@@ -114,11 +101,7 @@ public final class ConsensusVerifier {
                 certificate.signatures().stream()
                         .map(signed ->
                                 faultOfVoter(signed.voter())
-                                        .or(() ->
-                                                faultOfSignature(
-                                                        signed.voter(),
-                                                        precommit,
-                                                        signed.signature()))));
+                                        .or(() -> faultOfSignature(signed.voter(), precommit, signed.signature()))));
     }
 
     private Bytes signedBytes(CommitCertificate certificate) {
@@ -134,14 +117,12 @@ public final class ConsensusVerifier {
     private Optional<Fault> faultOfHeightAndRound(String kind, long height, int round) {
         if (height != context.height()) {
             return fault(
-                    Refusal.OTHER_HEIGHT,
-                    "the %s is for height %d, not %d".formatted(kind, height, context.height()));
+                    Refusal.OTHER_HEIGHT, "the %s is for height %d, not %d".formatted(kind, height, context.height()));
         }
         if (round == RecoveryId.ROUND) {
             return fault(
                     Refusal.NO_QUORUM,
-                    "block %d belongs to a recovery that this node's owner has not accepted"
-                            .formatted(height));
+                    "block %d belongs to a recovery that this node's owner has not accepted".formatted(height));
         }
         return round < 0
                 ? fault(Refusal.MALFORMED, "the %s has the round %d".formatted(kind, round))
@@ -166,9 +147,7 @@ public final class ConsensusVerifier {
     private Optional<Fault> faultOfVoter(PublicKey key) {
         return context.members().contains(key)
                 ? Optional.empty()
-                : fault(
-                        Refusal.NOT_A_MEMBER,
-                        "%s is not a voter at height %d".formatted(key, context.height()));
+                : fault(Refusal.NOT_A_MEMBER, "%s is not a voter at height %d".formatted(key, context.height()));
     }
 
     private Optional<Fault> faultOfLeader(Proposal proposal) {
@@ -187,9 +166,7 @@ public final class ConsensusVerifier {
                         && proposal.block().header().previousHash().equals(context.previousHash());
         return continues
                 ? Optional.empty()
-                : fault(
-                        Refusal.WRONG_BLOCK,
-                        "the proposed block does not follow %s".formatted(context.previousHash()));
+                : fault(Refusal.WRONG_BLOCK, "the proposed block does not follow %s".formatted(context.previousHash()));
     }
 
     private Optional<Fault> faultOfSignature(PublicKey key, Bytes signed, Signature signature) {
@@ -204,23 +181,17 @@ public final class ConsensusVerifier {
         if (validRound.isEmpty()) {
             return proposal.justification().isEmpty()
                     ? Optional.empty()
-                    : fault(
-                            Refusal.BAD_JUSTIFICATION,
-                            "the proposal has prevotes but no valid round");
+                    : fault(Refusal.BAD_JUSTIFICATION, "the proposal has prevotes but no valid round");
         }
         int claimed = validRound.getAsInt();
         if (claimed < 0 || claimed >= proposal.round()) {
-            return fault(
-                    Refusal.BAD_JUSTIFICATION,
-                    "the valid round %d is not an earlier round".formatted(claimed));
+            return fault(Refusal.BAD_JUSTIFICATION, "the valid round %d is not an earlier round".formatted(claimed));
         }
         List<PublicKey> voters = proposal.justification().stream().map(Vote::voter).toList();
         Hash block = proposal.block().hash();
         return faultOfVoterCount(voters, context.members().quorum(), Refusal.BAD_JUSTIFICATION)
                 .or(() ->
-                        firstFault(
-                                proposal.justification().stream()
-                                        .map(vote -> faultOfProof(vote, claimed, block))));
+                        firstFault(proposal.justification().stream().map(vote -> faultOfProof(vote, claimed, block))));
     }
 
     private Optional<Fault> faultOfProof(Vote vote, int validRound, Hash block) {
@@ -230,9 +201,7 @@ public final class ConsensusVerifier {
                         && vote.choice().equals(VoteTarget.prevote(block));
         return proves
                 ? faultOf(vote).map(fault -> new Fault(Refusal.BAD_JUSTIFICATION, fault.sentence()))
-                : fault(
-                        Refusal.BAD_JUSTIFICATION,
-                        "a vote in the proof of lock has the wrong step, round or block");
+                : fault(Refusal.BAD_JUSTIFICATION, "a vote in the proof of lock has the wrong step, round or block");
     }
 
     /** Rejects duplicate voters, which bounds the list by n, before any costly signature check. */

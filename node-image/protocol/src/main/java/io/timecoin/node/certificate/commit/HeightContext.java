@@ -7,8 +7,8 @@ import io.timecoin.node.masternode.MemberSet;
 /**
  * The consensus parameters of one height. They follow from the chain, so all honest nodes agree on them.
  *
- * @param chainId hash of the genesis block, which prevents replay of signatures on another network; on a rewound chain, the
- *     {@linkplain io.timecoin.node.masternode.Branch#votingId voting ID} of its branch
+ * @param chainId hash of the genesis block, which prevents replay of signatures on another network; on a rewound chain,
+ *     the {@linkplain io.timecoin.node.masternode.Branch#votingId voting ID} of its branch
  * @param previousHash hash of the parent block
  * @param members the voters of this height
  */

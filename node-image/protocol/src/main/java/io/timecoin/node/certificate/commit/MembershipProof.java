@@ -29,9 +29,10 @@ public final class MembershipProof {
         this(genesis, signatures, List.of());
     }
 
-    /** @param recoveries the accepted recoveries, whose survivors certify blocks in place of a quorum */
-    public MembershipProof(
-            Genesis genesis, SignatureVerifier signatures, List<RecoveryId> recoveries) {
+    /**
+     * @param recoveries the accepted recoveries, whose survivors certify blocks in place of a quorum
+     */
+    public MembershipProof(Genesis genesis, SignatureVerifier signatures, List<RecoveryId> recoveries) {
         this.recoveries = List.copyOf(recoveries);
         this.genesis = genesis;
         this.signatures = signatures;
@@ -39,8 +40,8 @@ public final class MembershipProof {
     }
 
     /**
-     * Returns a proof that begins at this height, for a caller that has the membership before it from another source, such as
-     * the commitment in a trusted block.
+     * Returns a proof that begins at this height, for a caller that has the membership before it from another source,
+     * such as the commitment in a trusted block.
      */
     public MembershipProof startingAt(long height, Membership deciding) {
         MembershipProof proof = new MembershipProof(genesis, signatures, recoveries);
@@ -86,9 +87,7 @@ public final class MembershipProof {
             return Optional.of("its height is not above that of the previous block");
         }
         Membership deciding = members.afterQuiet(certificate.height() - next);
-        Optional<String> fault =
-                faultOfSigners(
-                        certificate, certificate.height(), deciding.set(), deciding.branch());
+        Optional<String> fault = faultOfSigners(certificate, certificate.height(), deciding.set(), deciding.branch());
         if (fault.isEmpty()) {
             members = deciding.afterQuiet(1);
             next = certificate.height() + 1;
@@ -99,27 +98,20 @@ public final class MembershipProof {
     private Optional<String> faultOfCertificate(CertifiedBlock block, Membership deciding) {
         return block.certificate().block().equals(block.block().hash())
                 ? faultOfSigners(
-                        block.certificate(),
-                        block.height(),
-                        deciding.set(),
-                        deciding.branch().after(block.block()))
+                        block.certificate(), block.height(), deciding.set(), deciding.branch().after(block.block()))
                 : Optional.of("its certificate is of another block");
     }
 
     private Optional<String> faultOfSigners(
             CommitCertificate certificate, long height, MemberSet voters, Branch branch) {
-        if (recoveries.stream()
-                .anyMatch(id -> id.certifies(genesis.hash(), certificate, signatures))) {
+        if (recoveries.stream().anyMatch(id -> id.certifies(genesis.hash(), certificate, signatures))) {
             return Optional.empty();
         }
         // Only the choice of a leader needs the parent's hash.
-        HeightContext context =
-                new HeightContext(
-                        branch.votingId(genesis.hash(), height), height, Hash.ZERO, voters);
+        HeightContext context = new HeightContext(branch.votingId(genesis.hash(), height), height, Hash.ZERO, voters);
         return switch (new ConsensusVerifier(context, signatures).verify(certificate)) {
             case Verification.Ok<Verified<CommitCertificate>> _ -> Optional.empty();
-            case Verification.Refused<Verified<CommitCertificate>>(_, String sentence) ->
-                    Optional.of(sentence);
+            case Verification.Refused<Verified<CommitCertificate>>(_, String sentence) -> Optional.of(sentence);
         };
     }
 
@@ -135,8 +127,7 @@ public final class MembershipProof {
 
     private static Optional<String> faultOfRewards(CertifiedBlock block, Membership deciding) {
         long total = block.block().header().blockReward();
-        return BlockBuilder.rewards(total, deciding.registered())
-                        .equals(block.block().masternodeRewards())
+        return BlockBuilder.rewards(total, deciding.registered()).equals(block.block().masternodeRewards())
                 ? Optional.empty()
                 : Optional.of("it pays other masternodes than the changes lead to");
     }

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Identifies a recovery record (recovery.md). A node that is configured with it accepts the record's blocks,
- * which the survivors certified without a quorum. Its text is {@code HEIGHT-SEAL[-SEAL...]}.
+ * Identifies a recovery record (recovery.md). A node that is configured with it accepts the record's blocks, which the
+ * survivors certified without a quorum. Its text is {@code HEIGHT-SEAL[-SEAL...]}.
  *
  * @param height of the recovery block
  * @param seals one per block of the record, lowest first; see {@link #seal}
@@ -29,8 +29,7 @@ public record RecoveryId(long height, List<Hash> seals) {
         seals = List.copyOf(seals);
         if (seals.isEmpty() || seals.size() > height) {
             throw new IllegalArgumentException(
-                    "a recovery at height %d cannot have %d blocks"
-                            .formatted(height, seals.size()));
+                    "a recovery at height %d cannot have %d blocks".formatted(height, seals.size()));
         }
     }
 
@@ -42,13 +41,10 @@ public record RecoveryId(long height, List<Hash> seals) {
     public static RecoveryId parse(String text) {
         if (!TEXT.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "'%s' is not a recovery ID: expected HEIGHT-HASH, as printed by timenet recover"
-                            .formatted(text));
+                    "'%s' is not a recovery ID: expected HEIGHT-HASH, as printed by timenet recover".formatted(text));
         }
         List<String> parts = List.of(text.split("-"));
-        return new RecoveryId(
-                Long.parseLong(parts.getFirst()),
-                parts.stream().skip(1).map(Hash::fromHex).toList());
+        return new RecoveryId(Long.parseLong(parts.getFirst()), parts.stream().skip(1).map(Hash::fromHex).toList());
     }
 
     /** Binds a block to the survivors that must all sign it, so that its certificate can be verified on its own. */
@@ -64,29 +60,23 @@ public record RecoveryId(long height, List<Hash> seals) {
         if (certificate.round() != ROUND || index < 0 || index >= seals.size()) {
             return false;
         }
-        List<PublicKey> signers =
-                certificate.signatures().stream().map(CommitSignature::voter).toList();
-        return seals.get((int) index)
-                .equals(seal(chainId, certificate.height(), certificate.block(), signers));
+        List<PublicKey> signers = certificate.signatures().stream().map(CommitSignature::voter).toList();
+        return seals.get((int) index).equals(seal(chainId, certificate.height(), certificate.block(), signers));
     }
 
     /** Whether all survivors of this record have signed the certificate, and its block is one of the record's. */
-    public boolean certifies(
-            Hash chainId, CommitCertificate certificate, SignatureVerifier signatures) {
+    public boolean certifies(Hash chainId, CommitCertificate certificate, SignatureVerifier signatures) {
         if (!names(chainId, certificate)) {
             return false;
         }
-        Bytes precommit =
-                precommit(chainId, certificate.height(), certificate.block(), certificate.utxo());
+        Bytes precommit = precommit(chainId, certificate.height(), certificate.block(), certificate.utxo());
         return certificate.signatures().stream()
-                .allMatch(
-                        signed -> signatures.verify(signed.voter(), precommit, signed.signature()));
+                .allMatch(signed -> signatures.verify(signed.voter(), precommit, signed.signature()));
     }
 
     /** Returns the bytes that a survivor signs for a block of a record; {@code utxo} is the UTXO digest after it. */
     public static Bytes precommit(Hash chainId, long height, Hash block, Hash utxo) {
-        return SignedBytes.vote(
-                chainId, height, ROUND, VoteStep.PRECOMMIT, Optional.of(block), utxo);
+        return SignedBytes.vote(chainId, height, ROUND, VoteStep.PRECOMMIT, Optional.of(block), utxo);
     }
 
     @Override

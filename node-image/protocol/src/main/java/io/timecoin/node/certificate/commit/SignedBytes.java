@@ -26,8 +26,7 @@ public final class SignedBytes {
     private SignedBytes() {}
 
     /** Returns the bytes to sign for a vote. Nil is the zero hash. A precommit also covers the UTXO digest. */
-    public static Bytes vote(
-            Hash chainId, long height, int round, VoteStep phase, Optional<Hash> block, Hash utxo) {
+    public static Bytes vote(Hash chainId, long height, int round, VoteStep phase, Optional<Hash> block, Hash utxo) {
         return Sha256.hash(
                         switch (phase) {
                             case PREVOTE -> PREVOTE_DOMAIN;
@@ -49,8 +48,7 @@ public final class SignedBytes {
      * Returns the bytes to sign for a proposal. They cover the whole block, because the block hash covers only the
      * header and a peer could relay a valid proposal with another body.
      */
-    public static Bytes proposal(
-            Hash chainId, long height, int round, Block block, OptionalInt validRound) {
+    public static Bytes proposal(Hash chainId, long height, int round, Block block, OptionalInt validRound) {
         return Sha256.hash(
                         PROPOSAL_DOMAIN,
                         chainId.bytes(),
@@ -62,11 +60,6 @@ public final class SignedBytes {
     }
 
     static Bytes proposal(Hash chainId, Proposal proposal) {
-        return proposal(
-                chainId,
-                proposal.height(),
-                proposal.round(),
-                proposal.block(),
-                proposal.validRound());
+        return proposal(chainId, proposal.height(), proposal.round(), proposal.block(), proposal.validRound());
     }
 }

@@ -13,13 +13,7 @@ import java.util.Optional;
  * @param utxo digest of the UTXO accumulator after the block in a precommit of a block, else {@link Hash#ZERO}
  */
 public record Vote(
-        long height,
-        int round,
-        VoteStep phase,
-        Optional<Hash> block,
-        Hash utxo,
-        PublicKey voter,
-        Signature signature)
+        long height, int round, VoteStep phase, Optional<Hash> block, Hash utxo, PublicKey voter, Signature signature)
         implements MemberMessage {
     /** Returns the target of the vote, independent of the voter. */
     public VoteTarget choice() {

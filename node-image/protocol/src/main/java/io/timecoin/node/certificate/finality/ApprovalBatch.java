@@ -30,7 +30,9 @@ public record ApprovalBatch(long set, ApprovalTree tree, PublicKey voter, Signat
         }
     }
 
-    /** @param txids 1 to {@link #MAX_TRANSACTIONS} */
+    /**
+     * @param txids 1 to {@link #MAX_TRANSACTIONS}
+     */
     public ApprovalBatch(long set, List<Hash> txids, PublicKey voter, Signature signature) {
         this(set, new ApprovalTree(txids), voter, signature);
     }

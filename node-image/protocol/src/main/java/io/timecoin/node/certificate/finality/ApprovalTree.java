@@ -19,7 +19,9 @@ public final class ApprovalTree {
     /** The levels of the tree, from the leaves to the root. */
     private final List<List<Hash>> levels = new ArrayList<>();
 
-    /** @param txids 1 to {@link ApprovalBatch#MAX_TRANSACTIONS} */
+    /**
+     * @param txids 1 to {@link ApprovalBatch#MAX_TRANSACTIONS}
+     */
     ApprovalTree(List<Hash> txids) {
         if (txids.isEmpty() || txids.size() > ApprovalBatch.MAX_TRANSACTIONS) {
             throw new IllegalArgumentException(

@@ -9,8 +9,8 @@ import io.timecoin.node.crypto.Signature;
 import java.util.List;
 
 /**
- * Proves that a transaction is final: approvals from a quorum of one voter set (finality.md). Anyone who
- * knows the chain ID and the members of the set can verify it.
+ * Proves that a transaction is final: approvals from a quorum of one voter set (finality.md). Anyone who knows the
+ * chain ID and the members of the set can verify it.
  *
  * @param set number of the voter set; the genesis set is 0
  */
@@ -38,22 +38,18 @@ public record FinalityCertificate(Hash txid, long set, List<Approval> approvals)
                 image,
                 in ->
                         new FinalityCertificate(
-                                in.hash(),
-                                in.u64(),
-                                in.list(MIN_APPROVAL_BYTES, () -> readApproval(in))));
+                                in.hash(), in.u64(), in.list(MIN_APPROVAL_BYTES, () -> readApproval(in))));
     }
 
     private static void write(BincodeWriter out, Approval approval) {
         out.raw(approval.voter().bytes()).raw(approval.signature().bytes());
-        out.list(
-                approval.path().steps(), step -> out.bool(step.left()).raw(step.sibling().bytes()));
+        out.list(approval.path().steps(), step -> out.bool(step.left()).raw(step.sibling().bytes()));
     }
 
     private static Approval readApproval(BincodeReader in) {
         return new Approval(
                 in.publicKey(),
                 in.signature(),
-                new MerklePath(
-                        in.list(MIN_STEP_BYTES, () -> new MerklePath.Step(in.bool(), in.hash()))));
+                new MerklePath(in.list(MIN_STEP_BYTES, () -> new MerklePath.Step(in.bool(), in.hash()))));
     }
 }

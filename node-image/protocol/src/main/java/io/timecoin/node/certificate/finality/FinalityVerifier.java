@@ -15,8 +15,7 @@ import java.util.TreeSet;
  *
  * @param set number of the voter set
  */
-public record FinalityVerifier(
-        Hash chainId, long set, MemberSet members, SignatureVerifier signatures) {
+public record FinalityVerifier(Hash chainId, long set, MemberSet members, SignatureVerifier signatures) {
     /** Returns why a batch is invalid, or empty if a voter of the set signed it. */
     public Optional<String> faultOf(ApprovalBatch batch) {
         if (batch.set() != set) {
@@ -28,8 +27,7 @@ public record FinalityVerifier(
     /** Returns why a certificate is invalid, or empty if a quorum of the set approved its transaction. */
     public Optional<String> faultOf(FinalityCertificate certificate) {
         if (certificate.set() != set) {
-            return Optional.of(
-                    "a certificate of the set %d, not %d".formatted(certificate.set(), set));
+            return Optional.of("a certificate of the set %d, not %d".formatted(certificate.set(), set));
         }
         Set<PublicKey> voters = new TreeSet<>();
         for (Approval approval : certificate.approvals()) {
@@ -37,10 +35,7 @@ public record FinalityVerifier(
                 return Optional.of("a path of " + approval.path().steps().size() + " steps");
             }
             Optional<String> fault =
-                    faultOf(
-                            approval.voter(),
-                            approval.path().root(certificate.txid()),
-                            approval.signature());
+                    faultOf(approval.voter(), approval.path().root(certificate.txid()), approval.signature());
             if (fault.isPresent()) {
                 return fault;
             }
@@ -48,9 +43,7 @@ public record FinalityVerifier(
         }
         return voters.size() >= members.quorum()
                 ? Optional.empty()
-                : Optional.of(
-                        "%d masternodes approve, and a quorum is %d"
-                                .formatted(voters.size(), members.quorum()));
+                : Optional.of("%d masternodes approve, and a quorum is %d".formatted(voters.size(), members.quorum()));
     }
 
     /** Returns why a part of a lock report is invalid, or empty if a voter of the set signed it. */
@@ -61,11 +54,7 @@ public record FinalityVerifier(
         return faultOf(report.voter(), report.signedBytes(chainId), report.signature())
                 .or(() ->
                         report.takenOver()
-                                .flatMap(word ->
-                                        faultOf(
-                                                report.voter(),
-                                                report.takenOverBytes(chainId),
-                                                word)));
+                                .flatMap(word -> faultOf(report.voter(), report.takenOverBytes(chainId), word)));
     }
 
     private Optional<String> faultOf(PublicKey voter, Hash root, Signature signature) {

@@ -45,11 +45,7 @@ public record LockReport(
 
     public LockReport {
         txids = List.copyOf(txids);
-        if (txids.size() > MAX_TRANSACTIONS
-                || parts < 1
-                || parts > MAX_PARTS
-                || part < 0
-                || part >= parts) {
+        if (txids.size() > MAX_TRANSACTIONS || parts < 1 || parts > MAX_PARTS || part < 0 || part >= parts) {
             throw new IllegalArgumentException(
                     "part %d of %d with %d transactions".formatted(part, parts, txids.size()));
         }
@@ -60,31 +56,17 @@ public record LockReport(
      *
      * @param takenOver whether the caller has completed the lock handover for the set
      */
-    public static List<LockReport> sign(
-            Hash chainId, long set, List<Hash> txids, boolean takenOver, Signer signer) {
+    public static List<LockReport> sign(Hash chainId, long set, List<Hash> txids, boolean takenOver, Signer signer) {
         Hash whole = Sha256.hash(joined(txids));
         Optional<Signature> word =
-                takenOver
-                        ? Optional.of(signer.sign(takenOverBytes(chainId, set, whole)))
-                        : Optional.empty();
+                takenOver ? Optional.of(signer.sign(takenOverBytes(chainId, set, whole))) : Optional.empty();
         int parts = Math.max(1, (txids.size() + MAX_TRANSACTIONS - 1) / MAX_TRANSACTIONS);
         List<LockReport> reports = new ArrayList<>();
         for (int part = 0; part < parts; part++) {
             List<Hash> own =
-                    txids.subList(
-                            part * MAX_TRANSACTIONS,
-                            Math.min((part + 1) * MAX_TRANSACTIONS, txids.size()));
+                    txids.subList(part * MAX_TRANSACTIONS, Math.min((part + 1) * MAX_TRANSACTIONS, txids.size()));
             Bytes message = signedBytes(chainId, set, whole, part, parts, own);
-            reports.add(
-                    new LockReport(
-                            set,
-                            whole,
-                            part,
-                            parts,
-                            own,
-                            signer.publicKey(),
-                            signer.sign(message),
-                            word));
+            reports.add(new LockReport(set, whole, part, parts, own, signer.publicKey(), signer.sign(message), word));
         }
         return reports;
     }
@@ -100,12 +82,10 @@ public record LockReport(
     }
 
     private static Bytes takenOverBytes(Hash chainId, long set, Hash whole) {
-        return Sha256.hash(TAKEN_OVER, chainId.bytes(), LittleEndian.u64(set), whole.bytes())
-                .bytes();
+        return Sha256.hash(TAKEN_OVER, chainId.bytes(), LittleEndian.u64(set), whole.bytes()).bytes();
     }
 
-    private static Bytes signedBytes(
-            Hash chainId, long set, Hash whole, int part, int parts, List<Hash> txids) {
+    private static Bytes signedBytes(Hash chainId, long set, Hash whole, int part, int parts, List<Hash> txids) {
         return Sha256.hash(
                         DOMAIN,
                         chainId.bytes(),

@@ -27,10 +27,7 @@ public record MerklePath(List<Step> steps) {
     public Hash root(Hash txid) {
         Hash at = ApprovalTree.leaf(txid);
         for (Step step : steps) {
-            at =
-                    step.left()
-                            ? ApprovalTree.node(step.sibling(), at)
-                            : ApprovalTree.node(at, step.sibling());
+            at = step.left() ? ApprovalTree.node(step.sibling(), at) : ApprovalTree.node(at, step.sibling());
         }
         return at;
     }

@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Describes how a recovery continues the chain and what it puts at risk (recovery.md). The plan is a
- * deterministic function of the survivors' statements.
+ * Describes how a recovery continues the chain and what it puts at risk (recovery.md). The plan is a deterministic
+ * function of the survivors' statements.
  *
  * @param survivors the authors of the statements, sorted
  * @param head the highest committed block of any survivor
@@ -67,8 +67,7 @@ public record RecoveryPlan(
      *
      * @throws RecoveryRefused if the statements are inconsistent
      */
-    public static RecoveryPlan of(
-            Genesis genesis, List<Statement> statements, SignatureVerifier signatures) {
+    public static RecoveryPlan of(Genesis genesis, List<Statement> statements, SignatureVerifier signatures) {
         return new RecoveryPlanner(genesis, statements).plan(signatures);
     }
 
@@ -77,8 +76,7 @@ public record RecoveryPlan(
         return new RecoveryId(
                 blocks.getLast().height(),
                 blocks.stream()
-                        .map(block ->
-                                RecoveryId.seal(chainId, block.height(), block.hash(), survivors))
+                        .map(block -> RecoveryId.seal(chainId, block.height(), block.hash(), survivors))
                         .toList());
     }
 
@@ -104,10 +102,7 @@ public record RecoveryPlan(
 
     /** The txids of the locked payments for which a survivor holds a finality certificate. */
     public List<Hash> finalPayments() {
-        return locks.stream()
-                .filter(Statement.Locked::isFinal)
-                .map(lock -> lock.transaction().txid())
-                .toList();
+        return locks.stream().filter(Statement.Locked::isFinal).map(lock -> lock.transaction().txid()).toList();
     }
 
     /** The txids of conflicting spends without a known certificate. Their coins stay frozen until one appears. */
@@ -119,8 +114,7 @@ public record RecoveryPlan(
             }
         }
         return spenders.values().stream()
-                .filter(spends ->
-                        spends.size() > 1 && spends.stream().noneMatch(Statement.Locked::isFinal))
+                .filter(spends -> spends.size() > 1 && spends.stream().noneMatch(Statement.Locked::isFinal))
                 .flatMap(List::stream)
                 .map(lock -> lock.transaction().txid())
                 .distinct()
@@ -133,26 +127,19 @@ public record RecoveryPlan(
      *
      * @throws RecoveryRefused if a survivor's signature is missing or is not for this record
      */
-    public List<CertifiedBlock> certify(
-            List<RecoverySignature> signed, SignatureVerifier signatures) {
-        List<RecoverySignature> all =
-                survivors.stream().map(survivor -> signatureOf(survivor, signed)).toList();
-        return IntStream.range(0, blocks.size())
-                .mapToObj(index -> certify(index, all, signatures))
-                .toList();
+    public List<CertifiedBlock> certify(List<RecoverySignature> signed, SignatureVerifier signatures) {
+        List<RecoverySignature> all = survivors.stream().map(survivor -> signatureOf(survivor, signed)).toList();
+        return IntStream.range(0, blocks.size()).mapToObj(index -> certify(index, all, signatures)).toList();
     }
 
     private RecoverySignature signatureOf(PublicKey survivor, List<RecoverySignature> signed) {
         return signed.stream()
-                .filter(one ->
-                        one.signer().equals(survivor) && one.precommits().size() == blocks.size())
+                .filter(one -> one.signer().equals(survivor) && one.precommits().size() == blocks.size())
                 .findFirst()
-                .orElseThrow(() ->
-                        new RecoveryRefused(NodeId.of(survivor) + " has not signed the record"));
+                .orElseThrow(() -> new RecoveryRefused(NodeId.of(survivor) + " has not signed the record"));
     }
 
-    private CertifiedBlock certify(
-            int index, List<RecoverySignature> all, SignatureVerifier signatures) {
+    private CertifiedBlock certify(int index, List<RecoverySignature> all, SignatureVerifier signatures) {
         Block block = blocks.get(index);
         Hash utxo = all.getFirst().precommits().get(index).utxo();
         Bytes precommit = RecoveryId.precommit(chainId, block.height(), block.hash(), utxo);
@@ -167,8 +154,6 @@ public record RecoveryPlan(
             precommits.add(new CommitSignature(one.signer(), signature));
         }
         return new CertifiedBlock(
-                block,
-                new CommitCertificate(
-                        block.height(), RecoveryId.ROUND, block.hash(), utxo, precommits));
+                block, new CommitCertificate(block.height(), RecoveryId.ROUND, block.hash(), utxo, precommits));
     }
 }

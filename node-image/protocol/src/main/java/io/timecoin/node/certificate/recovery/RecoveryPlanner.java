@@ -32,8 +32,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Derives the {@link RecoveryPlan} from the survivors' statements: it picks the highest head, adds the
- * {@link KeptBlocks}, builds the recovery block that deregisters the lost voters, and merges the survivors' locks.
+ * Derives the {@link RecoveryPlan} from the survivors' statements: it picks the highest head, adds the {@link
+ * KeptBlocks}, builds the recovery block that deregisters the lost voters, and merges the survivors' locks.
  */
 final class RecoveryPlanner {
     private static final Bytes DOMAIN = Bytes.utf8("TIME recovery record/1\n");
@@ -44,16 +44,14 @@ final class RecoveryPlanner {
 
     RecoveryPlanner(Genesis genesis, List<Statement> statements) {
         this.genesis = genesis;
-        this.statements =
-                statements.stream().sorted(Comparator.comparing(Statement::author)).toList();
+        this.statements = statements.stream().sorted(Comparator.comparing(Statement::author)).toList();
         this.survivors = this.statements.stream().map(Statement::author).toList();
     }
 
     RecoveryPlan plan(SignatureVerifier signatures) {
         requireAllSurvivors();
         Statement highest = highest();
-        List<Block> blocks =
-                new ArrayList<>(new KeptBlocks(genesis, highest, signatures).of(statements));
+        List<Block> blocks = new ArrayList<>(new KeptBlocks(genesis, highest, signatures).of(statements));
         BlockHeader below = highest.head();
         Membership before = highest.membership();
         for (Block kept : blocks) {
@@ -68,9 +66,7 @@ final class RecoveryPlanner {
                 highest.head(),
                 blocks,
                 after(before, blocks.getLast()),
-                before.set().members().stream()
-                        .filter(voter -> !survivors.contains(voter.publicKey()))
-                        .toList(),
+                before.set().members().stream().filter(voter -> !survivors.contains(voter.publicKey())).toList(),
                 shortfalls(before),
                 locks(blocks));
     }
@@ -93,28 +89,19 @@ final class RecoveryPlanner {
             if (!statement.survivors().equals(authors)) {
                 throw new RecoveryRefused(
                         "%s names the survivors %s, but the statements are from %s"
-                                .formatted(
-                                        NodeId.of(statement.author()),
-                                        statement.survivors(),
-                                        authors));
+                                .formatted(NodeId.of(statement.author()), statement.survivors(), authors));
             }
         }
     }
 
     private Statement highest() {
-        Statement highest =
-                Collections.max(statements, Comparator.comparingLong(Statement::height));
+        Statement highest = Collections.max(statements, Comparator.comparingLong(Statement::height));
         for (Statement other : statements) {
-            boolean agrees =
-                    other.head().equals(highest.head())
-                            && other.membership().equals(highest.membership());
+            boolean agrees = other.head().equals(highest.head()) && other.membership().equals(highest.membership());
             if (other.height() == highest.height() && !agrees) {
                 throw new RecoveryRefused(
                         "%s and %s are on different chains at height %d"
-                                .formatted(
-                                        NodeId.of(highest.author()),
-                                        NodeId.of(other.author()),
-                                        other.height()));
+                                .formatted(NodeId.of(highest.author()), NodeId.of(other.author()), other.height()));
             }
         }
         return highest;
@@ -126,15 +113,12 @@ final class RecoveryPlanner {
                         ? BlockRules.faultOfBody(block)
                         : Optional.of("it does not follow the block below");
         if (fault.isPresent()) {
-            throw new RecoveryRefused(
-                    "block %d of a statement is invalid: %s"
-                            .formatted(block.height(), fault.get()));
+            throw new RecoveryRefused("block %d of a statement is invalid: %s".formatted(block.height(), fault.get()));
         }
     }
 
     private Block recoveryBlock(BlockHeader below, Membership before) {
-        SortedSet<PublicKey> seated =
-                new TreeSet<>(survivors.stream().filter(before.set()::contains).toList());
+        SortedSet<PublicKey> seated = new TreeSet<>(survivors.stream().filter(before.set()::contains).toList());
         if (seated.isEmpty()) {
             throw new RecoveryRefused("no survivor is a voter after block " + below.height());
         }
@@ -142,9 +126,7 @@ final class RecoveryPlanner {
         statements.forEach(statement -> digest.add(Sha256.hash(statement.toBytes()).bytes()));
         long timestamp = timestampAfter(below);
         // A block does not depend on the UTXO set below it.
-        ChainState tip =
-                new ChainState(
-                        below.height(), below.hash(), below.timestamp(), UtxoAccumulator.EMPTY);
+        ChainState tip = new ChainState(below.height(), below.hash(), below.timestamp(), UtxoAccumulator.EMPTY);
         return BlockBuilder.next(
                 genesis,
                 tip,
@@ -175,12 +157,9 @@ final class RecoveryPlanner {
                 break;
             }
             MemberSet voters = known.get();
-            int surviving =
-                    (int) intact.stream().map(Statement::author).filter(voters::contains).count();
+            int surviving = (int) intact.stream().map(Statement::author).filter(voters::contains).count();
             if (surviving < voters.honestWitness()) {
-                shortfalls.add(
-                        new RecoveryPlan.Shortfall(
-                                set, voters.size(), surviving, voters.honestWitness()));
+                shortfalls.add(new RecoveryPlan.Shortfall(set, voters.size(), surviving, voters.honestWitness()));
             }
         }
         return shortfalls.reversed();
@@ -188,17 +167,13 @@ final class RecoveryPlanner {
 
     private List<Statement.Locked> locks(List<Block> blocks) {
         Set<OutPoint> spent = new TreeSet<>();
-        blocks.forEach(
-                block -> block.transactions().forEach(payment -> spent.addAll(payment.spends())));
+        blocks.forEach(block -> block.transactions().forEach(payment -> spent.addAll(payment.spends())));
         Map<Hash, Statement.Locked> locks = new TreeMap<>();
         statements.stream()
                 .flatMap(statement -> statement.locks().stream())
                 .filter(lock -> lock.transaction().spends().stream().noneMatch(spent::contains))
                 .forEach(lock ->
-                        locks.merge(
-                                lock.transaction().txid(),
-                                lock,
-                                (one, other) -> one.isFinal() ? one : other));
+                        locks.merge(lock.transaction().txid(), lock, (one, other) -> one.isFinal() ? one : other));
         return List.copyOf(locks.values());
     }
 }

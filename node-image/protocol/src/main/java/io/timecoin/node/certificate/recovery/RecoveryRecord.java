@@ -27,12 +27,12 @@ public final class RecoveryRecord {
     /** Cached for equals: all statements may enclose the same record, so a deep comparison takes exponential time. */
     private Optional<Hash> digest = Optional.empty();
 
-    /** @throws IllegalArgumentException if they enclose too many earlier records */
+    /**
+     * @throws IllegalArgumentException if they enclose too many earlier records
+     */
     public RecoveryRecord(List<SignedStatement> statements) {
         this.statements =
-                statements.stream()
-                        .sorted(Comparator.comparing(signed -> signed.statement().author()))
-                        .toList();
+                statements.stream().sorted(Comparator.comparing(signed -> signed.statement().author())).toList();
         this.enclosed =
                 statements.stream()
                         .flatMap(signed -> signed.statement().signedRecord().stream())
@@ -40,8 +40,7 @@ public final class RecoveryRecord {
                         .mapToInt(earlier -> 1 + earlier.enclosed)
                         .sum();
         if (enclosed > MAX_ENCLOSED) {
-            throw new IllegalArgumentException(
-                    "a record encloses at most " + MAX_ENCLOSED + " earlier ones");
+            throw new IllegalArgumentException("a record encloses at most " + MAX_ENCLOSED + " earlier ones");
         }
     }
 

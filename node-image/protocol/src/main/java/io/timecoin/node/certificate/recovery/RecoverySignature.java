@@ -30,10 +30,7 @@ public record RecoverySignature(PublicKey signer, List<Precommit> precommits) {
     /** Serializes the signature with the encoding of protocol.md, Types. */
     public Bytes toBytes() {
         BincodeWriter out = new BincodeWriter().raw(signer.bytes());
-        return out.list(
-                        precommits,
-                        vote -> out.raw(vote.utxo().bytes()).raw(vote.signature().bytes()))
-                .toBytes();
+        return out.list(precommits, vote -> out.raw(vote.utxo().bytes()).raw(vote.signature().bytes())).toBytes();
     }
 
     /**

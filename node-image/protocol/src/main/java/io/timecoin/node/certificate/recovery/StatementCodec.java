@@ -37,7 +37,9 @@ final class StatementCodec {
         return writer.out.toBytes();
     }
 
-    /** @throws IllegalArgumentException for anything that {@link #write} did not produce */
+    /**
+     * @throws IllegalArgumentException for anything that {@link #write} did not produce
+     */
     static <T> T read(Bytes image, Function<Reader, T> content) {
         return BincodeReader.readAll(image, in -> content.apply(new Reader(in)));
     }
@@ -62,9 +64,7 @@ final class StatementCodec {
                     .bytes(Bincode.encode(statement.head()))
                     .bytes(MembershipCodec.write(statement.membership()))
                     .list(statement.prevoted().stream().toList(), this::prevoted)
-                    .list(
-                            statement.signedRecord().stream().toList(),
-                            record -> writeDeduplicated(record, this::record))
+                    .list(statement.signedRecord().stream().toList(), record -> writeDeduplicated(record, this::record))
                     .u64(statement.handover())
                     .list(statement.locks(), this::locked);
         }
@@ -72,9 +72,7 @@ final class StatementCodec {
         private void prevoted(Statement.Prevoted prevoted) {
             out.u32(prevoted.round());
             writeDeduplicated(prevoted.block(), block -> out.bytes(Bincode.encode(block)));
-            out.list(
-                    prevoted.prevotes(),
-                    vote -> out.raw(vote.voter().bytes()).raw(vote.signature().bytes()));
+            out.list(prevoted.prevotes(), vote -> out.raw(vote.voter().bytes()).raw(vote.signature().bytes()));
         }
 
         private void locked(Statement.Locked lock) {
@@ -122,11 +120,7 @@ final class StatementCodec {
                     Bincode.decodeHeader(in.bytes()),
                     MembershipCodec.read(in.bytes()),
                     in.list(Integer.BYTES, this::prevoted).stream().findFirst(),
-                    in
-                            .list(
-                                    Integer.BYTES,
-                                    () -> readDeduplicated(RecoveryRecord.class, this::record))
-                            .stream()
+                    in.list(Integer.BYTES, () -> readDeduplicated(RecoveryRecord.class, this::record)).stream()
                             .findFirst(),
                     in.u64(),
                     in.list(Integer.BYTES, this::locked));
@@ -145,9 +139,7 @@ final class StatementCodec {
 
         private Statement.Locked locked() {
             return new Statement.Locked(
-                    readDeduplicated(
-                            Transaction.class, () -> Bincode.decodeTransaction(in.bytes())),
-                    in.bool());
+                    readDeduplicated(Transaction.class, () -> Bincode.decodeTransaction(in.bytes())), in.bool());
         }
 
         private <T> T readDeduplicated(Class<T> type, Supplier<T> body) {
@@ -158,8 +150,7 @@ final class StatementCodec {
                 return part;
             }
             if (number < 0 || number > parts.size() || !type.isInstance(parts.get(number - 1))) {
-                throw in.malformed(
-                        "part " + number + " does not refer to an earlier " + type.getSimpleName());
+                throw in.malformed("part " + number + " does not refer to an earlier " + type.getSimpleName());
             }
             return type.cast(parts.get(number - 1));
         }

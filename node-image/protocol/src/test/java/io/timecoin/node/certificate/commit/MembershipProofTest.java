@@ -37,8 +37,7 @@ class MembershipProofTest {
     private static final Genesis GENESIS = TestGenesis.ofFour();
     private static final MemberSet VOTERS = GENESIS.memberSet();
     private static final SignatureVerifier ANY = (_, _, _) -> true;
-    private static final Block FIRST =
-            BlockBuilder.next(GENESIS, ChainState.genesis(GENESIS), VOTERS);
+    private static final Block FIRST = BlockBuilder.next(GENESIS, ChainState.genesis(GENESIS), VOTERS);
 
     private final MembershipProof proof = new MembershipProof(GENESIS, ANY);
 
@@ -51,8 +50,7 @@ class MembershipProofTest {
 
     @Test
     void theCertificateOfAPrunedBlockNeedsAQuorumAndIsTakenOnce() {
-        assertThat(proof.takePruned(certified(FIRST, 0, 2).certificate()))
-                .contains("2 signatures, the quorum is 3");
+        assertThat(proof.takePruned(certified(FIRST, 0, 2).certificate())).contains("2 signatures, the quorum is 3");
         assertThat(proof.takePruned(certified(FIRST, 0, 3).certificate())).isEmpty();
         assertThat(proof.takePruned(certified(FIRST, 0, 3).certificate())).isPresent();
         assertThat(proof.take(certified(FIRST, 0, 3))).isPresent();
@@ -71,22 +69,14 @@ class MembershipProofTest {
     @Test
     void prunedHeightsApplyOneQueuedChangeEachAndAForgedHeightCostsNoTime() {
         List<MembershipChange> leaves =
-                VOTERS.keys().reversed().stream()
-                        .<MembershipChange>map(MembershipChange.Leave::new)
-                        .toList();
-        MembershipProof leaving =
-                proof.startingAt(1, new Membership(0, VOTERS, List.of(), leaves, new TreeMap<>()));
+                VOTERS.keys().reversed().stream().<MembershipChange>map(MembershipChange.Leave::new).toList();
+        MembershipProof leaving = proof.startingAt(1, new Membership(0, VOTERS, List.of(), leaves, new TreeMap<>()));
         CommitCertificate first = certified(FIRST, 0, 3).certificate();
 
         assertThat(leaving.takePruned(first)).isEmpty();
 
-        assertThat(leaving.members().set().size())
-                .as("the other departures are stuck")
-                .isEqualTo(Membership.LEAST);
-        assertThat(
-                        leaving.takePruned(
-                                new CommitCertificate(
-                                        Long.MAX_VALUE, 0, first.block(), first.utxo(), List.of())))
+        assertThat(leaving.members().set().size()).as("the other departures are stuck").isEqualTo(Membership.LEAST);
+        assertThat(leaving.takePruned(new CommitCertificate(Long.MAX_VALUE, 0, first.block(), first.utxo(), List.of())))
                 .isPresent();
     }
 
@@ -103,8 +93,7 @@ class MembershipProofTest {
                         0);
         Block emptied = new Block(FIRST.header(), List.of(), FIRST.masternodeRewards());
 
-        assertThat(proof.take(new CertifiedBlock(other, certificate)))
-                .contains("its certificate is of another block");
+        assertThat(proof.take(new CertifiedBlock(other, certificate))).contains("its certificate is of another block");
         assertThat(proof.take(new CertifiedBlock(emptied, certificate)))
                 .contains("its transactions do not match its Merkle root");
     }
@@ -112,21 +101,15 @@ class MembershipProofTest {
     @Test
     void aBlockThatPaysOtherMasternodesShowsThatAChangeWasOmitted() {
         Block block =
-                BlockBuilder.next(
-                        GENESIS,
-                        ChainState.genesis(GENESIS),
-                        new MemberSet(VOTERS.members().subList(0, 3)));
+                BlockBuilder.next(GENESIS, ChainState.genesis(GENESIS), new MemberSet(VOTERS.members().subList(0, 3)));
 
-        assertThat(proof.take(certified(block, 0, 3)))
-                .contains("it pays other masternodes than the changes lead to");
+        assertThat(proof.take(certified(block, 0, 3))).contains("it pays other masternodes than the changes lead to");
     }
 
     @Test
     void fewerThanAQuorumCertifyOnlyTheBlockOfAnAcceptedRecovery() {
-        Hash seal =
-                RecoveryId.seal(GENESIS.hash(), 1, FIRST.hash(), List.of(VOTERS.keys().first()));
-        MembershipProof accepting =
-                new MembershipProof(GENESIS, ANY, List.of(new RecoveryId(1, List.of(seal))));
+        Hash seal = RecoveryId.seal(GENESIS.hash(), 1, FIRST.hash(), List.of(VOTERS.keys().first()));
+        MembershipProof accepting = new MembershipProof(GENESIS, ANY, List.of(new RecoveryId(1, List.of(seal))));
 
         assertThat(proof.take(certified(FIRST, RecoveryId.ROUND, 1))).isPresent();
         assertThat(accepting.take(certified(FIRST, RecoveryId.ROUND, 2))).isPresent();
@@ -144,8 +127,7 @@ class MembershipProofTest {
                         AdmissionRule.FREE,
                         GENESIS.members(),
                         List.of());
-        List<Transaction> joins =
-                IntStream.range(0, 4).mapToObj(MembershipProofTest::join).toList();
+        List<Transaction> joins = IntStream.range(0, 4).mapToObj(MembershipProofTest::join).toList();
         MembershipProof skipping = new MembershipProof(open, ANY);
         ChainState head = ChainState.genesis(open);
         Membership members = Membership.genesis(VOTERS);
@@ -153,12 +135,7 @@ class MembershipProofTest {
         for (int height = 1; height <= 3; height++) {
             Block block =
                     BlockBuilder.next(
-                            open,
-                            head,
-                            members,
-                            new BlockTerms(RuleSet.FIRST),
-                            height == 1 ? joins : List.of(),
-                            0);
+                            open, head, members, new BlockTerms(RuleSet.FIRST), height == 1 ? joins : List.of(), 0);
             if (height != 2) {
                 assertThat(skipping.take(certified(block, 0, VOTERS.size()))).isEmpty();
             }
@@ -187,15 +164,9 @@ class MembershipProofTest {
     private static Transaction join(int number) {
         Signer key = TestKeys.signer("new-" + number);
         Address owner = Address.of(key.publicKey(), GENESIS.type());
-        Member member =
-                new Member(key.publicKey(), MasternodeTier.FREE, owner.toString(), "new-" + number);
+        Member member = new Member(key.publicKey(), MasternodeTier.FREE, owner.toString(), "new-" + number);
         OutPoint coin = new OutPoint(Hash.ZERO, number);
         Bytes script = MembershipRecord.join(member, owner, Hash.ZERO, coin, key).toScript();
-        return new Transaction(
-                1,
-                List.of(new TxInput(coin, Bytes.EMPTY, 0)),
-                List.of(new TxOutput(0, script)),
-                0,
-                0);
+        return new Transaction(1, List.of(new TxInput(coin, Bytes.EMPTY, 0)), List.of(new TxOutput(0, script)), 0, 0);
     }
 }

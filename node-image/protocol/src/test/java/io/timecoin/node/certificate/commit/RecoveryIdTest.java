@@ -19,15 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecoveryIdTest {
     private static final Hash CHAIN = Sha256.hash(Bytes.utf8("chain"));
     private static final Hash BLOCK = Sha256.hash(Bytes.utf8("block"));
-    private static final List<Signer> SURVIVORS =
-            Stream.of("a", "b").map(TestKeys::signer).toList();
+    private static final List<Signer> SURVIVORS = Stream.of("a", "b").map(TestKeys::signer).toList();
     private static final RecoveryId ID = new RecoveryId(7, List.of(seal(6), seal(7)));
 
     @ParameterizedTest
     @CsvSource({"5, false", "6, true", "7, true", "8, false"})
     void onlyTheBlocksOfItsRecordAreCertified(long height, boolean isCertified) {
-        assertThat(certifies(certificate(height, RecoveryId.ROUND, SURVIVORS)))
-                .isEqualTo(isCertified);
+        assertThat(certifies(certificate(height, RecoveryId.ROUND, SURVIVORS))).isEqualTo(isCertified);
     }
 
     @Test
@@ -40,8 +38,7 @@ class RecoveryIdTest {
     void theSignaturesMustCoverTheStateAfterTheBlock() {
         List<CommitSignature> signatures = certificate(7, RecoveryId.ROUND, SURVIVORS).signatures();
 
-        assertThat(certifies(new CommitCertificate(7, RecoveryId.ROUND, BLOCK, BLOCK, signatures)))
-                .isFalse();
+        assertThat(certifies(new CommitCertificate(7, RecoveryId.ROUND, BLOCK, BLOCK, signatures))).isFalse();
     }
 
     @Test
@@ -59,8 +56,7 @@ class RecoveryIdTest {
     }
 
     private static Hash seal(long height) {
-        return RecoveryId.seal(
-                CHAIN, height, BLOCK, SURVIVORS.stream().map(Signer::publicKey).toList());
+        return RecoveryId.seal(CHAIN, height, BLOCK, SURVIVORS.stream().map(Signer::publicKey).toList());
     }
 
     private static CommitCertificate certificate(long height, int round, List<Signer> signers) {
@@ -71,8 +67,7 @@ class RecoveryIdTest {
                 BLOCK,
                 Hash.ZERO,
                 signers.stream()
-                        .map(signer ->
-                                new CommitSignature(signer.publicKey(), signer.sign(precommit)))
+                        .map(signer -> new CommitSignature(signer.publicKey(), signer.sign(precommit)))
                         .toList());
     }
 }

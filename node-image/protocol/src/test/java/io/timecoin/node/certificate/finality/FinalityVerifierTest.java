@@ -28,8 +28,7 @@ class FinalityVerifierTest {
     private static final long SET = 5;
     private static final Hash CHAIN = hash("chain");
     private static final Hash TXID = hash("payment");
-    private static final List<Signer> VOTERS =
-            Stream.of("a", "b", "c", "d").map(TestKeys::signer).toList();
+    private static final List<Signer> VOTERS = Stream.of("a", "b", "c", "d").map(TestKeys::signer).toList();
     private static final Signer VOTER = VOTERS.getFirst();
     private static final Signer OUTSIDER = TestKeys.signer("stranger");
     private static final FinalityVerifier VERIFIER =
@@ -38,12 +37,7 @@ class FinalityVerifierTest {
                     SET,
                     new MemberSet(
                             VOTERS.stream()
-                                    .map(voter ->
-                                            new Member(
-                                                    voter.publicKey(),
-                                                    MasternodeTier.FREE,
-                                                    "",
-                                                    "voter"))
+                                    .map(voter -> new Member(voter.publicKey(), MasternodeTier.FREE, "", "voter"))
                                     .toList()),
                     new Ed25519());
 
@@ -51,8 +45,7 @@ class FinalityVerifierTest {
     void aBatchCountsOnlyFromAVoterOfItsOwnSetAndChain() {
         assertThat(VERIFIER.faultOf(batch(VOTER))).isEmpty();
         assertThat(VERIFIER.faultOf(batch(OUTSIDER))).isPresent();
-        assertThat(VERIFIER.faultOf(ApprovalBatch.sign(Hash.ZERO, SET, List.of(TXID), VOTER)))
-                .isPresent();
+        assertThat(VERIFIER.faultOf(ApprovalBatch.sign(Hash.ZERO, SET, List.of(TXID), VOTER))).isPresent();
         assertThat(VERIFIER.faultOf(ApprovalBatch.sign(CHAIN, SET - 1, List.of(TXID), VOTER)))
                 .contains("approvals in the set 4, not 5");
     }
@@ -61,17 +54,11 @@ class FinalityVerifierTest {
     void theSignatureOfABatchCoversItsSetAndItsTransactions() {
         Signature earlier = ApprovalBatch.sign(CHAIN, SET - 1, List.of(TXID), VOTER).signature();
 
-        assertThat(
-                        VERIFIER.faultOf(
-                                new ApprovalBatch(SET, List.of(TXID), VOTER.publicKey(), earlier)))
-                .isPresent();
+        assertThat(VERIFIER.faultOf(new ApprovalBatch(SET, List.of(TXID), VOTER.publicKey(), earlier))).isPresent();
         assertThat(
                         VERIFIER.faultOf(
                                 new ApprovalBatch(
-                                        SET,
-                                        List.of(TXID, TXID),
-                                        VOTER.publicKey(),
-                                        batch(VOTER).signature())))
+                                        SET, List.of(TXID, TXID), VOTER.publicKey(), batch(VOTER).signature())))
                 .isPresent();
     }
 
@@ -80,16 +67,14 @@ class FinalityVerifierTest {
         assertThat(VERIFIER.faultOf(certificate(VOTERS.subList(0, 3)))).isEmpty();
         assertThat(VERIFIER.faultOf(certificate(VOTERS.subList(0, 2)))).isPresent();
         assertThat(VERIFIER.faultOf(certificate(List.of(VOTER, VOTER, VOTERS.get(1))))).isPresent();
-        assertThat(VERIFIER.faultOf(certificate(List.of(VOTER, VOTERS.get(1), OUTSIDER))))
-                .isPresent();
+        assertThat(VERIFIER.faultOf(certificate(List.of(VOTER, VOTERS.get(1), OUTSIDER)))).isPresent();
     }
 
     @Test
     void aCertificateProvesOnlyItsOwnTransactionAndSet() {
         List<Approval> approvals = certificate(VOTERS).approvals();
 
-        assertThat(VERIFIER.faultOf(new FinalityCertificate(hash("conflicting"), SET, approvals)))
-                .isPresent();
+        assertThat(VERIFIER.faultOf(new FinalityCertificate(hash("conflicting"), SET, approvals))).isPresent();
         assertThat(VERIFIER.faultOf(new FinalityCertificate(TXID, SET + 1, approvals))).isPresent();
     }
 
@@ -98,19 +83,14 @@ class FinalityVerifierTest {
     void theFirstTheMiddleAndTheLastTransactionOfABatchCanBeProven(int size) {
         List<Hash> txids = txids(size);
         List<ApprovalBatch> batches =
-                VOTERS.stream()
-                        .limit(3)
-                        .map(voter -> ApprovalBatch.sign(CHAIN, SET, txids, voter))
-                        .toList();
+                VOTERS.stream().limit(3).map(voter -> ApprovalBatch.sign(CHAIN, SET, txids, voter)).toList();
 
         for (int index : List.of(0, size / 2, size - 1)) {
             FinalityCertificate certificate =
                     new FinalityCertificate(
                             batches.getFirst().txids().get(index),
                             SET,
-                            batches.stream()
-                                    .map(batch -> new ApprovalBatch.Entry(batch, index).approval())
-                                    .toList());
+                            batches.stream().map(batch -> new ApprovalBatch.Entry(batch, index).approval()).toList());
 
             assertThat(VERIFIER.faultOf(certificate)).isEmpty();
             assertThat(FinalityCertificate.fromBytes(certificate.toBytes())).isEqualTo(certificate);
@@ -120,9 +100,7 @@ class FinalityVerifierTest {
     @Test
     void aPathThatNoBatchCanHaveIsNotHashed() {
         MerklePath path =
-                new MerklePath(
-                        Collections.nCopies(
-                                MerklePath.MAX_STEPS + 1, new MerklePath.Step(true, TXID)));
+                new MerklePath(Collections.nCopies(MerklePath.MAX_STEPS + 1, new MerklePath.Step(true, TXID)));
         Approval approval = new Approval(VOTER.publicKey(), batch(VOTER).signature(), path);
 
         assertThat(VERIFIER.faultOf(new FinalityCertificate(TXID, SET, List.of(approval))))
@@ -156,10 +134,7 @@ class FinalityVerifierTest {
         LockReport report = report(SET, false, VOTER);
 
         for (List<Hash> changed :
-                List.of(
-                        txids(1),
-                        List.of(TXID, txids(2).getLast()),
-                        List.of(txids(2).getFirst(), TXID))) {
+                List.of(txids(1), List.of(TXID, txids(2).getLast()), List.of(txids(2).getFirst(), TXID))) {
             assertThat(VERIFIER.faultOf(altered(report, changed, Optional.empty()))).isPresent();
         }
     }
@@ -172,12 +147,7 @@ class FinalityVerifierTest {
         assertThat(report.takenOver()).isEmpty();
         assertThat(marked.takenOver()).isPresent();
         assertThat(VERIFIER.faultOf(marked)).isEmpty();
-        assertThat(
-                        VERIFIER.faultOf(
-                                altered(
-                                        report,
-                                        report.txids(),
-                                        report(SET, true, VOTERS.get(1)).takenOver())))
+        assertThat(VERIFIER.faultOf(altered(report, report.txids(), report(SET, true, VOTERS.get(1)).takenOver())))
                 .isPresent();
     }
 
@@ -187,8 +157,7 @@ class FinalityVerifierTest {
         List<LockReport> parts = LockReport.sign(CHAIN, SET, txids(size), false, VOTER);
 
         assertThat(parts).hasSize(count).allMatch(part -> VERIFIER.faultOf(part).isEmpty());
-        assertThat(parts.stream().flatMap(part -> part.txids().stream()).toList())
-                .isEqualTo(txids(size));
+        assertThat(parts.stream().flatMap(part -> part.txids().stream()).toList()).isEqualTo(txids(size));
     }
 
     @ParameterizedTest
@@ -199,8 +168,7 @@ class FinalityVerifierTest {
 
     @Test
     void aLockReportMayHaveItsLastPart() {
-        assertThat(part(LockReport.MAX_PARTS - 1, LockReport.MAX_PARTS, 0).parts())
-                .isEqualTo(LockReport.MAX_PARTS);
+        assertThat(part(LockReport.MAX_PARTS - 1, LockReport.MAX_PARTS, 0).parts()).isEqualTo(LockReport.MAX_PARTS);
     }
 
     private static LockReport part(int part, int parts, int size) {
@@ -219,10 +187,8 @@ class FinalityVerifierTest {
         return LockReport.sign(CHAIN, set, txids(2), takenOver, voter).getFirst();
     }
 
-    private static LockReport altered(
-            LockReport report, List<Hash> txids, Optional<Signature> takenOver) {
-        return new LockReport(
-                SET, report.whole(), 0, 1, txids, report.voter(), report.signature(), takenOver);
+    private static LockReport altered(LockReport report, List<Hash> txids, Optional<Signature> takenOver) {
+        return new LockReport(SET, report.whole(), 0, 1, txids, report.voter(), report.signature(), takenOver);
     }
 
     private static ApprovalBatch batch(Signer voter) {
@@ -231,11 +197,7 @@ class FinalityVerifierTest {
 
     private static FinalityCertificate certificate(List<Signer> voters) {
         return new FinalityCertificate(
-                TXID,
-                SET,
-                voters.stream()
-                        .map(voter -> new ApprovalBatch.Entry(batch(voter), 0).approval())
-                        .toList());
+                TXID, SET, voters.stream().map(voter -> new ApprovalBatch.Entry(batch(voter), 0).approval()).toList());
     }
 
     private static List<Hash> txids(int count) {

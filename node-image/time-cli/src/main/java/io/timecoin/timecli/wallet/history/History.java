@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
 /** Lists the wallet's incoming and outgoing payments. */
 @Command(
         name = "history",
-        description =
-                "Lists payments, newest first, with time, amount, fee, counterparty and finality.")
+        description = "Lists payments, newest first, with time, amount, fee, counterparty and finality.")
 public final class History extends WalletSubcommand {
     private static final int DEFAULT_ROWS = 50;
 
@@ -36,28 +35,19 @@ public final class History extends WalletSubcommand {
     @Option(
             names = "--limit",
             paramLabel = "NUMBER",
-            description =
-                    "The maximum number of rows. Default: "
-                            + DEFAULT_ROWS
-                            + ", and all of them for csv.")
+            description = "The maximum number of rows. Default: " + DEFAULT_ROWS + ", and all of them for csv.")
     private Optional<Integer> limit = Optional.empty();
 
     @Option(
             names = "--from",
             paramLabel = "DATE",
-            description =
-                    "From this day on (2026-01-31, in UTC), or this time (2026-01-31T12:00:00Z).")
+            description = "From this day on (2026-01-31, in UTC), or this time (2026-01-31T12:00:00Z).")
     private Optional<String> from = Optional.empty();
 
-    @Option(
-            names = "--to",
-            paramLabel = "DATE",
-            description = "Up to and including this day or time.")
+    @Option(names = "--to", paramLabel = "DATE", description = "Up to and including this day or time.")
     private Optional<String> to = Optional.empty();
 
-    @Option(
-            names = "--watched",
-            description = "List the watch-only addresses instead of the wallet's own.")
+    @Option(names = "--watched", description = "List the watch-only addresses instead of the wallet's own.")
     private boolean watched;
 
     public History(CliContext context) {
@@ -75,20 +65,15 @@ public final class History extends WalletSubcommand {
             online.sync().check();
             online.discoverUsedAddresses(0);
             Wallet content = online.wallet();
-            Set<Address> own =
-                    watched ? Set.copyOf(content.book().watched()) : content.keys().keySet();
+            Set<Address> own = watched ? Set.copyOf(content.book().watched()) : content.keys().keySet();
             List<PendingSpend> signed = watched ? List.of() : content.pending();
-            HistoryReader movements =
-                    new HistoryReader(online, own, online.balances(own, signed).unspendable());
+            HistoryReader movements = new HistoryReader(online, own, online.balances(own, signed).unspendable());
             HistoryPrinter printer = new HistoryPrinter(context.terminal(), form, content.book());
             boolean isCut = movements.read(signed, period, rows, printer::print);
             printer.finish();
             if (isCut && limit.isEmpty()) {
                 context.terminal()
-                        .printErr(
-                                "these are the newest "
-                                        + rows
-                                        + " rows; --limit shows more, and -o csv all");
+                        .printErr("these are the newest " + rows + " rows; --limit shows more, and -o csv all");
             }
             if (movements.missingBelow() > 0) {
                 context.terminal()

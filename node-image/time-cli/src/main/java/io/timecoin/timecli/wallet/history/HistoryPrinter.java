@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints a history as its rows arrive, because that of a reward address does not fit in memory. Only a table waits for all rows. */
+/**
+ * Prints a history as its rows arrive, because that of a reward address does not fit in memory. Only a table waits for
+ * all rows.
+ */
 final class HistoryPrinter {
     enum Form {
         TEXT,
@@ -29,14 +32,8 @@ final class HistoryPrinter {
 
     void print(HistoryRow row) {
         switch (form) {
-            case TEXT ->
-                    table.add(
-                            row.cells(book).stream()
-                                    .map(cell -> cell.isEmpty() ? "-" : cell)
-                                    .toList());
-            case JSON ->
-                    terminal.out()
-                            .print((rows == 0 ? "[ " : ", ") + row.toJson(book).toPrettyString());
+            case TEXT -> table.add(row.cells(book).stream().map(cell -> cell.isEmpty() ? "-" : cell).toList());
+            case JSON -> terminal.out().print((rows == 0 ? "[ " : ", ") + row.toJson(book).toPrettyString());
             case CSV -> {
                 if (rows == 0) {
                     terminal.print(Csv.line(HistoryRow.COLUMNS));
@@ -50,10 +47,7 @@ final class HistoryPrinter {
     void finish() {
         List<String> lines =
                 switch (form) {
-                    case TEXT ->
-                            rows == 0
-                                    ? List.of("none")
-                                    : new Table(headings(), table).lines(terminal.width());
+                    case TEXT -> rows == 0 ? List.of("none") : new Table(headings(), table).lines(terminal.width());
                     case JSON -> List.of(rows == 0 ? "[ ]" : " ]");
                     case CSV -> rows == 0 ? List.of(Csv.line(HistoryRow.COLUMNS)) : List.of();
                 };

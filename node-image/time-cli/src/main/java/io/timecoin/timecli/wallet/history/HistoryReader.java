@@ -68,8 +68,7 @@ final class HistoryReader {
                         txid,
                         "%s TIME %s: %s"
                                 .formatted(
-                                        Amounts.text(
-                                                sums.merge(txid, entry.coin().value(), Long::sum)),
+                                        Amounts.text(sums.merge(txid, entry.coin().value(), Long::sum)),
                                         entry.state().name().toLowerCase(Locale.ROOT),
                                         entry.cause()));
             }
@@ -89,15 +88,11 @@ final class HistoryReader {
         // One extra row shows whether the limit has cut anything off.
         int wanted = Math.clamp(limit + 1L, 1, Integer.MAX_VALUE);
         int pageSize =
-                period.to().isPresent()
-                        ? WalletCalls.MAX_TRANSFERS
-                        : Math.min(wanted, WalletCalls.MAX_TRANSFERS);
+                period.to().isPresent() ? WalletCalls.MAX_TRANSFERS : Math.min(wanted, WalletCalls.MAX_TRANSFERS);
         WalletCalls.TransferPage page;
         try {
             // One starting point for all addresses, or a new block would be seen by some only.
-            page =
-                    transfers.before(
-                            new WalletCalls.Cursor(node.call(Calls.blockCount()) + 1, 0), pageSize);
+            page = transfers.before(new WalletCalls.Cursor(node.call(Calls.blockCount()) + 1, 0), pageSize);
         } catch (RpcException e) {
             if (!WalletCalls.isUnsupported(e)) {
                 throw e;
@@ -110,8 +105,7 @@ final class HistoryReader {
         page.transfers().forEach(transfer -> unconfirmed.remove(transfer.txid()));
         unconfirmed.values().forEach(rows::add);
         while (add(page, unconfirmed.keySet(), rows)) {
-            progress.accept(
-                    "reading the history: " + Plural.of(rows.count, "transaction") + " so far");
+            progress.accept("reading the history: " + Plural.of(rows.count, "transaction") + " so far");
             page = transfers.before(page.cursor().orElseThrow(), pageSize);
         }
         return rows.isCut;
@@ -173,8 +167,7 @@ final class HistoryReader {
         return missingBelow;
     }
 
-    private Map<Hash, HistoryRow> unconfirmed(List<PendingSpend> signed)
-            throws RpcException, InterruptedException {
+    private Map<Hash, HistoryRow> unconfirmed(List<PendingSpend> signed) throws RpcException, InterruptedException {
         Map<Hash, HistoryRow> found = new LinkedHashMap<>();
         for (PendingSpend spend : signed.reversed()) {
             found.put(
@@ -189,8 +182,7 @@ final class HistoryReader {
                                                     Instant.ofEpochSecond(spend.signedAt())))));
         }
         for (Hash txid : node.call(Calls.mempool()).reversed()) {
-            Optional<KnownTransaction> known =
-                    node.find(Calls.transaction(txid)).filter(this::involvesWallet);
+            Optional<KnownTransaction> known = node.find(Calls.transaction(txid)).filter(this::involvesWallet);
             if (known.isPresent()) {
                 found.putIfAbsent(txid, toRow(known.get()));
             }
@@ -200,16 +192,12 @@ final class HistoryReader {
     }
 
     /** Fallback for a node of release 1.0.0, which needs one call per address and per transaction. */
-    private List<HistoryRow> oneByOne(TimeRange period, int limit)
-            throws RpcException, InterruptedException {
+    private List<HistoryRow> oneByOne(TimeRange period, int limit) throws RpcException, InterruptedException {
         Map<Hash, Long> heights = new LinkedHashMap<>();
         for (Address address : own) {
             WalletQueries.<HistoryEntry>readPages(
                     HISTORY_PAGE,
-                    last ->
-                            node.call(
-                                    Calls.history(
-                                            address, HISTORY_PAGE, last.map(HistoryEntry::txid))),
+                    last -> node.call(Calls.history(address, HISTORY_PAGE, last.map(HistoryEntry::txid))),
                     entry -> heights.put(entry.txid(), entry.height()));
         }
         List<HistoryRow> movements = new ArrayList<>();
@@ -219,18 +207,14 @@ final class HistoryReader {
                         .map(Map.Entry::getKey)
                         .toList()) {
             Optional<KnownTransaction> known = fetch(txid);
-            HistoryRow movement =
-                    known.isPresent() ? toRow(known.get()) : unknown(txid, "confirmed");
+            HistoryRow movement = known.isPresent() ? toRow(known.get()) : unknown(txid, "confirmed");
             if (movements.size() == limit || period.startsAfter(movement.time())) {
                 break;
             }
             if (period.contains(movement.time())) {
                 movements.add(movement);
             }
-            progress.accept(
-                    "reading the history: "
-                            + Plural.of(movements.size(), "transaction")
-                            + " so far");
+            progress.accept("reading the history: " + Plural.of(movements.size(), "transaction") + " so far");
         }
         return movements;
     }
@@ -249,20 +233,13 @@ final class HistoryReader {
     }
 
     private HistoryRow unknown(Hash txid, String state) {
-        return new HistoryRow(
-                txid,
-                Optional.empty(),
-                state,
-                Optional.empty(),
-                List.of(),
-                notes.getOrDefault(txid, ""));
+        return new HistoryRow(txid, Optional.empty(), state, Optional.empty(), List.of(), notes.getOrDefault(txid, ""));
     }
 
     private HistoryRow toRow(WalletCalls.Transfer transfer) {
         long received = transfer.received().stream().mapToLong(WalletCalls.Received::units).sum();
         long fee = own.containsAll(transfer.senders()) ? transfer.fee().orElse(0L) : 0;
-        List<Address> others =
-                transfer.recipients().isEmpty() ? transfer.senders() : transfer.recipients();
+        List<Address> others = transfer.recipients().isEmpty() ? transfer.senders() : transfer.recipients();
         return new HistoryRow(
                 transfer.txid(),
                 transfer.time(),
@@ -285,13 +262,11 @@ final class HistoryReader {
                 notes.getOrDefault(transaction.txid(), ""));
     }
 
-    private Optional<HistoryRow.Change> change(Transaction transaction)
-            throws RpcException, InterruptedException {
+    private Optional<HistoryRow.Change> change(Transaction transaction) throws RpcException, InterruptedException {
         long received =
                 sum(
                         transaction.outputs().stream()
-                                .filter(output ->
-                                        receivers(List.of(output)).anyMatch(own::contains)));
+                                .filter(output -> receivers(List.of(output)).anyMatch(own::contains)));
         List<TxOutput> spent = new ArrayList<>();
         for (TxInput input : transaction.inputs()) {
             if (payer(input).filter(own::contains).isPresent()) {
@@ -311,8 +286,7 @@ final class HistoryReader {
     }
 
     private Optional<TxOutput> output(OutPoint outpoint) throws RpcException, InterruptedException {
-        return fetch(outpoint.txid())
-                .map(known -> known.transaction().outputs().get(outpoint.vout()));
+        return fetch(outpoint.txid()).map(known -> known.transaction().outputs().get(outpoint.vout()));
     }
 
     private Stream<Address> payers(Transaction transaction) {
@@ -324,8 +298,7 @@ final class HistoryReader {
     }
 
     private Stream<Address> receivers(List<TxOutput> outputs) {
-        return outputs.stream()
-                .flatMap(output -> OutputOwner.of(output.scriptPubkey(), network).stream());
+        return outputs.stream().flatMap(output -> OutputOwner.of(output.scriptPubkey(), network).stream());
     }
 
     private static long sum(Stream<TxOutput> outputs) {

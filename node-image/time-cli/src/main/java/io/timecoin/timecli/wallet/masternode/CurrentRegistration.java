@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  * @param deposit the collateral of that registration, or of one that is still ending, if the wallet owns it
  * @param awaitsBlock whether the last change is in no block yet
  */
-record CurrentRegistration(
-        Optional<Member> masternode, Optional<Coin> deposit, boolean awaitsBlock) {
+record CurrentRegistration(Optional<Member> masternode, Optional<Coin> deposit, boolean awaitsBlock) {
     /** The newest transactions that are searched for registrations; each costs a call. */
     private static final int MEMPOOL_SCAN = 1_000;
 
@@ -41,8 +40,7 @@ record CurrentRegistration(
     static CurrentRegistration of(OnlineWallet online, Holdings held, PublicKey key)
             throws RpcException, InterruptedException {
         for (PendingSpend spend : online.wallet().pending()) {
-            if (records(spend.transaction(), online.wallet())
-                    .anyMatch(record -> record.key().equals(key))) {
+            if (records(spend.transaction(), online.wallet()).anyMatch(record -> record.key().equals(key))) {
                 throw CommandException.badInput(
                         "the transaction "
                                 + spend.txid()
@@ -51,8 +49,7 @@ record CurrentRegistration(
         }
         List<Coin> deposits =
                 held.entries().stream()
-                        .filter(entry ->
-                                entry.masternode().map(Member::publicKey).equals(Optional.of(key)))
+                        .filter(entry -> entry.masternode().map(Member::publicKey).equals(Optional.of(key)))
                         .map(Holdings.Entry::coin)
                         .toList();
         Optional<WalletCalls.NewestRegistration> newest =
@@ -63,9 +60,7 @@ record CurrentRegistration(
                     deposits.stream()
                             .filter(coin ->
                                     newest.get().masternode().isEmpty()
-                                            || newest.get()
-                                                    .collateral()
-                                                    .equals(Optional.of(coin.outpoint())))
+                                            || newest.get().collateral().equals(Optional.of(coin.outpoint())))
                             .findFirst(),
                     newest.get().awaitsBlock());
         }
@@ -74,8 +69,7 @@ record CurrentRegistration(
             throw CommandException.badInput(
                     "a change of this masternode awaits its block; nothing was sent. Repeat the command after the next block");
         }
-        return new CurrentRegistration(
-                registered(online, key), deposits.stream().findFirst(), false);
+        return new CurrentRegistration(registered(online, key), deposits.stream().findFirst(), false);
     }
 
     /** Follows a refusal that rests on this registration. */
@@ -84,8 +78,7 @@ record CurrentRegistration(
     }
 
     /** The registrations and deregistrations in the newest transactions of the mempool. */
-    static List<MembershipRecord> inMempool(OnlineWallet online)
-            throws RpcException, InterruptedException {
+    static List<MembershipRecord> inMempool(OnlineWallet online) throws RpcException, InterruptedException {
         List<MembershipRecord> found = new ArrayList<>();
         List<Hash> newestFirst = online.client().call(Calls.mempool()).reversed();
         for (Hash txid : newestFirst.subList(0, Math.min(newestFirst.size(), MEMPOOL_SCAN))) {
@@ -98,8 +91,7 @@ record CurrentRegistration(
 
     private static Stream<MembershipRecord> records(Transaction transaction, Wallet wallet) {
         return transaction.outputs().stream()
-                .flatMap(output ->
-                        MembershipRecord.parse(output.scriptPubkey(), wallet.network()).stream());
+                .flatMap(output -> MembershipRecord.parse(output.scriptPubkey(), wallet.network()).stream());
     }
 
     private static Optional<Member> registered(OnlineWallet online, PublicKey key)

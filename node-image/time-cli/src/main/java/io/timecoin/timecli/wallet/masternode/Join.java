@@ -49,8 +49,7 @@ final class Join extends MembershipRequest {
     @Option(
             names = "--reward",
             paramLabel = "ADDRESS",
-            description =
-                    "The address that receives its rewards. Default: as registered, or the address of its key.")
+            description = "The address that receives its rewards. Default: as registered, or the address of its key.")
     private Optional<String> reward = Optional.empty();
 
     Join(CliContext context) {
@@ -61,9 +60,7 @@ final class Join extends MembershipRequest {
     public Integer call() throws Exception {
         if (!MembershipRecord.NAME.matcher(name).matches()) {
             throw CommandException.badInput(
-                    "a name has 1 to 64 letters, digits, dots, dashes and underscores, not \""
-                            + name
-                            + "\"");
+                    "a name has 1 to 64 letters, digits, dots, dashes and underscores, not \"" + name + "\"");
         }
         Signer masternode = readKey(key);
         return send((online, holdings) -> change(online, holdings, masternode));
@@ -73,12 +70,9 @@ final class Join extends MembershipRequest {
             throws RpcException, InterruptedException {
         if (!online.client().call(Calls.genesis()).admission().admits(tier)) {
             throw CommandException.badInput(
-                    "this network admits no masternodes of the tier "
-                            + tier.wireName()
-                            + "; nothing was sent");
+                    "this network admits no masternodes of the tier " + tier.wireName() + "; nothing was sent");
         }
-        CurrentRegistration newest =
-                CurrentRegistration.of(online, holdings, masternode.publicKey());
+        CurrentRegistration newest = CurrentRegistration.of(online, holdings, masternode.publicKey());
         Optional<Member> present = newest.masternode();
         Member member = member(online.wallet(), masternode, present);
         if (present.equals(Optional.of(member))) {
@@ -90,8 +84,7 @@ final class Join extends MembershipRequest {
         }
         if (present.isEmpty()) {
             QuorumCheck quorum = quorum(online);
-            quorum.join(
-                    member, quorum.addsAbsentVoter(member) ? queued(online, holdings) : List.of());
+            quorum.join(member, quorum.addsAbsentVoter(member) ? queued(online, holdings) : List.of());
         }
         Optional<Coin> deposit = newest.deposit();
         Hash chain = online.wallet().chainId();
@@ -108,17 +101,10 @@ final class Join extends MembershipRequest {
                 tier.collateral(),
                 funding -> {
                     MembershipRecord join =
-                            MembershipRecord.join(
-                                    member,
-                                    funding.owner(),
-                                    chain,
-                                    funding.firstInput(),
-                                    masternode);
+                            MembershipRecord.join(member, funding.owner(), chain, funding.firstInput(), masternode);
                     // The chain ignores a second registration unless the first one ends before it.
                     return present.isPresent() && deposit.isEmpty()
-                            ? List.of(
-                                    MembershipRecord.leave(chain, funding.firstInput(), masternode),
-                                    join)
+                            ? List.of(MembershipRecord.leave(chain, funding.firstInput(), masternode), join)
                             : List.of(join);
                 });
     }
@@ -142,8 +128,7 @@ final class Join extends MembershipRequest {
                         .map(InputParser::address)
                         .orElseGet(() -> Address.of(masternode.publicKey(), wallet.network()));
         if (receiver.network() != wallet.network()) {
-            throw CommandException.badInput(
-                    receiver + " is an address of the " + receiver.network().wireName());
+            throw CommandException.badInput(receiver + " is an address of the " + receiver.network().wireName());
         }
         return new Member(masternode.publicKey(), tier, receiver.toString(), name);
     }

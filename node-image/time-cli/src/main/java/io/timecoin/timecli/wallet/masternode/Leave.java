@@ -26,15 +26,13 @@ final class Leave extends MembershipRequest {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description =
-                    "The masternode's private key in PEM. The collateral is spendable once it has left.")
+            description = "The masternode's private key in PEM. The collateral is spendable once it has left.")
     private Optional<Path> key = Optional.empty();
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description =
-                    "Instead of --key: the name or public key of a masternode whose collateral this wallet owns.")
+            description = "Instead of --key: the name or public key of a masternode whose collateral this wallet owns.")
     private Optional<String> name = Optional.empty();
 
     Leave(CliContext context) {
@@ -53,8 +51,7 @@ final class Leave extends MembershipRequest {
         return send((online, holdings) -> byKey(online, holdings, masternode));
     }
 
-    private Change byKey(OnlineWallet online, Holdings holdings, Signer key)
-            throws RpcException, InterruptedException {
+    private Change byKey(OnlineWallet online, Holdings holdings, Signer key) throws RpcException, InterruptedException {
         CurrentRegistration newest = CurrentRegistration.of(online, holdings, key.publicKey());
         Member member =
                 newest.masternode()
@@ -68,23 +65,18 @@ final class Leave extends MembershipRequest {
                 "deregister " + member.name(),
                 Optional.empty(),
                 0,
-                funding ->
-                        List.of(
-                                MembershipRecord.leave(
-                                        online.wallet().chainId(), funding.firstInput(), key)));
+                funding -> List.of(MembershipRecord.leave(online.wallet().chainId(), funding.firstInput(), key)));
     }
 
     private Change byCollateral(OnlineWallet online, Holdings holdings, String name)
             throws RpcException, InterruptedException {
         if (!online.node().listsHeldCoins()) {
-            throw CommandException.failed(
-                    "this node does not list collateral; ask a node of release 1.1.0 or later");
+            throw CommandException.failed("this node does not list collateral; ask a node of release 1.1.0 or later");
         }
         List<PublicKey> matching =
                 holdings.entries().stream()
                         .flatMap(entry -> entry.masternode().stream())
-                        .filter(one ->
-                                one.name().equals(name) || one.publicKey().toHex().equals(name))
+                        .filter(one -> one.name().equals(name) || one.publicKey().toHex().equals(name))
                         .map(Member::publicKey)
                         .distinct()
                         .toList();
@@ -96,10 +88,7 @@ final class Leave extends MembershipRequest {
                             .toList();
             throw CommandException.badInput(
                     "%d masternodes of this wallet are called %s; it owns the collateral of: %s"
-                            .formatted(
-                                    matching.size(),
-                                    name,
-                                    owned.isEmpty() ? "none" : String.join(", ", owned)));
+                            .formatted(matching.size(), name, owned.isEmpty() ? "none" : String.join(", ", owned)));
         }
         // The wallet may also hold the collateral of an earlier registration, which no longer
         // counts.

@@ -14,7 +14,6 @@ public final class MasternodeCommand {
     private MasternodeCommand() {}
 
     public static CommandTree tree(CliContext context) {
-        return CommandTree.of(
-                new MasternodeCommand(), CommandTree.leaves(new Join(context), new Leave(context)));
+        return CommandTree.of(new MasternodeCommand(), CommandTree.leaves(new Join(context), new Leave(context)));
     }
 }

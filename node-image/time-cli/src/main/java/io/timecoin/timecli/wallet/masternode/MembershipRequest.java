@@ -43,9 +43,7 @@ abstract class MembershipRequest extends WalletSubcommand {
     @Mixin private final OutputOption output = new OutputOption();
     @Mixin private final SpendOptions spending = new SpendOptions();
 
-    @Option(
-            names = "--force",
-            description = "Send the change even if it would leave the chain without a live quorum.")
+    @Option(names = "--force", description = "Send the change even if it would leave the chain without a live quorum.")
     private boolean force;
 
     /**
@@ -73,8 +71,7 @@ abstract class MembershipRequest extends WalletSubcommand {
 
     /** Shows the cost, signs, sends and waits. */
     int send(Decision decision) throws Exception {
-        try (OnlineWallet online =
-                OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
             online.sync().await(spending.timeout());
             if (!spending.isDryRun()) {
                 online.settle();
@@ -90,11 +87,8 @@ abstract class MembershipRequest extends WalletSubcommand {
                             change.locked(),
                             payer -> safe.contains(payer) ? payer : derived.getFirst());
             ObjectNode amounts =
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("collateral", Amounts.decimal(funding.locked()));
-            change.deposit()
-                    .ifPresent(coin -> amounts.put("released", Amounts.decimal(coin.value())));
+                    JsonNodeFactory.instance.objectNode().put("collateral", Amounts.decimal(funding.locked()));
+            change.deposit().ifPresent(coin -> amounts.put("released", Amounts.decimal(coin.value())));
             ObjectNode cost = JsonNodeFactory.instance.objectNode().put("action", change.summary());
             cost.setAll(amounts);
             if (!spending.approve(
@@ -112,19 +106,9 @@ abstract class MembershipRequest extends WalletSubcommand {
                                             .formatted(change.summary(), txids.getFirst())));
             Instant start = context.clock().instant();
             Map<Hash, SpendOutcome> outcome =
-                    account.send(
-                            funding.coins(),
-                            funding.outputs(change.records().apply(funding)),
-                            spending.timeout());
-            return new SpendReport(
-                            outcome,
-                            funding.fee(),
-                            Duration.between(start, context.clock().instant()))
-                    .print(
-                            online,
-                            output,
-                            amounts,
-                            "; it takes effect after the block that includes it");
+                    account.send(funding.coins(), funding.outputs(change.records().apply(funding)), spending.timeout());
+            return new SpendReport(outcome, funding.fee(), Duration.between(start, context.clock().instant()))
+                    .print(online, output, amounts, "; it takes effect after the block that includes it");
         }
     }
 
@@ -136,7 +120,6 @@ abstract class MembershipRequest extends WalletSubcommand {
     /** Reads the masternode's private key from a file. */
     static Signer readKey(Path file) throws IOException {
         String text = InputFile.secret(file, "key");
-        return CommandException.validate(
-                file + ": ", () -> new Ed25519().signer(PrivateKeyText.parse(text)));
+        return CommandException.validate(file + ": ", () -> new Ed25519().signer(PrivateKeyText.parse(text)));
     }
 }

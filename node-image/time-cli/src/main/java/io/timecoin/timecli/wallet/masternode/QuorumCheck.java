@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Checks a registration or deregistration against the voters that one node sees. Before rule set 3 a registration is a vote
- * at once, so either change can halt the chain. From rule set 3 on the voters delay a change that would.
+ * Checks a registration or deregistration against the voters that one node sees. Before rule set 3 a registration is a
+ * vote at once, so either change can halt the chain. From rule set 3 on the voters delay a change that would.
  *
  * @param isForced whether a refusal is only a warning
  */
@@ -41,20 +41,16 @@ record QuorumCheck(NodeStatus node, boolean isForced, Consumer<String> warnings)
         }
         String absent = joiner.name() + " is not running, or not connected to this node";
         if (hasSeats()) {
-            warnings.accept(
-                    "warning: " + absent + "; it gets no vote until it runs and is endorsed");
+            warnings.accept("warning: " + absent + "; it gets no vote until it runs and is endorsed");
             return;
         }
         Set<String> voters = voters();
         queued.forEach(member -> voters.add(id(member)));
         voters.add(id(joiner));
         if (hasLiveQuorum(voters)) {
-            warnings.accept(
-                    "warning: " + absent + "; until it runs, it lowers the fault tolerance");
+            warnings.accept("warning: " + absent + "; until it runs, it lowers the fault tolerance");
         } else {
-            refuse(
-                    "%s, and registering it would halt the chain: %s. Start it first"
-                            .formatted(absent, count(voters)));
+            refuse("%s, and registering it would halt the chain: %s. Start it first".formatted(absent, count(voters)));
         }
     }
 
@@ -129,8 +125,7 @@ record QuorumCheck(NodeStatus node, boolean isForced, Consumer<String> warnings)
     }
 
     private boolean isConnected(String nodeId) {
-        return node.nodeId().equals(nodeId)
-                || node.peers().stream().anyMatch(peer -> peer.nodeId().equals(nodeId));
+        return node.nodeId().equals(nodeId) || node.peers().stream().anyMatch(peer -> peer.nodeId().equals(nodeId));
     }
 
     private static String id(Member member) {

@@ -76,23 +76,20 @@ public final class Merge extends WalletSubcommand {
     @Override
     public Integer call() throws Exception {
         Optional<Address> target = to.map(InputParser::address);
-        try (OnlineWallet online =
-                OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
             online.sync().await(spending.timeout());
             if (!spending.isDryRun()) {
                 online.settle();
             }
             Account account = online.account();
             account.shareWhileMerging(spending.givenTimeout());
-            Map<Hash, SpendOutcome> earlier =
-                    spending.isDryRun() ? Map.of() : completeLastStep(online, account);
+            Map<Hash, SpendOutcome> earlier = spending.isDryRun() ? Map.of() : completeLastStep(online, account);
             if (!approve(account, target)) {
                 return ExitCode.OK.number();
             }
             Duration timeout =
                     spending.timeoutWith(
-                            Duration.ofSeconds(online.genesis().blockIntervalSeconds())
-                                    .multipliedBy(BLOCKS_TO_WAIT));
+                            Duration.ofSeconds(online.genesis().blockIntervalSeconds()).multipliedBy(BLOCKS_TO_WAIT));
             CoinMerge.Tally done = merge(online, account, target, timeout);
             if (done.transactions() == 0 && stop.isEmpty()) {
                 earlier.forEach(this::note);
@@ -119,8 +116,7 @@ public final class Merge extends WalletSubcommand {
      * Resubmits the step that an interrupted merge has left pending, so that its result is merged too. One that stays
      * pending may be frozen for good, so it does not hold up the other coins.
      */
-    private Map<Hash, SpendOutcome> completeLastStep(OnlineWallet online, Account account)
-            throws InterruptedException {
+    private Map<Hash, SpendOutcome> completeLastStep(OnlineWallet online, Account account) throws InterruptedException {
         Set<Address> own = Set.copyOf(account.addresses());
         List<PendingSpend> steps =
                 online.wallet().pending().stream()
@@ -128,11 +124,7 @@ public final class Merge extends WalletSubcommand {
                         .toList();
         context.terminal().onInterrupt("no new transaction was signed. " + CONTINUE);
         Map<Hash, SpendOutcome> outcomes =
-                account.outbox()
-                        .deliver(
-                                steps,
-                                Collections.min(List.of(spending.timeout(), LAST_STEP_WAIT)),
-                                false);
+                account.outbox().deliver(steps, Collections.min(List.of(spending.timeout(), LAST_STEP_WAIT)), false);
         outcomes.forEach((txid, outcome) -> {
             if (outcome instanceof SpendOutcome.Pending(String reason)) {
                 context.terminal()
@@ -149,14 +141,11 @@ public final class Merge extends WalletSubcommand {
         return outputs.size() == 1
                 && OutputOwner.of(outputs.getFirst().scriptPubkey(), network)
                         .filter(own::contains)
-                        .filter(owner ->
-                                Spending.output(outputs.getFirst().value(), owner)
-                                        .equals(outputs.getFirst()))
+                        .filter(owner -> Spending.output(outputs.getFirst().value(), owner).equals(outputs.getFirst()))
                         .isPresent();
     }
 
-    private CoinMerge.Tally merge(
-            OnlineWallet online, Account account, Optional<Address> target, Duration timeout)
+    private CoinMerge.Tally merge(OnlineWallet online, Account account, Optional<Address> target, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
         return account.merge(
                 target,
@@ -167,8 +156,7 @@ public final class Merge extends WalletSubcommand {
                                     .map(limit ->
                                             new Stop(
                                                     ExitCode.FAILED,
-                                                    "the next transaction would take the fees above "
-                                                            + limit));
+                                                    "the next transaction would take the fees above " + limit));
                     if (stop.isPresent()) {
                         return Optional.empty();
                     }
@@ -177,10 +165,7 @@ public final class Merge extends WalletSubcommand {
                             context.terminal()
                                     .onInterrupt(
                                             "%s, and %s may still become final. All coins stay in this wallet. %s"
-                                                    .formatted(
-                                                            describe(before),
-                                                            txids.getFirst(),
-                                                            CONTINUE)));
+                                                    .formatted(describe(before), txids.getFirst(), CONTINUE)));
                     Map<Hash, SpendOutcome> outcome = account.send(draft, timeout);
                     outcome.forEach(this::note);
                     return outcome.keySet().stream().findFirst().filter(_ -> stop.isEmpty());
@@ -217,15 +202,12 @@ public final class Merge extends WalletSubcommand {
             terminal.printErr("there are no coins to merge");
         }
         stop.ifPresent(early ->
-                terminal.printErr(
-                        "time-cli: the merge is not complete: %s. %s"
-                                .formatted(early.reason(), CONTINUE)));
+                terminal.printErr("time-cli: the merge is not complete: %s. %s".formatted(early.reason(), CONTINUE)));
         return stop.map(Stop::code).orElse(ExitCode.OK).number();
     }
 
     private static String describe(CoinMerge.Tally tally) {
-        return "merged away %s in %s"
-                .formatted(coins(tally), Plural.of(tally.transactions(), "transaction"));
+        return "merged away %s in %s".formatted(coins(tally), Plural.of(tally.transactions(), "transaction"));
     }
 
     private static String coins(CoinMerge.Tally tally) {

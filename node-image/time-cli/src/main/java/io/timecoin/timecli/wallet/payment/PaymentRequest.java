@@ -27,14 +27,12 @@ record PaymentRequest(Address to, Optional<Long> amount) {
      */
     static PaymentRequest parse(String text) {
         String[] parts = InputParser.token(text).split("\\?", 2);
-        List<String> parameters =
-                parts.length == 1 ? List.of() : Arrays.asList(parts[1].split("&", -1));
+        List<String> parameters = parts.length == 1 ? List.of() : Arrays.asList(parts[1].split("&", -1));
         parameters.stream()
                 .filter(parameter -> parameter.startsWith(REQUIRED))
                 .findFirst()
                 .ifPresent(parameter -> {
-                    throw CommandException.badInput(
-                            "this request has an unsupported required parameter: " + parameter);
+                    throw CommandException.badInput("this request has an unsupported required parameter: " + parameter);
                 });
         List<String> amounts =
                 parameters.stream()
@@ -45,13 +43,11 @@ record PaymentRequest(Address to, Optional<Long> amount) {
             throw CommandException.badInput("this request names several amounts");
         }
         return new PaymentRequest(
-                InputParser.address(parts[0]),
-                amounts.stream().findFirst().map(PaymentRequest::units));
+                InputParser.address(parts[0]), amounts.stream().findFirst().map(PaymentRequest::units));
     }
 
     private static long units(String decimal) {
-        return CommandException.validate(
-                "this request has an invalid amount: ", () -> Amounts.units(decimal));
+        return CommandException.validate("this request has an invalid amount: ", () -> Amounts.units(decimal));
     }
 
     String link() {

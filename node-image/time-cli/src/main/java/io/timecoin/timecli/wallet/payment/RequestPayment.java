@@ -23,8 +23,7 @@ import picocli.CommandLine.Parameters;
 /** Creates a payment link and its QR code. */
 @Command(
         name = "request",
-        description =
-                "Creates a payment link, and in a terminal a QR code. Pay it with time-cli send LINK.")
+        description = "Creates a payment link, and in a terminal a QR code. Pay it with time-cli send LINK.")
 public final class RequestPayment extends WalletSubcommand {
     @Mixin private final OutputOption output = new OutputOption();
 
@@ -49,8 +48,7 @@ public final class RequestPayment extends WalletSubcommand {
         Optional<Long> units = amount.map(RequestPayment::payable);
         Optional<Address> chosen = address.map(InputParser::address);
         try (WalletFile file = wallet.open(context)) {
-            PaymentRequest request =
-                    new PaymentRequest(receiver(file.wallet().keys().keySet(), chosen), units);
+            PaymentRequest request = new PaymentRequest(receiver(file.wallet().keys().keySet(), chosen), units);
             if (output.isText()) {
                 showCode(request.link());
                 context.terminal().print(request.link());
@@ -70,8 +68,7 @@ public final class RequestPayment extends WalletSubcommand {
     /** Prints the QR code, if the terminal is interactive and its charset has the block characters. */
     private void showCode(String link) {
         Terminal terminal = context.terminal();
-        if (terminal.interactive()
-                && terminal.err().charset().newEncoder().canEncode(QrCode.HALVES)) {
+        if (terminal.interactive() && terminal.err().charset().newEncoder().canEncode(QrCode.HALVES)) {
             QrCode.lines(link).forEach(terminal::printErr);
         }
     }
@@ -79,8 +76,7 @@ public final class RequestPayment extends WalletSubcommand {
     private static long payable(String text) {
         long units = InputParser.amount(text);
         if (units < Fees.DUST) {
-            throw CommandException.badInput(
-                    "the smallest payment is " + Amounts.text(Fees.DUST) + " TIME");
+            throw CommandException.badInput("the smallest payment is " + Amounts.text(Fees.DUST) + " TIME");
         }
         return units;
     }

@@ -58,14 +58,10 @@ public final class Send extends WalletSubcommand {
             index = "1",
             arity = "0..1",
             paramLabel = "AMOUNT",
-            description =
-                    "TIME as an exact decimal, such as 12.5, or all. Default: the amount in the link.")
+            description = "TIME as an exact decimal, such as 12.5, or all. Default: the amount in the link.")
     private String amount = "";
 
-    @Parameters(
-            index = "2..*",
-            paramLabel = "ADDRESS AMOUNT",
-            description = "More recipients of the same payment.")
+    @Parameters(index = "2..*", paramLabel = "ADDRESS AMOUNT", description = "More recipients of the same payment.")
     private List<String> others = new ArrayList<>();
 
     @Option(
@@ -82,14 +78,11 @@ public final class Send extends WalletSubcommand {
     @Override
     public Integer call() throws Exception {
         Order request = CommandException.validate(this::request);
-        try (OnlineWallet online =
-                OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
             online.sync().await(spending.timeout());
             Account account = online.account();
             boolean repeated = id.flatMap(online.wallet()::order).isPresent();
-            id.flatMap(online.wallet()::order)
-                    .map(Order::txids)
-                    .ifPresent(online::reportOnInterrupt);
+            id.flatMap(online.wallet()::order).map(Order::txids).ifPresent(online::reportOnInterrupt);
             List<Hash> equal = repeated ? List.of() : account.pendingLike(request);
             Map<Hash, SpendOutcome> decided = spending.isDryRun() ? Map.of() : online.settle();
             checkForDuplicate(equal, decided);
@@ -105,16 +98,11 @@ public final class Send extends WalletSubcommand {
                             wallet)) {
                 return ExitCode.OK.number();
             }
-            String remark =
-                    signs
-                            ? unsentRemark(payment, account)
-                            : "; signed by an earlier command with this id";
+            String remark = signs ? unsentRemark(payment, account) : "; signed by an earlier command with this id";
             Instant start = context.clock().instant();
             Account.Receipt receipt = account.send(payment, spending.timeout());
             ObjectNode details =
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("amount", Amounts.decimal(receipt.order().amount()));
+                    JsonNodeFactory.instance.objectNode().put("amount", Amounts.decimal(receipt.order().amount()));
             id.ifPresent(key -> details.put("id", key).put("repeated", !signs));
             return new SpendReport(
                             receipt.outcomes(),
@@ -127,9 +115,7 @@ public final class Send extends WalletSubcommand {
     private Order request() {
         if (others.size() % 2 != 0) {
             throw CommandException.badInput(
-                    "\""
-                            + others.getLast()
-                            + "\" has no amount: give an ADDRESS and an AMOUNT for each recipient");
+                    "\"" + others.getLast() + "\" has no amount: give an ADDRESS and an AMOUNT for each recipient");
         }
         PaymentRequest first = PaymentRequest.parse(receiver);
         if (isEverything(amount) && others.isEmpty() && first.amount().isEmpty()) {
@@ -152,11 +138,9 @@ public final class Send extends WalletSubcommand {
                     request.to(),
                     request.amount()
                             .orElseThrow(() ->
-                                    CommandException.badInput(
-                                            "give an amount to send: TIME, such as 12.5, or all")));
+                                    CommandException.badInput("give an amount to send: TIME, such as 12.5, or all")));
         }
-        Optional<Long> given =
-                isEverything(amount) ? Optional.empty() : Optional.of(InputParser.amount(amount));
+        Optional<Long> given = isEverything(amount) ? Optional.empty() : Optional.of(InputParser.amount(amount));
         if (request.amount().isPresent() && !request.amount().equals(given)) {
             throw CommandException.badInput(
                     "the link asks for "
@@ -165,26 +149,19 @@ public final class Send extends WalletSubcommand {
         }
         return new Recipient(
                 request.to(),
-                given.orElseThrow(
-                        () -> CommandException.badInput("all can be sent to one recipient only")));
+                given.orElseThrow(() -> CommandException.badInput("all can be sent to one recipient only")));
     }
 
     /** Stops a user who retries a pending payment from paying twice. A new ID signals an intended second payment. */
     private void checkForDuplicate(List<Hash> equal, Map<Hash, SpendOutcome> decided) {
-        List<Hash> alive =
-                equal.stream()
-                        .filter(txid -> !(decided.get(txid) instanceof SpendOutcome.Failed))
-                        .toList();
+        List<Hash> alive = equal.stream().filter(txid -> !(decided.get(txid) instanceof SpendOutcome.Failed)).toList();
         if (alive.isEmpty()) {
             return;
         }
-        Optional<Hash> pending =
-                alive.stream().filter(txid -> !decided.containsKey(txid)).findFirst();
+        Optional<Hash> pending = alive.stream().filter(txid -> !decided.containsKey(txid)).findFirst();
         String found =
                 pending.map(txid -> "an equal payment is pending as " + txid)
-                        .orElse(
-                                "an equal payment was pending and is now final as "
-                                        + alive.getFirst());
+                        .orElse("an equal payment was pending and is now final as " + alive.getFirst());
         if (id.isEmpty() && !spending.isDryRun()) {
             throw CommandException.badInput(
                     found
@@ -203,8 +180,7 @@ public final class Send extends WalletSubcommand {
             name(recipients.getFirst(), book, json);
         } else {
             ArrayNode list = json.putArray("recipients");
-            recipients.forEach(one ->
-                    name(one, book, list.addObject()).put("amount", Amounts.decimal(one.amount())));
+            recipients.forEach(one -> name(one, book, list.addObject()).put("amount", Amounts.decimal(one.amount())));
         }
         PaymentPlan plan = payment.plan();
         json.put("amount", Amounts.decimal(plan.amount())).put("fee", Amounts.decimal(plan.fee()));
@@ -218,9 +194,7 @@ public final class Send extends WalletSubcommand {
             json.put("change", Amounts.decimal(plan.change()));
         }
         spendable.ifPresent(before ->
-                json.put(
-                        isForScript ? "left" : "spendable afterwards",
-                        Amounts.decimal(before - payment.cost())));
+                json.put(isForScript ? "left" : "spendable afterwards", Amounts.decimal(before - payment.cost())));
         return plan.drafts().size() == 1 ? json : json.put("transactions", plan.drafts().size());
     }
 

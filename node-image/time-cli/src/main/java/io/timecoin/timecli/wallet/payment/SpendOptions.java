@@ -26,15 +26,10 @@ public final class SpendOptions {
                             + ", and for wallet merge two block intervals more. If given, it also limits the wait for a wallet that is in use.")
     private Optional<Integer> timeoutSeconds = Optional.empty();
 
-    @Option(
-            names = "--max-fee",
-            paramLabel = "TIME",
-            description = "Abort if the fee would be higher.")
+    @Option(names = "--max-fee", paramLabel = "TIME", description = "Abort if the fee would be higher.")
     private Optional<String> maxFee = Optional.empty();
 
-    @Option(
-            names = "--dry-run",
-            description = "Shows the amounts and the fee; signs and sends nothing.")
+    @Option(names = "--dry-run", description = "Shows the amounts and the fee; signs and sends nothing.")
     private boolean dryRun;
 
     @Option(
@@ -71,12 +66,8 @@ public final class SpendOptions {
     }
 
     /** Whether {@link #approve} shows the cost, as a dry run or as a question. */
-    boolean showsCost(Terminal terminal, OutputOption output, WalletOptions wallet)
-            throws IOException {
-        return dryRun
-                || (!yes
-                        && output.isText()
-                        && (terminal.interactive() || wallet.isPassphraseTyped()));
+    boolean showsCost(Terminal terminal, OutputOption output, WalletOptions wallet) throws IOException {
+        return dryRun || (!yes && output.isText() && (terminal.interactive() || wallet.isPassphraseTyped()));
     }
 
     public boolean isDryRun() {
@@ -90,8 +81,7 @@ public final class SpendOptions {
      * @return false after a dry run
      * @throws CommandException if the fee is too high, or the user declines
      */
-    public boolean approve(
-            ObjectNode cost, long fee, Terminal terminal, OutputOption output, WalletOptions wallet)
+    public boolean approve(ObjectNode cost, long fee, Terminal terminal, OutputOption output, WalletOptions wallet)
             throws IOException {
         if (!allows(fee)) {
             throw CommandException.badInput(
@@ -104,9 +94,7 @@ public final class SpendOptions {
         }
         if (showsCost(terminal, output, wallet)) {
             // The cost is part of the question, because standard error may be redirected too.
-            if (!terminal.confirm(
-                    String.join("\n", JsonText.lines(JsonText.withAlignedZeros(cost)))
-                            + "\nSend it?")) {
+            if (!terminal.confirm(String.join("\n", JsonText.lines(JsonText.withAlignedZeros(cost))) + "\nSend it?")) {
                 throw CommandException.badInput("nothing was sent");
             }
         }

@@ -35,9 +35,7 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
         if (outcomes.stream().anyMatch(SpendOutcome.Pending.class::isInstance)) {
             return ExitCode.TIMED_OUT;
         }
-        return outcomes.stream().anyMatch(SpendOutcome.Failed.class::isInstance)
-                ? ExitCode.FAILED
-                : ExitCode.OK;
+        return outcomes.stream().anyMatch(SpendOutcome.Failed.class::isInstance) ? ExitCode.FAILED : ExitCode.OK;
     }
 
     /**
@@ -53,16 +51,13 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
         if (code == ExitCode.OK) {
             terminal.onInterrupt(
                     "the payment is final, so do not pay again. Its transactions: "
-                            + outcomes.keySet().stream()
-                                    .map(Hash::toHex)
-                                    .collect(Collectors.joining(", ")));
+                            + outcomes.keySet().stream().map(Hash::toHex).collect(Collectors.joining(", ")));
         }
         List<Hash> alive =
                 outcomes.keySet().stream()
                         .filter(txid -> !(outcomes.get(txid) instanceof SpendOutcome.Failed))
                         .toList();
-        Optional<Quorum> quorum =
-                code == ExitCode.OK ? quorum(wallet.client(), alive.getLast()) : Optional.empty();
+        Optional<Quorum> quorum = code == ExitCode.OK ? quorum(wallet.client(), alive.getLast()) : Optional.empty();
         if (output.isText()) {
             alive.forEach(txid -> terminal.print(txid.toHex()));
         } else if (!alive.isEmpty()) {
@@ -73,11 +68,7 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
                     "final in %d ms%s; fee %s TIME%s"
                             .formatted(
                                     took.toMillis(),
-                                    quorum.map(one ->
-                                                    ", certificate "
-                                                            + one.approvals()
-                                                            + "/"
-                                                            + one.masternodes())
+                                    quorum.map(one -> ", certificate " + one.approvals() + "/" + one.masternodes())
                                             .orElse(""),
                                     Amounts.text(fee),
                                     remark));
@@ -85,8 +76,7 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
             explain(code, alive.size()).forEach(terminal::printErr);
         }
         if (!alive.isEmpty() && terminal.outFailed()) {
-            terminal.printErr(
-                    "time-cli: the payment was sent; do not pay again. Its transactions:");
+            terminal.printErr("time-cli: the payment was sent; do not pay again. Its transactions:");
             outcomes.forEach((txid, outcome) -> terminal.printErr(txid + "  " + describe(outcome)));
         }
         return code.number();
@@ -100,17 +90,14 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
         if (allFinal) {
             json.put("millis", took.toMillis());
         }
-        quorum.ifPresent(one ->
-                json.put("approvals", one.approvals()).put("masternodes", one.masternodes()));
+        quorum.ifPresent(one -> json.put("approvals", one.approvals()).put("masternodes", one.masternodes()));
         ArrayNode list = json.putArray("transactions");
         outcomes.forEach((txid, outcome) -> {
             ObjectNode one = list.addObject().put("txid", txid.toHex());
             switch (outcome) {
                 case SpendOutcome.Final _ -> one.put("state", "final");
-                case SpendOutcome.Pending(String reason) ->
-                        one.put("state", "pending").put("reason", reason);
-                case SpendOutcome.Failed(String reason) ->
-                        one.put("state", "failed").put("reason", reason);
+                case SpendOutcome.Pending(String reason) -> one.put("state", "pending").put("reason", reason);
+                case SpendOutcome.Failed(String reason) -> one.put("state", "failed").put("reason", reason);
             }
         });
         return json;
@@ -124,8 +111,7 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
             }
         });
         if (code == ExitCode.TIMED_OUT) {
-            lines.add(
-                    "time-cli: sent, and not final yet. Do not pay again: time-cli wallet resend completes it");
+            lines.add("time-cli: sent, and not final yet. Do not pay again: time-cli wallet resend completes it");
         } else {
             lines.add(
                     alive == 0
@@ -152,8 +138,7 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
                             node.call(Calls.masternodes()).stream()
                                     .filter(one -> !one.path("seat").asText().equals("standby"))
                                     .count();
-            return node.find(Calls.finalityProof(txid))
-                    .map(proof -> new Quorum(proof.voters().size(), masternodes));
+            return node.find(Calls.finalityProof(txid)).map(proof -> new Quorum(proof.voters().size(), masternodes));
         } catch (RpcException e) {
             return Optional.empty();
         }

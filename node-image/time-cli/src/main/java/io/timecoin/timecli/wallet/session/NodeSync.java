@@ -50,8 +50,7 @@ public record NodeSync(CliContext context, RpcClient client, Genesis genesis) {
         return problem.isEmpty();
     }
 
-    private Optional<NodeStatus> synced(Duration timeout)
-            throws RpcException, InterruptedException {
+    private Optional<NodeStatus> synced(Duration timeout) throws RpcException, InterruptedException {
         Instant deadline = context.clock().instant().plus(timeout);
         Optional<NodeStatus> status = status();
         while (status.isPresent() && !status.get().synced()) {
@@ -82,8 +81,7 @@ public record NodeSync(CliContext context, RpcClient client, Genesis genesis) {
         long height = status.chain().height();
         if (!status.synced()) {
             return Optional.of(
-                    "the node is not synced, at height %d: it %s"
-                            .formatted(height, status.readiness().reason()));
+                    "the node is not synced, at height %d: it %s".formatted(height, status.readiness().reason()));
         }
         return status.peers().isEmpty() && !status.readiness().ready()
                 ? Optional.of("the node has no peers, so it may be behind at height " + height)
@@ -98,9 +96,7 @@ public record NodeSync(CliContext context, RpcClient client, Genesis genesis) {
             if (!e.reason().startsWith("HTTP_") && !e.reason().equals(RpcException.MALFORMED)) {
                 throw e;
             }
-            warn(
-                    "cannot tell whether the node is synced, because GET /status failed with "
-                            + e.reason());
+            warn("cannot tell whether the node is synced, because GET /status failed with " + e.reason());
             return Optional.empty();
         }
     }
@@ -111,7 +107,6 @@ public record NodeSync(CliContext context, RpcClient client, Genesis genesis) {
 
     private static CommandException refusal(String problem) {
         return CommandException.notFound(
-                problem
-                        + ". Nothing was changed; try again later, or choose another node with --rpc-url");
+                problem + ". Nothing was changed; try again later, or choose another node with --rpc-url");
     }
 }

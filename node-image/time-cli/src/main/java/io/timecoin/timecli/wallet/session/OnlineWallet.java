@@ -52,10 +52,7 @@ public record OnlineWallet(
      * @param longestWait for another program that has the wallet open; empty for no limit
      */
     public static OnlineWallet open(
-            CliContext context,
-            WalletOptions wallet,
-            NodeOptions options,
-            Optional<Duration> longestWait)
+            CliContext context, WalletOptions wallet, NodeOptions options, Optional<Duration> longestWait)
             throws WalletException, IOException, RpcException, InterruptedException {
         WalletFile file = wallet.open(context, longestWait);
         try {
@@ -72,8 +69,7 @@ public record OnlineWallet(
         return connect(context, file, options, false);
     }
 
-    private static OnlineWallet connect(
-            CliContext context, WalletFile file, NodeOptions options, boolean ownsFile)
+    private static OnlineWallet connect(CliContext context, WalletFile file, NodeOptions options, boolean ownsFile)
             throws RpcException, InterruptedException {
         RpcClient client = options.client(context, file.wallet());
         Genesis genesis;
@@ -86,16 +82,12 @@ public record OnlineWallet(
         }
         ProgressReporter progress = new ProgressReporter(context);
         return new OnlineWallet(
-                context,
-                file,
-                client,
-                genesis,
-                new RpcWalletNode(client, progress),
-                progress,
-                ownsFile);
+                context, file, client, genesis, new RpcWalletNode(client, progress), progress, ownsFile);
     }
 
-    /** The wallet's signatures are invalid on any other chain. The chain ID is computed from the settings, not trusted. */
+    /**
+     * The wallet's signatures are invalid on any other chain. The chain ID is computed from the settings, not trusted.
+     */
     private static void requireSameChain(Wallet wallet, Genesis genesis) {
         if (!wallet.chainId().equals(genesis.hash())) {
             throw CommandException.badInput(
@@ -121,8 +113,7 @@ public record OnlineWallet(
      *
      * @param wanted the number of addresses that are about to be issued
      */
-    public void discoverUsedAddresses(int wanted)
-            throws NodeException, InterruptedException, IOException {
+    public void discoverUsedAddresses(int wanted) throws NodeException, InterruptedException, IOException {
         int before = wallet().derived();
         int count = scan().countIfOutdated(wallet(), wanted);
         if (count > before) {
@@ -136,13 +127,7 @@ public record OnlineWallet(
 
     /** Derives every key, so a command calls this once. Once it signs, an interrupt reports the transactions. */
     public Account account() {
-        Account account =
-                new Account(
-                        file,
-                        node,
-                        Pace.of(context.clock()),
-                        progress,
-                        context.terminal()::printErr);
+        Account account = new Account(file, node, Pace.of(context.clock()), progress, context.terminal()::printErr);
         account.beforeSending(this::reportOnInterrupt);
         return account;
     }
@@ -152,10 +137,7 @@ public record OnlineWallet(
         context.terminal()
                 .onInterrupt(
                         "this does not cancel the payment, which may still become final as %s. Do not pay again: time-cli wallet resend completes it, and time-cli wallet history shows its state"
-                                .formatted(
-                                        txids.stream()
-                                                .map(Hash::toHex)
-                                                .collect(Collectors.joining(", "))));
+                                .formatted(txids.stream().map(Hash::toHex).collect(Collectors.joining(", "))));
     }
 
     /** Returns what some addresses hold, without the keys that {@link #account} needs. */
@@ -169,17 +151,12 @@ public record OnlineWallet(
     }
 
     /** Drops the pending transactions that are decided, and reports those that failed. */
-    public Map<Hash, SpendOutcome> settle()
-            throws NodeException, InterruptedException, IOException {
+    public Map<Hash, SpendOutcome> settle() throws NodeException, InterruptedException, IOException {
         Map<Hash, SpendOutcome> decided = outbox().settle();
         decided.forEach((txid, outcome) -> {
             if (outcome instanceof SpendOutcome.Failed(String reason)) {
                 context.terminal()
-                        .printErr(
-                                "the earlier transaction "
-                                        + txid
-                                        + " has failed and paid nothing: "
-                                        + reason);
+                        .printErr("the earlier transaction " + txid + " has failed and paid nothing: " + reason);
             }
         });
         return decided;

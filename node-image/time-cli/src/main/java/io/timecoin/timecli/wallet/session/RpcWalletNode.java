@@ -53,8 +53,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     @Override
-    public List<Output> outputs(Collection<Address> owners)
-            throws NodeException, InterruptedException {
+    public List<Output> outputs(Collection<Address> owners) throws NodeException, InterruptedException {
         return query(() -> {
             List<Output> outputs = new ArrayList<>();
             for (List<Address> batch : batches(owners)) {
@@ -64,10 +63,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
                             if (!outputs.isEmpty()) {
                                 progress.accept("listing coins: " + outputs.size() + " so far");
                             }
-                            return page(
-                                    batch,
-                                    last.map(output -> output.coin().outpoint()),
-                                    Calls.UNSPENT_PAGE);
+                            return page(batch, last.map(output -> output.coin().outpoint()), Calls.UNSPENT_PAGE);
                         },
                         outputs::add);
             }
@@ -86,13 +82,11 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     @Override
-    public Optional<Summary> summary(Collection<Address> owners)
-            throws NodeException, InterruptedException {
+    public Optional<Summary> summary(Collection<Address> owners) throws NodeException, InterruptedException {
         if (!hasSummaries) {
             return Optional.empty();
         }
-        Optional<WalletCalls.Summary> summary =
-                query(() -> WalletQueries.summary(client, owners, progress));
+        Optional<WalletCalls.Summary> summary = query(() -> WalletQueries.summary(client, owners, progress));
         hasSummaries = summary.isPresent();
         return summary.filter(WalletCalls.Summary::isHeldComplete).map(RpcWalletNode::summary);
     }
@@ -109,8 +103,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     /** Empty for a node that lists spendable coins only. */
-    private Optional<List<Output>> withHeld(
-            Collection<Address> owners, Optional<OutPoint> after, int limit)
+    private Optional<List<Output>> withHeld(Collection<Address> owners, Optional<OutPoint> after, int limit)
             throws RpcException, InterruptedException {
         if (listsHeldCoins) {
             Optional<List<WalletCalls.HeldOutput>> held =
@@ -149,8 +142,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     @Override
     public boolean anyUsed(List<Address> addresses) throws NodeException, InterruptedException {
         // UTXOs reveal what history does not: payments in no block yet, or older than a snapshot.
-        return query(
-                () -> hasHistory(addresses) || !page(addresses, Optional.empty(), 1).isEmpty());
+        return query(() -> hasHistory(addresses) || !page(addresses, Optional.empty(), 1).isEmpty());
     }
 
     private boolean hasHistory(List<Address> addresses) throws RpcException, InterruptedException {
@@ -178,8 +170,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     @Override
-    public Optional<Refusal> submit(Transaction transaction)
-            throws NodeException, InterruptedException {
+    public Optional<Refusal> submit(Transaction transaction) throws NodeException, InterruptedException {
         try {
             client.call(Calls.send(transaction).asJson());
             return Optional.empty();
@@ -193,8 +184,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
                         case "CONFLICT", "UNKNOWN_INPUT" -> Refusal.Kind.INPUT;
                         default -> Refusal.Kind.TEMPORARY;
                     };
-            return Optional.of(
-                    new Refusal(kind, e.getMessage() + " (" + e.code() + " " + e.reason() + ")"));
+            return Optional.of(new Refusal(kind, e.getMessage() + " (" + e.code() + " " + e.reason() + ")"));
         }
     }
 
@@ -210,8 +200,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
 
     @Override
     public Optional<Hash> finalSpender(OutPoint output) throws NodeException, InterruptedException {
-        return query(() -> client.find(Calls.outputState(output)))
-                .flatMap(Results.OutputState::finalSpender);
+        return query(() -> client.find(Calls.outputState(output))).flatMap(Results.OutputState::finalSpender);
     }
 
     @Override
@@ -251,8 +240,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
             throws NodeException, InterruptedException {
         Optional<WalletCalls.Cursor> start =
                 after.map(cursor -> new WalletCalls.Cursor(cursor.height(), cursor.position()));
-        WalletCalls.TransferPage page =
-                query(() -> new TransferReader(client, owners).after(start));
+        WalletCalls.TransferPage page = query(() -> new TransferReader(client, owners).after(start));
         return new Part(
                 new Page(
                         page.transfers().stream().flatMap(RpcWalletNode::received).toList(),
@@ -266,9 +254,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
                         new Received(
                                 cursor(transfer.cursor()),
                                 new Coin(
-                                        new OutPoint(transfer.txid(), output.vout()),
-                                        output.units(),
-                                        output.address()),
+                                        new OutPoint(transfer.txid(), output.vout()), output.units(), output.address()),
                                 transfer.senders(),
                                 output.masternode().isPresent()));
     }

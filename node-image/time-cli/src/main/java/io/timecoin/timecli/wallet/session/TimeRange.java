@@ -20,8 +20,7 @@ public record TimeRange(Optional<Instant> from, Optional<Instant> to) {
     public static TimeRange parse(Optional<String> from, Optional<String> to) {
         TimeRange range =
                 new TimeRange(
-                        from.map(text -> instant(text, LocalTime.MIN)),
-                        to.map(text -> instant(text, LocalTime.MAX)));
+                        from.map(text -> instant(text, LocalTime.MIN)), to.map(text -> instant(text, LocalTime.MAX)));
         if (range.startsAfter(range.to())) {
             throw CommandException.badInput("--from is later than --to");
         }
@@ -35,9 +34,7 @@ public record TimeRange(Optional<Instant> from, Optional<Instant> to) {
                     : LocalDate.parse(text).atTime(ofDay).toInstant(ZoneOffset.UTC);
         } catch (DateTimeParseException e) {
             throw CommandException.badInput(
-                    "\""
-                            + text
-                            + "\" is not a date such as 2026-01-31 or a time such as 2026-01-31T12:00:00Z");
+                    "\"" + text + "\" is not a date such as 2026-01-31 or a time such as 2026-01-31T12:00:00Z");
         }
     }
 

@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Reads the transfers of any number of addresses a page at a time, merging a transaction that spans several batches. */
+/**
+ * Reads the transfers of any number of addresses a page at a time, merging a transaction that spans several batches.
+ */
 public record TransferReader(RpcClient node, Collection<Address> addresses) {
     /**
      * Returns the transfers before a cursor, newest first.
@@ -27,24 +29,20 @@ public record TransferReader(RpcClient node, Collection<Address> addresses) {
     }
 
     /** Returns the transfers after a cursor, oldest first, with the cursor to continue from. */
-    WalletCalls.TransferPage after(Optional<WalletCalls.Cursor> start)
-            throws RpcException, InterruptedException {
+    WalletCalls.TransferPage after(Optional<WalletCalls.Cursor> start) throws RpcException, InterruptedException {
         return page(start, WalletCalls.MAX_TRANSFERS, false);
     }
 
     /** The page ends where the first batch ends, because the others may have gaps beyond that. */
-    private WalletCalls.TransferPage page(
-            Optional<WalletCalls.Cursor> start, int pageSize, boolean newestFirst)
+    private WalletCalls.TransferPage page(Optional<WalletCalls.Cursor> start, int pageSize, boolean newestFirst)
             throws RpcException, InterruptedException {
-        Comparator<WalletCalls.Cursor> order =
-                newestFirst ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        Comparator<WalletCalls.Cursor> order = newestFirst ? Comparator.reverseOrder() : Comparator.naturalOrder();
         NavigableMap<WalletCalls.Cursor, WalletCalls.Transfer> found = new TreeMap<>(order);
         NavigableSet<WalletCalls.Cursor> ends = new TreeSet<>(order);
         boolean more = false;
         long completeFrom = 0;
         for (List<Address> batch : RpcWalletNode.batches(addresses)) {
-            WalletCalls.TransferPage page =
-                    node.call(WalletCalls.transfers(batch, start, pageSize, newestFirst));
+            WalletCalls.TransferPage page = node.call(WalletCalls.transfers(batch, start, pageSize, newestFirst));
             page.transfers().forEach(one -> found.merge(one.cursor(), one, TransferReader::merge));
             // Forwards, later batches may have seen a newer block, which is left for the next page.
             if (page.more() || !newestFirst) {
@@ -56,12 +54,10 @@ public record TransferReader(RpcClient node, Collection<Address> addresses) {
             more |= page.more();
             completeFrom = Math.max(completeFrom, page.completeFrom());
         }
-        return new WalletCalls.TransferPage(
-                List.copyOf(found.values()), ends.stream().findFirst(), more, completeFrom);
+        return new WalletCalls.TransferPage(List.copyOf(found.values()), ends.stream().findFirst(), more, completeFrom);
     }
 
-    private static WalletCalls.Transfer merge(
-            WalletCalls.Transfer one, WalletCalls.Transfer other) {
+    private static WalletCalls.Transfer merge(WalletCalls.Transfer one, WalletCalls.Transfer other) {
         return new WalletCalls.Transfer(
                 one.cursor(),
                 one.txid(),

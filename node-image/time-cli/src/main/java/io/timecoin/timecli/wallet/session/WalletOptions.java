@@ -27,15 +27,13 @@ public final class WalletOptions {
             names = {"-w", "--wallet"},
             paramLabel = "FILE",
             defaultValue = "${env:TIME_WALLET}",
-            description =
-                    "The wallet file. Default: TIME_WALLET, or $XDG_DATA_HOME/time-cli/wallet.")
+            description = "The wallet file. Default: TIME_WALLET, or $XDG_DATA_HOME/time-cli/wallet.")
     private Optional<Path> file = Optional.empty();
 
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description =
-                    "A file whose first line is the passphrase. Default: TIME_WALLET_PASSPHRASE, or a prompt.")
+            description = "A file whose first line is the passphrase. Default: TIME_WALLET_PASSPHRASE, or a prompt.")
     private Optional<Path> passphraseFile = Optional.empty();
 
     /** The file may be a pipe, which can be read only once. */
@@ -43,13 +41,11 @@ public final class WalletOptions {
 
     /** Returns the path of the wallet file. */
     public Path file(CliContext context) {
-        return file.orElseGet(
-                () -> context.directories().dataHome().resolve("time-cli").resolve("wallet"));
+        return file.orElseGet(() -> context.directories().dataHome().resolve("time-cli").resolve("wallet"));
     }
 
     /** Opens the wallet, and waits for as long as another program has it open. */
-    public WalletFile open(CliContext context)
-            throws WalletException, IOException, InterruptedException {
+    public WalletFile open(CliContext context) throws WalletException, IOException, InterruptedException {
         return open(context, Optional.empty());
     }
 
@@ -66,8 +62,7 @@ public final class WalletOptions {
             WalletFile.requirePresent(file(context));
         }
         char[] passphrase =
-                given.orElseGet(() ->
-                        prompt(context.terminal(), "Wallet " + file(context) + "\nPassphrase: "));
+                given.orElseGet(() -> prompt(context.terminal(), "Wallet " + file(context) + "\nPassphrase: "));
         try {
             WalletFile opened =
                     openWhenFree(
@@ -76,9 +71,7 @@ public final class WalletOptions {
                             passphrase,
                             () ->
                                     given.isPresent()
-                                            || Arrays.equals(
-                                                    passphrase,
-                                                    prompt(context.terminal(), REPEAT_PROMPT)));
+                                            || Arrays.equals(passphrase, prompt(context.terminal(), REPEAT_PROMPT)));
             if (opened.renewed()) {
                 context.terminal()
                         .printErr(
@@ -93,10 +86,7 @@ public final class WalletOptions {
     }
 
     private WalletFile openWhenFree(
-            CliContext context,
-            Optional<Duration> longestWait,
-            char[] passphrase,
-            BooleanSupplier certain)
+            CliContext context, Optional<Duration> longestWait, char[] passphrase, BooleanSupplier certain)
             throws WalletException, IOException, InterruptedException {
         Instant deadline = longestWait.map(context.clock().instant()::plus).orElse(Instant.MAX);
         for (boolean first = true; ; first = false) {
@@ -114,9 +104,7 @@ public final class WalletOptions {
                                 .formatted(file(context)));
             }
             if (first) {
-                context.terminal()
-                        .printErr(
-                                "waiting for another program that has " + file(context) + " open");
+                context.terminal().printErr("waiting for another program that has " + file(context) + " open");
             }
             Thread.sleep(RETRY_INTERVAL);
         }
@@ -181,7 +169,6 @@ public final class WalletOptions {
                         ? "run this in a terminal"
                         : "type it at the prompt, with the command in the foreground";
         return CommandException.badInput(
-                "no passphrase: give --passphrase-file, set %s, or %s"
-                        .formatted(PassphraseVariable.NAME, otherwise));
+                "no passphrase: give --passphrase-file, set %s, or %s".formatted(PassphraseVariable.NAME, otherwise));
     }
 }

@@ -21,7 +21,9 @@ public abstract class WalletSubcommand implements Callable<Integer> {
         beforeSaving("run the command again to be sure");
     }
 
-    /** Call before a change of the wallet file, with the way to find out whether an interrupt came too late to stop it. */
+    /**
+     * Call before a change of the wallet file, with the way to find out whether an interrupt came too late to stop it.
+     */
     protected final void beforeSaving(String check) {
         context.terminal().onInterrupt("the change may have been saved; " + check);
     }

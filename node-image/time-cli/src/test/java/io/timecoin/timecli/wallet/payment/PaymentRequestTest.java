@@ -37,7 +37,6 @@ class PaymentRequestTest {
                 "x?amount=1"
             })
     void whatCannotBePaidAsAskedIsRefused(String rest) {
-        assertThatThrownBy(() -> PaymentRequest.parse("time:" + ADDRESS + rest))
-                .isInstanceOf(CommandException.class);
+        assertThatThrownBy(() -> PaymentRequest.parse("time:" + ADDRESS + rest)).isInstanceOf(CommandException.class);
     }
 }

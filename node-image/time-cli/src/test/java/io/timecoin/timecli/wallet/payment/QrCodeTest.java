@@ -18,8 +18,7 @@ class QrCodeTest {
     void whatIsShownReadsAsTheText(String text) throws Exception {
         List<String> rows =
                 QrCode.lines(text).stream()
-                        .map(line ->
-                                line.replace(QrCode.BLACK_ON_WHITE, "").replace(QrCode.RESET, ""))
+                        .map(line -> line.replace(QrCode.BLACK_ON_WHITE, "").replace(QrCode.RESET, ""))
                         .toList();
         int size = rows.getFirst().length() - 2 * QrCode.MARGIN;
         BitMatrix modules = new BitMatrix(size);

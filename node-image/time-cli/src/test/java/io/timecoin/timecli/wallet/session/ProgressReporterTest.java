@@ -13,8 +13,7 @@ class ProgressReporterTest {
     void slowWorkIsReportedEveryTwoSeconds() {
         List<String> lines = new ArrayList<>();
         AtomicLong seconds = new AtomicLong();
-        ProgressReporter progress =
-                new ProgressReporter(lines::add, () -> Instant.ofEpochSecond(seconds.get()));
+        ProgressReporter progress = new ProgressReporter(lines::add, () -> Instant.ofEpochSecond(seconds.get()));
 
         for (; seconds.get() < 6; seconds.incrementAndGet()) {
             progress.accept("at " + seconds);

@@ -63,8 +63,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
      *
      * @param known the cached live object, if any
      */
-    public void apply(HasMetadata desired, Optional<? extends HasMetadata> known)
-            throws IncidentException {
+    public void apply(HasMetadata desired, Optional<? extends HasMetadata> known) throws IncidentException {
         apply(desired, () -> desired, known);
     }
 
@@ -76,10 +75,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
      * @param known the cached live object, if any
      * @return whether it was written
      */
-    public boolean apply(
-            Object recipe,
-            Supplier<? extends HasMetadata> making,
-            Optional<? extends HasMetadata> known)
+    public boolean apply(Object recipe, Supplier<? extends HasMetadata> making, Optional<? extends HasMetadata> known)
             throws IncidentException {
         Object inputs = List.of(recipe, Inheritance.of(network));
         if (known.flatMap(settled::find).filter(inputs::equals).isPresent()) {
@@ -98,10 +94,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         LOG.info("applying {} {}", desired.getKind(), desired.getMetadata().getName());
         try {
             HasMetadata stored =
-                    client.resource(object.withHash())
-                            .fieldManager(FIELD_MANAGER)
-                            .forceConflicts()
-                            .serverSideApply();
+                    client.resource(object.withHash()).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
             if (!object.matches(stored)) {
                 settled.put(admissionKey(stored), object.fingerprintWith(stored), stored.getKind());
             }
@@ -111,7 +104,9 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         }
     }
 
-    /** Whether the live object is what a mutating webhook made of this one, so that applying it again would be futile. */
+    /**
+     * Whether the live object is what a mutating webhook made of this one, so that applying it again would be futile.
+     */
     private boolean isAsAdmitted(DesiredObject desired, HasMetadata live) {
         return settled.find(admissionKey(live), desired.fingerprintWith(live)).isPresent();
     }
@@ -141,8 +136,8 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
     }
 
     /**
-     * Returns an object as the API server and its webhooks would store it, without storing it. Retries are off, because the client would retry an unknown-field
-     * error for a minute.
+     * Returns an object as the API server and its webhooks would store it, without storing it. Retries are off, because
+     * the client would retry an unknown-field error for a minute.
      */
     public <T extends HasMetadata> T dryRun(T desired) throws IncidentException {
         KubernetesClient once =
@@ -178,8 +173,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         return new IncidentException(
                 ConditionReason.OBJECT_REFUSED,
                 "%s %s is refused by the API server: %s; correct the spec, or the quota, policy or webhook that refuses it"
-                        .formatted(
-                                desired.getKind(), desired.getMetadata().getName(), messageOf(e)));
+                        .formatted(desired.getKind(), desired.getMetadata().getName(), messageOf(e)));
     }
 
     /**
@@ -224,7 +218,10 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         }
     }
 
-    /** Whether the API server still has this network. The garbage collector removes at once what is created for one that is gone. */
+    /**
+     * Whether the API server still has this network. The garbage collector removes at once what is created for one that
+     * is gone.
+     */
     public boolean isNetworkAlive() {
         return read(StoredNetwork.class, network.getMetadata().getName())
                 .filter(live -> live.getMetadata().getUid().equals(network.getMetadata().getUid()))
@@ -279,9 +276,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
                         "spec",
                         Map.of("resources", Map.of("requests", Map.of("storage", size))));
         client.resource(claim)
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        new KubernetesSerialization().asJson(patch));
+                .patch(PatchContext.of(PatchType.JSON_MERGE), new KubernetesSerialization().asJson(patch));
     }
 
     public void delete(HasMetadata object) {
@@ -317,9 +312,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
     /** Deletes the object of this kind and name if the network owns it. A Forbidden response is only logged. */
     public void deleteIfOwned(HasMetadata unwanted) {
         try {
-            read(unwanted)
-                    .filter(live -> live.hasOwnerReferenceFor(network))
-                    .ifPresent(this::delete);
+            read(unwanted).filter(live -> live.hasOwnerReferenceFor(network)).ifPresent(this::delete);
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
@@ -346,11 +339,10 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
     }
 
     /**
-     * Like {@link #adopt}, for an object whose content the user may replace. {@code kubectl replace} drops its labels and
-     * owners, so a network that has run also takes one that names no owner or manager.
+     * Like {@link #adopt}, for an object whose content the user may replace. {@code kubectl replace} drops its labels
+     * and owners, so a network that has run also takes one that names no owner or manager.
      */
-    public void adoptReplaced(
-            HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
+    public void adoptReplaced(HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
             throws IncidentException {
         requireAdoptable(live);
         setLabelsAndOwners(live, labels, owners);
@@ -368,8 +360,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         }
     }
 
-    private void setLabelsAndOwners(
-            HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
+    private void setLabelsAndOwners(HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
             throws IncidentException {
         ObjectMeta metadata = live.getMetadata();
         if (!metadata.getOwnerReferences().equals(owners)
@@ -378,13 +369,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
             try {
                 patchMetadata(
                         live,
-                        Map.of(
-                                VERSION,
-                                metadata.getResourceVersion(),
-                                "labels",
-                                labels,
-                                "ownerReferences",
-                                owners));
+                        Map.of(VERSION, metadata.getResourceVersion(), "labels", labels, "ownerReferences", owners));
             } catch (KubernetesClientException e) {
                 throw toIncident(live, e);
             }
@@ -401,11 +386,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         LOG.info("annotating {} {}", live.getKind(), live.getMetadata().getName());
         return patchMetadata(
                 live,
-                Map.of(
-                        VERSION,
-                        live.getMetadata().getResourceVersion(),
-                        "annotations",
-                        Map.of(annotation, value)));
+                Map.of(VERSION, live.getMetadata().getResourceVersion(), "annotations", Map.of(annotation, value)));
     }
 
     /** Sets one annotation without optimistic locking, for objects that other controllers update often. */

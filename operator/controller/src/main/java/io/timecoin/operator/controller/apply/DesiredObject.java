@@ -87,8 +87,7 @@ public final class DesiredObject {
     }
 
     private static boolean isSatisfied(String field, JsonNode live, JsonNode desired) {
-        return isSatisfied(live, desired)
-                && (!SELECTORS.contains(field) || isSatisfied(desired, live));
+        return isSatisfied(live, desired) && (!SELECTORS.contains(field) || isSatisfied(desired, live));
     }
 
     private static boolean isSatisfied(JsonNode live, JsonNode desired) {
@@ -97,9 +96,7 @@ public final class DesiredObject {
         }
         if (desired.isObject()) {
             return desired.properties().stream()
-                    .allMatch(field ->
-                            isSatisfied(
-                                    field.getKey(), live.path(field.getKey()), field.getValue()));
+                    .allMatch(field -> isSatisfied(field.getKey(), live.path(field.getKey()), field.getValue()));
         }
         if (desired.isArray() && isNamed(desired)) {
             // The API server merges by name, so others may add elements such as a sidecar.
@@ -111,8 +108,7 @@ public final class DesiredObject {
         }
         if (desired.isArray()) {
             return live.size() == desired.size()
-                    && IntStream.range(0, desired.size())
-                            .allMatch(i -> isSatisfied(live.path(i), desired.get(i)));
+                    && IntStream.range(0, desired.size()).allMatch(i -> isSatisfied(live.path(i), desired.get(i)));
         }
         return live.equals(desired) || isSameQuantity(live.asText(), desired.asText());
     }

@@ -15,7 +15,10 @@ import io.timecoin.operator.platform.kubernetes.Inheritance;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Adds {@code spec.inheritedMetadata} to desired objects and to their templates, but never to selectors. Jobs get none of Reloader's annotations. */
+/**
+ * Adds {@code spec.inheritedMetadata} to desired objects and to their templates, but never to selectors. Jobs get none
+ * of Reloader's annotations.
+ */
 record InheritingObjects(Inheritance inheritance) {
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
 
@@ -23,8 +26,7 @@ record InheritingObjects(Inheritance inheritance) {
     <T extends HasMetadata> T of(T desired, Optional<? extends HasMetadata> live) {
         InheritingObjects applicable =
                 desired instanceof Job || desired instanceof CronJob
-                        ? new InheritingObjects(
-                                inheritance.withoutAnnotations(Reloader::isAnnotation))
+                        ? new InheritingObjects(inheritance.withoutAnnotations(Reloader::isAnnotation))
                         : this;
         return applicable.copyOf(desired, live);
     }
@@ -46,9 +48,7 @@ record InheritingObjects(Inheritance inheritance) {
     }
 
     private void addTo(JobTemplateSpec job) {
-        job.setMetadata(
-                inheritance.addTo(
-                        Objects.requireNonNullElseGet(job.getMetadata(), ObjectMeta::new)));
+        job.setMetadata(inheritance.addTo(Objects.requireNonNullElseGet(job.getMetadata(), ObjectMeta::new)));
         addTo(job.getSpec().getTemplate());
     }
 

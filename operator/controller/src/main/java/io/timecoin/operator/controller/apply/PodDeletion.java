@@ -31,15 +31,12 @@ public record PodDeletion(KubernetesClient client, String namespace) {
     /** Deletes the Pod with a short grace period. The kubelet does not shorten that of a Pod already terminating. */
     public void deleteWithShortGrace(String name, String uid) {
         LOG.info("deleting Pod {} with a short grace period", name);
-        delete(
-                name,
-                uid,
-                new DeleteOptionsBuilder().withGracePeriodSeconds(SHORT_GRACE_SECONDS).build());
+        delete(name, uid, new DeleteOptionsBuilder().withGracePeriodSeconds(SHORT_GRACE_SECONDS).build());
     }
 
     /**
-     * Has the kubelet stop a Pod's containers, by giving it a deadline that has passed. Unlike a deletion, this keeps its
-     * logs and exit codes.
+     * Has the kubelet stop a Pod's containers, by giving it a deadline that has passed. Unlike a deletion, this keeps
+     * its logs and exit codes.
      *
      * @return the explanation if the API server refuses; empty also if the Pod is gone
      */
@@ -52,9 +49,7 @@ public record PodDeletion(KubernetesClient client, String namespace) {
             client.resource(pod)
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
-                            "{\"spec\":{\"activeDeadlineSeconds\":"
-                                    + PASSED_DEADLINE_SECONDS
-                                    + "}}");
+                            "{\"spec\":{\"activeDeadlineSeconds\":" + PASSED_DEADLINE_SECONDS + "}}");
             return Optional.empty();
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
@@ -63,8 +58,7 @@ public record PodDeletion(KubernetesClient client, String namespace) {
             if (!Applier.isRejection(e)) {
                 throw e;
             }
-            LOG.warn(
-                    "could not stop Pod {}: {}", pod.getMetadata().getName(), Applier.messageOf(e));
+            LOG.warn("could not stop Pod {}: {}", pod.getMetadata().getName(), Applier.messageOf(e));
             return Optional.of(Applier.messageOf(e));
         }
     }
@@ -77,17 +71,11 @@ public record PodDeletion(KubernetesClient client, String namespace) {
 
     private void delete(String name, String uid, DeleteOptions grace) {
         DeleteOptions options =
-                new DeleteOptionsBuilder(grace)
-                        .withNewPreconditions()
-                        .withUid(uid)
-                        .endPreconditions()
-                        .build();
+                new DeleteOptionsBuilder(grace).withNewPreconditions().withUid(uid).endPreconditions().build();
         try {
-            client.raw(
-                    "/api/v1/namespaces/%s/pods/%s".formatted(namespace, name), "DELETE", options);
+            client.raw("/api/v1/namespaces/%s/pods/%s".formatted(namespace, name), "DELETE", options);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
-                    && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
             }
             LOG.debug("Pod {} was already deleted or replaced", name);

@@ -44,20 +44,20 @@ import java.util.TreeMap;
 record ConsoleObjects(TimeNetwork network, Service owner) {
     private static final String PORT = "http";
 
-    /** As for the operator, whose image this is: on a busy host, it can take a minute to start and seconds to answer. */
+    /**
+     * As for the operator, whose image this is: on a busy host, it can take a minute to start and seconds to answer.
+     */
     private static final int STARTUP_SECONDS = 300;
 
     private static final int PROBE_TIMEOUT_SECONDS = 5;
 
     /** Without it, an emptyDir keeps the cluster autoscaler from removing the Pod's host. */
-    private static final String EVICTABLE_VOLUMES =
-            "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+    private static final String EVICTABLE_VOLUMES = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
     static Service service(TimeNetwork network) {
         String name = network.getMetadata().getName();
         return new ServiceBuilder()
-                .withMetadata(
-                        Metadata.owned(network, new Names(name).console(), Labels.ofNetwork(name)))
+                .withMetadata(Metadata.owned(network, new Names(name).console(), Labels.ofNetwork(name)))
                 .withNewSpec()
                 .withSelector(Labels.selectingConsole(name))
                 .addNewPort()
@@ -91,10 +91,7 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
     Secret credentials(Map<String, String> entries) {
         Map<String, String> data = new TreeMap<>(entries);
         data.replaceAll((_, text) -> SecretEntries.encode(text));
-        return new SecretBuilder()
-                .withMetadata(Reloader.ignored(metadata()))
-                .withData(data)
-                .build();
+        return new SecretBuilder().withMetadata(Reloader.ignored(metadata())).withData(data).build();
     }
 
     /** Builds the ConfigMap for a {@link ConsoleRequest}, the only object that the console may modify. */
@@ -212,17 +209,10 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .withPort(new IntOrString(PORT))
                 .endTcpSocket()
                 .endReadinessProbe()
-                .withStartupProbe(
-                        servesFiles()
-                                .withPeriodSeconds(1)
-                                .withFailureThreshold(STARTUP_SECONDS)
-                                .build())
+                .withStartupProbe(servesFiles().withPeriodSeconds(1).withFailureThreshold(STARTUP_SECONDS).build())
                 .withLivenessProbe(servesFiles().build())
                 .withResources(resources)
-                .withSecurityContext(
-                        NodeContainer.restrictedSecurityContext()
-                                .withReadOnlyRootFilesystem(true)
-                                .build())
+                .withSecurityContext(NodeContainer.restrictedSecurityContext().withReadOnlyRootFilesystem(true).build())
                 .addNewVolumeMount()
                 .withName("tmp")
                 .withMountPath("/tmp")

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Chooses the hosts and resources of a console's Pod. What {@code spec.console} leaves open follows the first pool, so that the policies which
- * admit the masternodes admit the console too.
+ * Chooses the hosts and resources of a console's Pod. What {@code spec.console} leaves open follows the first pool, so
+ * that the policies which admit the masternodes admit the console too.
  *
  * @param live the console's Deployment, if it exists
  */
@@ -34,8 +34,7 @@ record ConsolePlacement(TimeNetworkSpec spec, Optional<Deployment> live) {
     private static final Set<String> INHERITED_LIMITS = Set.of("cpu", "ephemeral-storage");
 
     /** How the API server words a refusal by a LimitRange. */
-    private static final Pattern LIMIT_RANGE =
-            Pattern.compile("imum \\S+ usage per|limit to request ratio");
+    private static final Pattern LIMIT_RANGE = Pattern.compile("imum \\S+ usage per|limit to request ratio");
 
     Map<String, String> nodeSelector() {
         return Objects.requireNonNullElse(spec.console().nodeSelector(), pool().nodeSelector());
@@ -52,7 +51,10 @@ record ConsolePlacement(TimeNetworkSpec spec, Optional<Deployment> live) {
                 .map(hosts -> new AffinityBuilder().withNodeAffinity(hosts).build());
     }
 
-    /** A masternode may ask for gigabytes, so the console takes the pool's resources only once a LimitRange has refused its own. */
+    /**
+     * A masternode may ask for gigabytes, so the console takes the pool's resources only once a LimitRange has refused
+     * its own.
+     */
     ResourceRequirements resources() {
         ResourceRequirements own = spec.console().resources();
         if (own != null) {
@@ -60,28 +62,16 @@ record ConsolePlacement(TimeNetworkSpec spec, Optional<Deployment> live) {
         }
         ResourceRequirements ofPool = NodeContainer.resources(pool());
         boolean hasFallenBack =
-                live.map(known ->
-                                known.getSpec()
-                                        .getTemplate()
-                                        .getSpec()
-                                        .getContainers()
-                                        .getFirst()
-                                        .getResources())
+                live.map(known -> known.getSpec().getTemplate().getSpec().getContainers().getFirst().getResources())
                         .filter(ofPool::equals)
                         .isPresent();
-        if (hasFallenBack
-                || live.flatMap(ConsolePlacement::refusal)
-                        .filter(LIMIT_RANGE.asPredicate())
-                        .isPresent()) {
+        if (hasFallenBack || live.flatMap(ConsolePlacement::refusal).filter(LIMIT_RANGE.asPredicate()).isPresent()) {
             return ofPool;
         }
         Map<String, Quantity> limits = new TreeMap<>(ofPool.getLimits());
         limits.keySet().retainAll(INHERITED_LIMITS);
         limits.put("memory", MEMORY_LIMIT);
-        return new ResourceRequirementsBuilder()
-                .withRequests(new TreeMap<>(REQUESTS))
-                .withLimits(limits)
-                .build();
+        return new ResourceRequirementsBuilder().withRequests(new TreeMap<>(REQUESTS)).withLimits(limits).build();
     }
 
     /** Returns why the API server refuses the Deployment's Pod, if it does. */
@@ -89,8 +79,7 @@ record ConsolePlacement(TimeNetworkSpec spec, Optional<Deployment> live) {
         return Stream.ofNullable(deployment.getStatus())
                 .flatMap(status -> status.getConditions().stream())
                 .filter(condition ->
-                        "ReplicaFailure".equals(condition.getType())
-                                && "True".equals(condition.getStatus()))
+                        "ReplicaFailure".equals(condition.getType()) && "True".equals(condition.getStatus()))
                 .map(condition -> String.valueOf(condition.getMessage()))
                 .findFirst();
     }

@@ -27,8 +27,7 @@ record ConsoleRequest(String id, String action, String generation) {
     static final String DONE = "done";
 
     static ConsoleRequest of(NetworkChange change, long generation) {
-        return new ConsoleRequest(
-                UUID.randomUUID().toString(), change.text(), Long.toString(generation));
+        return new ConsoleRequest(UUID.randomUUID().toString(), change.text(), Long.toString(generation));
     }
 
     /** Returns the pending request, if any. */
@@ -51,19 +50,14 @@ record ConsoleRequest(String id, String action, String generation) {
     /** Returns the merge patch that submits this request, replacing the previous one. */
     String submitPatch() {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("data")
-                .put(ID, id)
-                .put(ACTION, action)
-                .put(GENERATION, generation)
-                .putNull(OUTCOME);
+        patch.putObject("data").put(ID, id).put(ACTION, action).put(GENERATION, generation).putNull(OUTCOME);
         return patch.toString();
     }
 
     /** Returns the merge patch that completes the pending request; it conflicts if the ConfigMap has changed. */
     static String completionPatch(ConfigMap requests, String outcome) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata")
-                .put("resourceVersion", requests.getMetadata().getResourceVersion());
+        patch.putObject("metadata").put("resourceVersion", requests.getMetadata().getResourceVersion());
         patch.putObject("data").put(OUTCOME, outcome);
         return patch.toString();
     }
@@ -72,7 +66,6 @@ record ConsoleRequest(String id, String action, String generation) {
     Optional<String> outcomeIn(ConfigMap requests) {
         return id.equals(requests.getData().get(ID))
                 ? Optional.ofNullable(requests.getData().get(OUTCOME))
-                : Optional.of(
-                        "another request has replaced this one: check the rollout, and ask again");
+                : Optional.of("another request has replaced this one: check the rollout, and ask again");
     }
 }

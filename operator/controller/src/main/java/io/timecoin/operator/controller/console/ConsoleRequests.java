@@ -26,13 +26,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Executes console requests. This is the only place where the operator writes a spec, and it writes only {@code
- * rollout.paused}, or {@code image} with a value from the network's own history; to promote or abort, it sets an annotation.
- * RBAC cannot confine a patch to these fields.
+ * rollout.paused}, or {@code image} with a value from the network's own history; to promote or abort, it sets an
+ * annotation. RBAC cannot confine a patch to these fields.
  *
- * @param outcomes per request ConfigMap: the outcome of its request, so that one whose answer cannot be written is not executed again
+ * @param outcomes per request ConfigMap: the outcome of its request, so that one whose answer cannot be written is not
+ *     executed again
  */
-public record ConsoleRequests(
-        TimeNetwork network, KubernetesClient client, VersionCache<String> outcomes) {
+public record ConsoleRequests(TimeNetwork network, KubernetesClient client, VersionCache<String> outcomes) {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRequests.class);
 
     /** Shows in {@code managedFields} on whose behalf the spec was changed. */
@@ -41,8 +41,7 @@ public record ConsoleRequests(
     /** Executes or rejects the pending request, if any; returns whether it was executed and answered. */
     public boolean processPending(Optional<ConfigMap> requests, Instant now) {
         Optional<ConsoleRequest> request =
-                requests.filter(_ -> network.getSpec().console().enabled())
-                        .flatMap(ConsoleRequest::pendingIn);
+                requests.filter(_ -> network.getSpec().console().enabled()).flatMap(ConsoleRequest::pendingIn);
         if (request.isEmpty() || isAheadOfCache(request.get())) {
             return false;
         }
@@ -54,8 +53,7 @@ public record ConsoleRequests(
         }
         try {
             String done = execute(request.get());
-            new EventRecorder(client, network)
-                    .emit("ConsoleRequest", "the console asked to " + done, false, now);
+            new EventRecorder(client, network).emit("ConsoleRequest", "the console asked to " + done, false, now);
             return complete(pending, ConsoleRequest.DONE);
         } catch (RefusedException e) {
             complete(pending, String.valueOf(e.getMessage()));
@@ -65,20 +63,17 @@ public record ConsoleRequests(
 
     /** The console reads from the API server; the reconcile for the spec that it saw is still to come. */
     private boolean isAheadOfCache(ConsoleRequest request) {
-        return request.generation()
-                .equals(Long.toString(network.getMetadata().getGeneration() + 1));
+        return request.generation().equals(Long.toString(network.getMetadata().getGeneration() + 1));
     }
 
     /** Executes the request and returns a description for the event. */
     private String execute(ConsoleRequest request) throws RefusedException {
         NetworkChange change =
                 request.change()
-                        .orElseThrow(() ->
-                                new RefusedException(
-                                        "the action must be pause, resume, promote or roll-back"));
+                        .orElseThrow(
+                                () -> new RefusedException("the action must be pause, resume, promote or roll-back"));
         if (!request.generation().equals(network.getMetadata().getGeneration().toString())) {
-            throw new RefusedException(
-                    "the spec has changed since the request: check the rollout, and ask again");
+            throw new RefusedException("the spec has changed since the request: check the rollout, and ask again");
         }
         return switch (change) {
             case PAUSE -> {
@@ -114,17 +109,14 @@ public record ConsoleRequests(
 
     private String rollBack() throws RefusedException {
         TimeNetworkStatus status =
-                Optional.ofNullable(network.getStatus())
-                        .orElseGet(() -> TimeNetworkStatus.builder().build());
+                Optional.ofNullable(network.getStatus()).orElseGet(() -> TimeNetworkStatus.builder().build());
         RollbackDecision.Accepted rollback =
                 switch (RollbackDecision.of(network.getSpec(), status)) {
-                    case RollbackDecision.Refused refused ->
-                            throw new RefusedException(refused.reason());
+                    case RollbackDecision.Refused refused -> throw new RefusedException(refused.reason());
                     case RollbackDecision.Accepted accepted -> accepted;
                 };
         Map<String, Object> fields = new TreeMap<>();
-        rollback.abort()
-                .ifPresent(value -> fields.putAll(annotation(AbortAnnotation.ANNOTATION, value)));
+        rollback.abort().ifPresent(value -> fields.putAll(annotation(AbortAnnotation.ANNOTATION, value)));
         if (rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE) {
             fields.put("/spec/image", rollback.image());
         }
@@ -132,15 +124,16 @@ public record ConsoleRequests(
         return rollback.describe();
     }
 
-    /** Patches fields by path, all or none, if the generation is still the one that the request was validated against. */
+    /**
+     * Patches fields by path, all or none, if the generation is still the one that the request was validated against.
+     */
     private void set(Map<String, Object> fields) throws RefusedException {
         ArrayNode patch = JsonNodeFactory.instance.arrayNode();
         patch.addObject()
                 .put("op", "test")
                 .put("path", "/metadata/generation")
                 .put("value", network.getMetadata().getGeneration());
-        fields.forEach((path, value) ->
-                patch.addObject().put("op", "add").put("path", path).putPOJO("value", value));
+        fields.forEach((path, value) -> patch.addObject().put("op", "add").put("path", path).putPOJO("value", value));
         try {
             client.resource(network)
                     .patch(
@@ -162,9 +155,7 @@ public record ConsoleRequests(
         }
         try {
             client.resource(requests)
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            ConsoleRequest.completionPatch(requests, outcome));
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), ConsoleRequest.completionPatch(requests, outcome));
             return true;
         } catch (KubernetesClientException e) {
             LOG.info("the console's request was not answered: {}", e.getMessage());

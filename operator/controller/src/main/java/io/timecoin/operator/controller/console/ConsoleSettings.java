@@ -33,22 +33,18 @@ public record ConsoleSettings(String network, List<String> hosts) {
         String service = new Names(name).console();
         String qualified = service + "." + network.getMetadata().getNamespace();
         List<String> hosts = new ArrayList<>(network.getSpec().console().hosts());
-        hosts.addAll(
-                List.of(service, qualified, qualified + ".svc", qualified + ".svc.cluster.local"));
+        hosts.addAll(List.of(service, qualified, qualified + ".svc", qualified + ".svc.cluster.local"));
         return new ConsoleSettings(name, hosts);
     }
 
     /** Reads the settings from the environment; empty if this process is not a console. */
     public static Optional<ConsoleSettings> of(Map<String, String> environment) {
         List<String> hosts = List.of(environment.getOrDefault(HOSTS, "localhost").split(",", -1));
-        return Optional.ofNullable(environment.get(NETWORK))
-                .map(name -> new ConsoleSettings(name, hosts));
+        return Optional.ofNullable(environment.get(NETWORK)).map(name -> new ConsoleSettings(name, hosts));
     }
 
     List<EnvVar> variables() {
-        return List.of(
-                new EnvVar(NETWORK, network, null),
-                new EnvVar(HOSTS, String.join(",", hosts), null));
+        return List.of(new EnvVar(NETWORK, network, null), new EnvVar(HOSTS, String.join(",", hosts), null));
     }
 
     /** Starts the console on all interfaces, for the network in the client's namespace. */

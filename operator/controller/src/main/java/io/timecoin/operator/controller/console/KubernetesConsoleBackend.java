@@ -47,11 +47,7 @@ public record KubernetesConsoleBackend(KubernetesClient client, String namespace
     }
 
     private NetworkReading read() {
-        return client.resources(StoredNetwork.class)
-                .inNamespace(namespace)
-                .withName(names.network())
-                .require()
-                .read();
+        return client.resources(StoredNetwork.class).inNamespace(namespace).withName(names.network()).require().read();
     }
 
     /** Reads the network. An unreadable field is omitted; the status names it. */
@@ -84,9 +80,7 @@ public record KubernetesConsoleBackend(KubernetesClient client, String namespace
             if (!entry.equals(Names.CONSOLE_KEY_ENTRY)) {
                 nodes.put(
                         entry,
-                        new NodeAccess(
-                                address(names.pod(entry), pods, port),
-                                SecretEntries.find(credentials, entry)));
+                        new NodeAccess(address(names.pod(entry), pods, port), SecretEntries.find(credentials, entry)));
             }
         }
         return nodes;
@@ -99,9 +93,7 @@ public record KubernetesConsoleBackend(KubernetesClient client, String namespace
                 .findFirst()
                 .flatMap(pod -> NodeAddresses.ofPods().of(pod, port))
                 .orElseGet(() ->
-                        URI.create(
-                                "http://%s.%s.%s.svc:%d"
-                                        .formatted(name, names.peerService(), namespace, port)));
+                        URI.create("http://%s.%s.%s.svc:%d".formatted(name, names.peerService(), namespace, port)));
     }
 
     /** A cluster restarts a Pod that was stopped. */
@@ -123,8 +115,7 @@ public record KubernetesConsoleBackend(KubernetesClient client, String namespace
         if (problem.isPresent()) {
             throw new RefusedException(problem.get());
         }
-        ConsoleRequest request =
-                ConsoleRequest.of(change, reading.network().getMetadata().getGeneration());
+        ConsoleRequest request = ConsoleRequest.of(change, reading.network().getMetadata().getGeneration());
         try {
             requests().patch(PatchContext.of(PatchType.JSON_MERGE), request.submitPatch());
             String outcome = awaitOutcome(request);
@@ -153,9 +144,7 @@ public record KubernetesConsoleBackend(KubernetesClient client, String namespace
                         "the operator did not answer within %d s: check that it runs, and ask again"
                                 .formatted(OPERATOR_TIMEOUT.toSeconds());
                 requests()
-                        .patch(
-                                PatchContext.of(PatchType.JSON_MERGE),
-                                ConsoleRequest.completionPatch(live, withdrawn));
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), ConsoleRequest.completionPatch(live, withdrawn));
                 return withdrawn;
             }
             Thread.sleep(POLL_INTERVAL);

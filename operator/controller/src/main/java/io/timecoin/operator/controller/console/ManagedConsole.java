@@ -32,10 +32,7 @@ import java.util.function.Supplier;
  * @param image the operator's own image, which contains the console; empty if the operator runs outside a Pod
  */
 public record ManagedConsole(
-        TimeNetwork network,
-        ClusterView cluster,
-        Applier applier,
-        Supplier<Optional<String>> image) {
+        TimeNetwork network, ClusterView cluster, Applier applier, Supplier<Optional<String>> image) {
 
     /** Creates, repairs or deletes the console; returns its condition if it is enabled. */
     public Optional<ConditionResult> reconcile(List<MasternodeIdentity> masternodes) {
@@ -59,22 +56,17 @@ public record ManagedConsole(
                     "the operator cannot read its own Pod, whose image the console runs: apply its manifests again");
         }
         Service service =
-                applier.ensure(
-                        ConsoleObjects.service(network),
-                        cluster.find(Service.class, cluster.names().console()));
+                applier.ensure(ConsoleObjects.service(network), cluster.find(Service.class, cluster.names().console()));
         ConsoleObjects objects = new ConsoleObjects(network, service);
         Secret credentials = credentials(objects, masternodes);
-        applier.ensure(
-                objects.requests(), cluster.find(ConfigMap.class, cluster.names().console()));
+        applier.ensure(objects.requests(), cluster.find(ConfigMap.class, cluster.names().console()));
         applier.ensure(objects.account(), Optional.empty());
         applier.ensure(objects.role(), Optional.empty());
         applier.ensure(objects.binding(), Optional.empty());
         Optional<Deployment> live =
-                OptionalReads.unlessForbidden(
-                        () -> applier.read(Deployment.class, cluster.names().console()));
+                OptionalReads.unlessForbidden(() -> applier.read(Deployment.class, cluster.names().console()));
         ConsolePlacement placement = new ConsolePlacement(network.getSpec(), live);
-        return condition(
-                applier.ensure(objects.deployment(own.get(), credentials, placement), live));
+        return condition(applier.ensure(objects.deployment(own.get(), credentials, placement), live));
     }
 
     private ConditionResult condition(Deployment deployment) {
@@ -110,19 +102,16 @@ public record ManagedConsole(
     }
 
     /** The console key is generated once, so that bookmarked URLs stay valid. */
-    private Secret credentials(ConsoleObjects objects, List<MasternodeIdentity> masternodes)
-            throws IncidentException {
+    private Secret credentials(ConsoleObjects objects, List<MasternodeIdentity> masternodes) throws IncidentException {
         Optional<Secret> live =
                 cluster.find(Secret.class, cluster.names().console())
                         .or(() -> applier.read(Secret.class, cluster.names().console()));
         Map<String, String> entries = new TreeMap<>();
         entries.put(
                 Names.CONSOLE_KEY_ENTRY,
-                live.flatMap(secret -> SecretEntries.find(secret, Names.CONSOLE_KEY_ENTRY))
-                        .orElseGet(Console::newKey));
+                live.flatMap(secret -> SecretEntries.find(secret, Names.CONSOLE_KEY_ENTRY)).orElseGet(Console::newKey));
         for (MasternodeIdentity masternode : masternodes) {
-            cluster.rpcToken(masternode.name())
-                    .ifPresent(token -> entries.put(masternode.name(), token));
+            cluster.rpcToken(masternode.name()).ifPresent(token -> entries.put(masternode.name(), token));
         }
         return applier.ensure(objects.credentials(entries), live);
     }

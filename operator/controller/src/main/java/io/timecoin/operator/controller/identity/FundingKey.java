@@ -38,11 +38,8 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
 
     /** Creates the key for a joined chain, unless it exists or masternodes do. The user then funds its address. */
     void ensureForJoining() throws IncidentException {
-        boolean joins =
-                network.getSpec().masternodes().stream().anyMatch(pool -> pool.tier() != Tier.NONE);
-        if (joins
-                && !hasMasternodes()
-                && cluster.find(Secret.class, FundingSecret.name(network)).isEmpty()) {
+        boolean joins = network.getSpec().masternodes().stream().anyMatch(pool -> pool.tier() != Tier.NONE);
+        if (joins && !hasMasternodes() && cluster.find(Secret.class, FundingSecret.name(network)).isEmpty()) {
             ensure();
         }
     }
@@ -60,8 +57,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
         boolean hadKey =
                 chain.join() == null
                         ? members.genesis()
-                                .filter(genesis ->
-                                        genesis.allocations().size() > chain.allocations().size())
+                                .filter(genesis -> genesis.allocations().size() > chain.allocations().size())
                                 .isPresent()
                         : hasMasternodes();
         String name = FundingSecret.name(network);
@@ -88,8 +84,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
             throw new IncidentException(
                     ConditionReason.KEYS_NOT_FOUND,
                     "Secret %s has no usable entry \"%s\" for the network's coins: %s; put an Ed25519 key there, or delete the Secret to have one generated"
-                            .formatted(
-                                    FundingSecret.name(network), Names.KEY_ENTRY, e.getMessage()));
+                            .formatted(FundingSecret.name(network), Names.KEY_ENTRY, e.getMessage()));
         }
     }
 
@@ -110,10 +105,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
     void adoptSecret() throws IncidentException {
         Optional<Secret> made = cluster.find(Secret.class, FundingSecret.name(network));
         if (made.isPresent()) {
-            applier.adopt(
-                    made.get(),
-                    Labels.ofNetwork(network.getMetadata().getName()),
-                    Ownership.ofIdentity(network));
+            applier.adopt(made.get(), Labels.ofNetwork(network.getMetadata().getName()), Ownership.ofIdentity(network));
         }
     }
 

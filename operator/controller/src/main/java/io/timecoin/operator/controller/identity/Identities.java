@@ -38,10 +38,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Creates the keys and genesis of a new network, and verifies those of an existing one. <ol>
- * <li>Without a genesis, it creates a key per masternode and then the genesis, reusing keys after an interruption.
- * <li>With a genesis, the masternodes are its members, regardless of the spec, plus (if it admits others) those that
- * have joined or are about to. Each must have its key.
+ * Creates the keys and genesis of a new network, and verifies those of an existing one.
+ *
+ * <ol>
+ *   <li>Without a genesis, it creates a key per masternode and then the genesis, reusing keys after an interruption.
+ *   <li>With a genesis, the masternodes are its members, regardless of the spec, plus (if it admits others) those that
+ *       have joined or are about to. Each must have its key.
  * </ol>
  *
  * <p>For a joined chain, only keys are created; genesis members of the same names belong to other owners.
@@ -59,11 +61,7 @@ public final class Identities {
     private final Set<String> wanted;
 
     public Identities(
-            TimeNetwork network,
-            ClusterView cluster,
-            Applier applier,
-            KeySecrets keys,
-            VersionCache<Genesis> geneses) {
+            TimeNetwork network, ClusterView cluster, Applier applier, KeySecrets keys, VersionCache<Genesis> geneses) {
         this.network = network;
         this.cluster = cluster;
         this.applier = applier;
@@ -80,8 +78,7 @@ public final class Identities {
     /** Returns the network's genesis and masternodes, creating them for a new network. */
     public NetworkMembers ensure() throws IncidentException {
         Optional<ConfigMap> live =
-                cluster.find(ConfigMap.class, names.genesis())
-                        .or(() -> applier.read(ConfigMap.class, names.genesis()));
+                cluster.find(ConfigMap.class, names.genesis()).or(() -> applier.read(ConfigMap.class, names.genesis()));
         if (live.isPresent()) {
             adoptGenesis(live.get());
             funding.adoptSecret();
@@ -89,8 +86,7 @@ public final class Identities {
         JoinSpec join = network.getSpec().chain().join();
         if (join != null) {
             funding.ensureForJoining();
-            Optional<Genesis> fetched =
-                    live.isPresent() ? Optional.of(read(live.get())) : Optional.empty();
+            Optional<Genesis> fetched = live.isPresent() ? Optional.of(read(live.get())) : Optional.empty();
             return members(
                     fetched,
                     join.genesisHash(),
@@ -112,20 +108,16 @@ public final class Identities {
         if (network.getSpec().chain().join() == null) {
             requireSameChain(genesis);
         }
-        applier.adoptReplaced(
-                live, Labels.ofNetwork(names.network()), Ownership.ofIdentity(network));
+        applier.adoptReplaced(live, Labels.ofNetwork(names.network()), Ownership.ofIdentity(network));
     }
 
     /** Derives the members from the genesis and StatefulSets when {@link #ensure} fails, without checks or writes. */
     public NetworkMembers readWithoutChecks() {
-        Optional<Genesis> genesis =
-                cluster.find(ConfigMap.class, names.genesis()).flatMap(this::readIfValid);
+        Optional<Genesis> genesis = cluster.find(ConfigMap.class, names.genesis()).flatMap(this::readIfValid);
         Map<String, MasternodeIdentity> all = new TreeMap<>();
         genesis.filter(_ -> network.getSpec().chain().join() == null).stream()
                 .flatMap(own ->
-                        own.members().stream()
-                                .map(MasternodeIdentity::of)
-                                .filter(one -> isCurrentMember(own, one)))
+                        own.members().stream().map(MasternodeIdentity::of).filter(one -> isCurrentMember(own, one)))
                 .forEach(one -> all.put(one.name(), one));
         cluster.all(StatefulSet.class).stream()
                 .flatMap(set -> MasternodeStatefulSet.identity(set).stream())
@@ -159,10 +151,7 @@ public final class Identities {
 
     private List<MasternodeIdentity> masternodes(Genesis genesis) throws IncidentException {
         List<MasternodeIdentity> all = new ArrayList<>(ofGenesis(genesis));
-        Set<String> names =
-                genesis.members().stream()
-                        .map(Member::name)
-                        .collect(Collectors.toUnmodifiableSet());
+        Set<String> names = genesis.members().stream().map(Member::name).collect(Collectors.toUnmodifiableSet());
         all.addAll(keys.joinedAfterGenesis(names, tier -> !isFixed(genesis, tier)));
         return sorted(all);
     }
@@ -201,8 +190,7 @@ public final class Identities {
     }
 
     private boolean existsOrIsDesired(MasternodeIdentity masternode) {
-        return wanted.contains(masternode.name())
-                || cluster.statefulSet(masternode.name()).isPresent();
+        return wanted.contains(masternode.name()) || cluster.statefulSet(masternode.name()).isPresent();
     }
 
     /** Checks the genesis against the StatefulSets: the ConfigMap is immutable, but can be replaced. */
@@ -245,8 +233,7 @@ public final class Identities {
         return read(applier.createOnce(ConfigMaps.genesis(network, text)));
     }
 
-    private String render(
-            List<KeyedMasternode> masternodes, List<Genesis.Allocation> coins, Instant created)
+    private String render(List<KeyedMasternode> masternodes, List<Genesis.Allocation> coins, Instant created)
             throws IncidentException {
         try {
             return GenesisFile.render(network, masternodes, created, coins);
@@ -282,11 +269,9 @@ public final class Identities {
         return genesis;
     }
 
-    private static void requireJoined(
-            ConfigMap stored, Genesis genesis, ChainSpec chain, String hash)
+    private static void requireJoined(ConfigMap stored, Genesis genesis, ChainSpec chain, String hash)
             throws IncidentException {
-        if (!genesis.hash().toHex().equals(hash)
-                || !genesis.type().name().equals(chain.network().name())) {
+        if (!genesis.hash().toHex().equals(hash) || !genesis.type().name().equals(chain.network().name())) {
             throw new IncidentException(
                     ConditionReason.GENESIS_DIFFERS,
                     "ConfigMap %s holds the genesis %s of %s, the spec joins %s of %s: delete the ConfigMap, or write the spec of that chain"
@@ -312,8 +297,7 @@ public final class Identities {
 
     /** Pools that were removed from the spec sort last. */
     private int poolPosition(MasternodeIdentity masternode) {
-        List<String> pools =
-                network.getSpec().masternodes().stream().map(MasternodePool::name).toList();
+        List<String> pools = network.getSpec().masternodes().stream().map(MasternodePool::name).toList();
         int position = pools.indexOf(masternode.pool());
         return position < 0 ? pools.size() : position;
     }

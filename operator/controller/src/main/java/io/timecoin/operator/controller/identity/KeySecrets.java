@@ -33,11 +33,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Creates and verifies the Secrets that hold the masternodes' keys. */
-public record KeySecrets(
-        TimeNetwork network,
-        ClusterView cluster,
-        Applier applier,
-        VersionCache<PublicKey> derived) {
+public record KeySecrets(TimeNetwork network, ClusterView cluster, Applier applier, VersionCache<PublicKey> derived) {
     private static final int TOKEN_BYTES = 32;
 
     /** Returns the keys of all masternodes in the spec, creating missing ones. */
@@ -61,8 +57,7 @@ public record KeySecrets(
         SortedMap<String, MasternodeIdentity> known = new TreeMap<>();
         for (StatefulSet set : cluster.all(StatefulSet.class)) {
             Optional<MasternodeIdentity> running =
-                    MasternodeStatefulSet.identity(set)
-                            .filter(one -> !ofGenesis.contains(one.name()));
+                    MasternodeStatefulSet.identity(set).filter(one -> !ofGenesis.contains(one.name()));
             if (running.isPresent()) {
                 require(running.get());
                 known.put(running.get().name(), running.get());
@@ -86,8 +81,7 @@ public record KeySecrets(
     }
 
     private static MasternodeIdentity identity(Masternodes.Desired wanted, PublicKey key) {
-        return new MasternodeIdentity(
-                wanted.name(), wanted.pool().name(), wanted.pool().tier(), key);
+        return new MasternodeIdentity(wanted.name(), wanted.pool().name(), wanted.pool().tier(), key);
     }
 
     /** Whether the masternode's key Secret exists. */
@@ -127,8 +121,7 @@ public record KeySecrets(
     private void adopt(Secret secret, MasternodeIdentity masternode) throws IncidentException {
         applier.adoptReplaced(
                 secret,
-                Labels.ofMasternode(
-                        cluster.names().network(), masternode.name(), masternode.pool()),
+                Labels.ofMasternode(cluster.names().network(), masternode.name(), masternode.pool()),
                 Ownership.ofIdentity(network));
     }
 
@@ -144,8 +137,7 @@ public record KeySecrets(
     }
 
     /** A registered key cannot change, so a pool's new key source is rejected instead of silently ignored. */
-    private void requireSameSource(MasternodeIdentity masternode, Secret secret)
-            throws IncidentException {
+    private void requireSameSource(MasternodeIdentity masternode, Secret secret) throws IncidentException {
         Optional<MasternodePool> pool =
                 network.getSpec().masternodes().stream()
                         .filter(one -> one.name().equals(masternode.pool()))
@@ -180,19 +172,13 @@ public record KeySecrets(
 
     private Secret create(Masternodes.Desired wanted) throws IncidentException {
         SecretRef brought = wanted.pool().keySecretRef();
-        MasternodeKey key =
-                brought == null ? MasternodeKey.generate() : importKey(brought.name(), wanted);
+        MasternodeKey key = brought == null ? MasternodeKey.generate() : importKey(brought.name(), wanted);
         return applier.createOnce(
                 KeySecret.of(
-                        network,
-                        identity(wanted, key.publicKey()),
-                        key,
-                        Optional.ofNullable(brought),
-                        newRpcToken()));
+                        network, identity(wanted, key.publicKey()), key, Optional.ofNullable(brought), newRpcToken()));
     }
 
-    private MasternodeKey importKey(String name, Masternodes.Desired wanted)
-            throws IncidentException {
+    private MasternodeKey importKey(String name, Masternodes.Desired wanted) throws IncidentException {
         String entry = Integer.toString(wanted.ordinal());
         try {
             return applier.read(Secret.class, name)

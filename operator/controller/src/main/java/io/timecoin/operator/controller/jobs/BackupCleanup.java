@@ -16,11 +16,13 @@ record BackupCleanup(Applier applier, CronJob live, BackupPods pods) {
         pods.outdatedWaitingJobs(wanted).forEach(this::deleteJob);
     }
 
-    /** Ends the Jobs that an injected container keeps running. One that succeeded stays until the CronJob has its record. */
+    /**
+     * Ends the Jobs that an injected container keeps running. One that succeeded stays until the CronJob has its
+     * record.
+     */
     void endLeftovers() {
         pods.failedLeftovers().forEach(applier.podDeletion()::stop);
-        Instant recorded =
-                CompletedBackup.recordedIn(live).map(CompletedBackup::time).orElse(Instant.MIN);
+        Instant recorded = CompletedBackup.recordedIn(live).map(CompletedBackup::time).orElse(Instant.MIN);
         for (Pod pod : pods.uncounted()) {
             CompletedBackup backup = CompletedBackup.of(pod);
             if (backup.time().isAfter(recorded)) {
@@ -41,8 +43,6 @@ record BackupCleanup(Applier applier, CronJob live, BackupPods pods) {
     }
 
     private void deleteJob(String name) {
-        applier.read(Job.class, name)
-                .filter(job -> job.hasOwnerReferenceFor(live))
-                .ifPresent(applier::delete);
+        applier.read(Job.class, name).filter(job -> job.hasOwnerReferenceFor(live)).ifPresent(applier::delete);
     }
 }

@@ -75,8 +75,7 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
      * @param failedBefore whether the stored condition reports a failed Job, which holds while the next one runs
      */
     static BackupHealth of(CronJob backups, BackupPods pods, boolean failedBefore, Instant now) {
-        CronJobStatus status =
-                Optional.ofNullable(backups.getStatus()).orElseGet(CronJobStatus::new);
+        CronJobStatus status = Optional.ofNullable(backups.getStatus()).orElseGet(CronJobStatus::new);
         Optional<Instant> made =
                 later(
                         Optional.ofNullable(status.getLastSuccessfulTime()).map(Instant::parse),
@@ -91,11 +90,9 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
         ConditionType type = ConditionType.BACKED_UP;
         String logs = "kubectl logs --all-containers -l %s=backup".formatted(Labels.MASTERNODE);
         Optional<String> cause = pods.failure(made);
-        if (cause.isPresent()
-                || (unfinished.isPresent() && (status.getActive().isEmpty() || failedBefore))) {
+        if (cause.isPresent() || (unfinished.isPresent() && (status.getActive().isEmpty() || failedBefore))) {
             String message = "the last backup Job failed: " + cause.orElse("see " + logs);
-            return new BackupHealth(
-                    ConditionResult.no(type, ConditionReason.BACKUP_FAILED, message), made);
+            return new BackupHealth(ConditionResult.no(type, ConditionReason.BACKUP_FAILED, message), made);
         }
         Optional<Instant> missed =
                 next(backups.getSpec().getSchedule(), since)
@@ -108,18 +105,14 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
                             .orElse(
                                     "see kubectl describe cronjob %s, and %s"
                                             .formatted(backups.getMetadata().getName(), logs));
-            String message =
-                    "the backup that was due at %s has not completed: %s"
-                            .formatted(missed.get(), advice);
-            return new BackupHealth(
-                    ConditionResult.no(type, ConditionReason.BACKUP_OVERDUE, message), made);
+            String message = "the backup that was due at %s has not completed: %s".formatted(missed.get(), advice);
+            return new BackupHealth(ConditionResult.no(type, ConditionReason.BACKUP_OVERDUE, message), made);
         }
         if (made.isEmpty()) {
             return noneYet();
         }
         String message = "the last backup completed at " + made.get();
-        return new BackupHealth(
-                ConditionResult.yes(type, ConditionReason.AS_EXPECTED, message), made);
+        return new BackupHealth(ConditionResult.yes(type, ConditionReason.AS_EXPECTED, message), made);
     }
 
     private static Optional<Instant> later(Optional<Instant> one, Optional<Instant> other) {

@@ -39,12 +39,13 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
     static CronJob reference(TimeNetwork network) {
         String name = network.getMetadata().getName();
         return new CronJobBuilder()
-                .withMetadata(
-                        Metadata.owned(network, new Names(name).backups(), Labels.ofNetwork(name)))
+                .withMetadata(Metadata.owned(network, new Names(name).backups(), Labels.ofNetwork(name)))
                 .build();
     }
 
-    /** Returns the archive directory. A recreated network gets its own, so it leaves its predecessor's backups alone. */
+    /**
+     * Returns the archive directory. A recreated network gets its own, so it leaves its predecessor's backups alone.
+     */
     String archive() {
         return "%s/%s-%s"
                 .formatted(
@@ -70,8 +71,7 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
      * @param image the operator's own
      * @param hasUploaded whether the store is known to have a backup; until then the claim keeps all of its own
      */
-    CronJob toStore(
-            PodTemplateSpec pool, ObjectStoreSpec store, String image, boolean hasUploaded) {
+    CronJob toStore(PodTemplateSpec pool, ObjectStoreSpec store, String image, boolean hasUploaded) {
         PodTemplateSpec template = archiving(pool, hasUploaded ? 1 : spec.keep());
         PodSpec pod = template.getSpec();
         Container node = pod.getContainers().getFirst();
@@ -83,18 +83,11 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
                                 archive(),
                                 ObjectStoreCommand.KEEP,
                                 spec.keep().toString())
-                        .withVolumeMounts(
-                                NodeJobs.mount(node, NodeJobs.BACKUPS)
-                                        .edit()
-                                        .withReadOnly(true)
-                                        .build());
+                        .withVolumeMounts(NodeJobs.mount(node, NodeJobs.BACKUPS).edit().withReadOnly(true).build());
         pod.getInitContainers().add(node);
         pod.setContainers(List.of(new ObjectStoreAccess(store).grant(pod, upload)));
         CronJob cronJob = cronJob(template);
-        cronJob.getSpec()
-                .getJobTemplate()
-                .getSpec()
-                .setPodFailurePolicy(noRetryOnSharedPrefix(upload.getName()));
+        cronJob.getSpec().getJobTemplate().getSpec().setPodFailurePolicy(noRetryOnSharedPrefix(upload.getName()));
         return cronJob;
     }
 
@@ -120,11 +113,7 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
                         new RepairRequest(NO_MASTERNODE, command, Optional.of(spec.claimName())));
         removeVolumes(
                 template.getSpec(),
-                Set.of(
-                        Names.DATA_VOLUME,
-                        Names.KEY_VOLUME,
-                        RpcVolumes.CLIENT_TOKENS,
-                        RpcVolumes.TLS));
+                Set.of(Names.DATA_VOLUME, Names.KEY_VOLUME, RpcVolumes.CLIENT_TOKENS, RpcVolumes.TLS));
         return template;
     }
 
@@ -152,8 +141,7 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
     private static void removeVolumes(PodSpec pod, Set<String> names) {
         Predicate<VolumeMount> isGone = mount -> names.contains(mount.getName());
         pod.getVolumes().removeIf(volume -> names.contains(volume.getName()));
-        pod.getInitContainers()
-                .removeIf(other -> other.getVolumeMounts().stream().anyMatch(isGone));
+        pod.getInitContainers().removeIf(other -> other.getVolumeMounts().stream().anyMatch(isGone));
         pod.getContainers().forEach(node -> node.getVolumeMounts().removeIf(isGone));
     }
 }

@@ -24,8 +24,7 @@ record BackupPods(List<Pod> pods) {
     static BackupPods read(Applier applier, BackupJobs jobs) {
         return new BackupPods(
                 applier.podsWithLabel(Labels.MASTERNODE, BackupJobs.NO_MASTERNODE).stream()
-                        .filter(pod ->
-                                !pod.isMarkedForDeletion() && hasArgument(pod, jobs.archive()))
+                        .filter(pod -> !pod.isMarkedForDeletion() && hasArgument(pod, jobs.archive()))
                         .toList());
     }
 
@@ -34,9 +33,7 @@ record BackupPods(List<Pod> pods) {
         return JobOutcome.startFailure(pods)
                 .or(() ->
                         newest(JobOutcome::hasFailed)
-                                .filter(pod ->
-                                        Timestamps.createdAt(pod)
-                                                .isAfter(lastSuccess.orElse(Instant.MIN)))
+                                .filter(pod -> Timestamps.createdAt(pod).isAfter(lastSuccess.orElse(Instant.MIN)))
                                 .flatMap(pod -> JobOutcome.failure(List.of(pod))));
     }
 
@@ -61,17 +58,14 @@ record BackupPods(List<Pod> pods) {
     /** Returns the Pods that completed a backup, but have an injected container that keeps them from succeeding. */
     List<Pod> uncounted() {
         return pods.stream()
-                .filter(pod ->
-                        JobOutcome.hasSucceeded(pod) && !JobOutcome.isInPhase(pod, "Succeeded"))
+                .filter(pod -> JobOutcome.hasSucceeded(pod) && !JobOutcome.isInPhase(pod, "Succeeded"))
                 .filter(pod -> pod.getSpec().getContainers().size() > 1)
                 .toList();
     }
 
     /** Returns the Pods that failed and still run, so that their Job neither retries nor ends. */
     List<Pod> failedLeftovers() {
-        return pods.stream()
-                .filter(pod -> JobOutcome.hasFailed(pod) && JobOutcome.isLeftOver(pod))
-                .toList();
+        return pods.stream().filter(pod -> JobOutcome.hasFailed(pod) && JobOutcome.isLeftOver(pod)).toList();
     }
 
     /** Whether this Job has all its blocks, and so needs no masternode to finish. */
@@ -84,8 +78,7 @@ record BackupPods(List<Pod> pods) {
     private static boolean isUploading(Pod pod) {
         return pod.getStatus().getContainerStatuses().stream()
                 .anyMatch(container ->
-                        container.getName().equals(NodeJobs.TRANSFER)
-                                && container.getState().getRunning() != null);
+                        container.getName().equals(NodeJobs.TRANSFER) && container.getState().getRunning() != null);
     }
 
     static Optional<String> jobOf(Pod pod) {
@@ -107,7 +100,6 @@ record BackupPods(List<Pod> pods) {
     }
 
     private static boolean hasArgument(Pod pod, String argument) {
-        return pod.getSpec().getContainers().stream()
-                .anyMatch(container -> container.getArgs().contains(argument));
+        return pod.getSpec().getContainers().stream().anyMatch(container -> container.getArgs().contains(argument));
     }
 }

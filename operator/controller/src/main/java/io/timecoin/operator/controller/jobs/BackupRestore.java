@@ -41,8 +41,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
     private static final String SECRET_VERSIONS = "time-coin.io/secret-versions";
 
     /** Returns the restore of a network that has {@code spec.restore} and has never run. */
-    public static Optional<BackupRestore> of(
-            TimeNetwork network, ClusterView cluster, Applier applier) {
+    public static Optional<BackupRestore> of(TimeNetwork network, ClusterView cluster, Applier applier) {
         boolean hasRun =
                 !cluster.all(StatefulSet.class).isEmpty()
                         || (network.getStatus() != null && network.getStatus().rollout() != null);
@@ -54,8 +53,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
     /** Requires the original genesis. Must run before a new one is generated, which no backup would match. */
     public void requireGenesis() throws IncidentException {
         String genesis = names().genesis();
-        if (network.getSpec().chain().join() == null
-                && applier.read(ConfigMap.class, genesis).isEmpty()) {
+        if (network.getSpec().chain().join() == null && applier.read(ConfigMap.class, genesis).isEmpty()) {
             throw failed(
                     "a backup holds no keys: apply the ConfigMap %s and the Secrets that you saved from the network"
                             .formatted(genesis));
@@ -69,14 +67,12 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
      * @param image the operator's own, which transfers the data; without it every Job mounts the backup claim
      * @return a progress message; empty once the masternodes may start
      */
-    public Optional<String> reconcile(List<StatefulSet> sets, Optional<String> image)
-            throws IncidentException {
+    public Optional<String> reconcile(List<StatefulSet> sets, Optional<String> image) throws IncidentException {
         List<StatefulSet> left = new ArrayList<>();
         List<String> stopping = new ArrayList<>();
         for (StatefulSet set : sets) {
             Optional<String> restored =
-                    Labels.findAnnotation(
-                            applier.read(claim(set)).orElse(claim(set)), Labels.RESTORED);
+                    Labels.findAnnotation(applier.read(claim(set)).orElse(claim(set)), Labels.RESTORED);
             if (restored.isEmpty()) {
                 return Optional.empty();
             }
@@ -98,8 +94,8 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
     }
 
     /**
-     * Returns the names of the Pods that are being stopped, because they hold a restored volume and their share of a quota.
-     * If that is refused, the Job is deleted with its logs: the claim has the result, so it does not run again.
+     * Returns the names of the Pods that are being stopped, because they hold a restored volume and their share of a
+     * quota. If that is refused, the Job is deleted with its logs: the claim has the result, so it does not run again.
      */
     private List<String> stopLeftovers(StatefulSet set) {
         Optional<Job> job =
@@ -121,23 +117,19 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
     private Optional<String> finish(List<StatefulSet> sets, List<String> stopping) {
         if (!stopping.isEmpty()) {
             return Optional.of(
-                    "all masternodes are restored, waiting for Pods to stop: "
-                            + MessageText.abbreviate(stopping));
+                    "all masternodes are restored, waiting for Pods to stop: " + MessageText.abbreviate(stopping));
         }
         sets.forEach(set -> applier.deleteIfOwned(jobs().direct(set)));
         return Optional.empty();
     }
 
     private String progress(int total, List<StatefulSet> left) {
-        List<String> waiting =
-                left.stream().map(set -> names().restoreJob(masternode(set))).toList();
+        List<String> waiting = left.stream().map(set -> names().restoreJob(masternode(set))).toList();
         String cause =
                 applier.read(Job.class, waiting.getFirst())
                         .flatMap(job -> JobOutcome.obstacle(applier, job, applier.podsOf(job)))
                         .map(obstacle ->
-                                missingClass(left.getFirst())
-                                        .map(why -> obstacle + "; " + why)
-                                        .orElse(obstacle))
+                                missingClass(left.getFirst()).map(why -> obstacle + "; " + why).orElse(obstacle))
                         .map(text -> "; " + text)
                         .orElse("");
         return "%d of %d masternodes are restored, waiting for Jobs: %s%s"
@@ -148,8 +140,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
         return UnboundClaims.explain(applier.read(claim(set)).stream().toList());
     }
 
-    private void restoreFromStore(
-            List<StatefulSet> left, Optional<String> ownImage, ObjectStoreSpec store)
+    private void restoreFromStore(List<StatefulSet> left, Optional<String> ownImage, ObjectStoreSpec store)
             throws IncidentException {
         String image = ownImage.orElseThrow(() -> failed(ObjectStoreAccess.IMAGE_UNKNOWN));
         ObjectStoreAccess access = new ObjectStoreAccess(store);
@@ -169,10 +160,8 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
                                 .build());
     }
 
-    private void restoreFromClaim(List<StatefulSet> left, Optional<String> image)
-            throws IncidentException {
-        boolean isShared =
-                backupClaim().getSpec().getAccessModes().stream().anyMatch(SHARED::contains);
+    private void restoreFromClaim(List<StatefulSet> left, Optional<String> image) throws IncidentException {
+        boolean isShared = backupClaim().getSpec().getAccessModes().stream().anyMatch(SHARED::contains);
         if (image.isEmpty() || isShared) {
             restoreEach(left, jobs()::direct);
         } else {
@@ -190,8 +179,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
     }
 
     /** The first masternode is marked restored last, so it stays the source until the others are done. */
-    private void restoreThroughFirst(List<StatefulSet> left, String image)
-            throws IncidentException {
+    private void restoreThroughFirst(List<StatefulSet> left, String image) throws IncidentException {
         StatefulSet first = left.getFirst();
         Optional<String> address =
                 run(first, jobs().source(first, image)).stream()
@@ -202,18 +190,13 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
         if (address.isPresent() && left.size() == 1) {
             markRestored(first);
         } else if (address.isPresent()) {
-            restoreEach(
-                    left.subList(1, left.size()),
-                    set -> jobs().fromSource(set, image, address.get()));
+            restoreEach(left.subList(1, left.size()), set -> jobs().fromSource(set, image, address.get()));
         }
     }
 
-    private void restoreEach(List<StatefulSet> sets, Function<StatefulSet, Job> jobOf)
-            throws IncidentException {
+    private void restoreEach(List<StatefulSet> sets, Function<StatefulSet, Job> jobOf) throws IncidentException {
         for (StatefulSet set : sets) {
-            if (run(set, jobOf.apply(set))
-                    .filter(job -> step(job) == RepairStep.SUCCEEDED)
-                    .isPresent()) {
+            if (run(set, jobOf.apply(set)).filter(job -> step(job) == RepairStep.SUCCEEDED).isPresent()) {
                 markRestored(set);
             }
         }
@@ -237,8 +220,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
         if (failure.isPresent()) {
             throw failed(
                     "%s was not restored: %s; correct spec.restore, or delete Job %s to retry"
-                            .formatted(
-                                    masternode(set), failure.get(), job.getMetadata().getName()));
+                            .formatted(masternode(set), failure.get(), job.getMetadata().getName()));
         }
         return live;
     }
@@ -246,11 +228,9 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
     /** A changed Secret retries a failed Job only, so that rotating credentials never interrupt a download. */
     private boolean isOutdated(Job live, Job wanted) {
         boolean hasOldSecrets =
-                !Labels.findAnnotation(live, SECRET_VERSIONS)
-                        .equals(Labels.findAnnotation(wanted, SECRET_VERSIONS));
+                !Labels.findAnnotation(live, SECRET_VERSIONS).equals(Labels.findAnnotation(wanted, SECRET_VERSIONS));
         return !NodeJobs.hasSameHash(
-                        live.getSpec().getTemplate().getMetadata(),
-                        wanted.getSpec().getTemplate().getMetadata())
+                        live.getSpec().getTemplate().getMetadata(), wanted.getSpec().getTemplate().getMetadata())
                 || (hasOldSecrets && step(live) == RepairStep.FAILED);
     }
 

@@ -58,8 +58,7 @@ public final class BackupTransfer {
                     arguments.get(3));
         } else {
             throw new IllegalArgumentException(
-                    "expected no arguments, %s DIR PORT TOKEN, or %s DIR PORT TOKEN HOST"
-                            .formatted(SERVE, FETCH));
+                    "expected no arguments, %s DIR PORT TOKEN, or %s DIR PORT TOKEN HOST".formatted(SERVE, FETCH));
         }
     }
 
@@ -85,8 +84,7 @@ public final class BackupTransfer {
         return files;
     }
 
-    private static void handleClient(
-            Socket client, Path directory, List<Path> files, String token) {
+    private static void handleClient(Socket client, Path directory, List<Path> files, String token) {
         byte[] expected = token.getBytes(StandardCharsets.UTF_8);
         try (client) {
             client.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
@@ -94,8 +92,7 @@ public final class BackupTransfer {
                 return;
             }
             DataOutputStream out =
-                    new DataOutputStream(
-                            new BufferedOutputStream(client.getOutputStream(), BUFFER_BYTES));
+                    new DataOutputStream(new BufferedOutputStream(client.getOutputStream(), BUFFER_BYTES));
             out.writeInt(files.size());
             for (Path file : files) {
                 out.writeUTF(directory.relativize(file).toString());
@@ -113,20 +110,16 @@ public final class BackupTransfer {
         try (Socket socket = connect(source)) {
             socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
             socket.getOutputStream().write(token.getBytes(StandardCharsets.UTF_8));
-            DataInputStream in =
-                    new DataInputStream(
-                            new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
+            DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
             for (int left = in.readInt(); left > 0; left--) {
                 Path file = directory.resolve(in.readUTF()).normalize();
                 if (!file.startsWith(directory)) {
-                    throw new IOException(
-                            "the source sent %s, which is outside %s".formatted(file, directory));
+                    throw new IOException("the source sent %s, which is outside %s".formatted(file, directory));
                 }
                 receive(in, file);
             }
         } catch (EOFException e) {
-            throw new IOException(
-                    "%s closed the connection before the backup was complete".formatted(source), e);
+            throw new IOException("%s closed the connection before the backup was complete".formatted(source), e);
         }
     }
 
@@ -138,9 +131,7 @@ public final class BackupTransfer {
             } catch (ConnectException e) {
                 if (Instant.now().isAfter(deadline)) {
                     throw new IOException(
-                            "cannot connect to %s: check the network policies of the namespace"
-                                    .formatted(source),
-                            e);
+                            "cannot connect to %s: check the network policies of the namespace".formatted(source), e);
                 }
                 LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
             }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A backup that succeeded. Kubernetes does not count one whose Pod has an injected container, so the operator records it
- * in an annotation of the CronJob.
+ * A backup that succeeded. Kubernetes does not count one whose Pod has an injected container, so the operator records
+ * it in an annotation of the CronJob.
  *
  * @param store the URL of the object store that it was uploaded to
  */
@@ -43,9 +43,7 @@ record CompletedBackup(Instant time, Optional<String> store) {
                 .map(text -> List.of(text.split(" ", 2)))
                 .flatMap(words ->
                         Timestamps.parse(words.getFirst())
-                                .map(time ->
-                                        new CompletedBackup(
-                                                time, words.stream().skip(1).findFirst())));
+                                .map(time -> new CompletedBackup(time, words.stream().skip(1).findFirst())));
     }
 
     /** Returns the value of the annotation. */

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads from a Job and its Pods how it ended, or why it does not start. Only the operator's own containers count: one that
- * a webhook injects may never end, and then neither does the Job.
+ * Reads from a Job and its Pods how it ended, or why it does not start. Only the operator's own containers count: one
+ * that a webhook injects may never end, and then neither does the Job.
  */
 final class JobOutcome {
     /** Reasons for which the kubelet keeps a container waiting, although nothing but a correction will start it. */
@@ -42,8 +42,7 @@ final class JobOutcome {
 
     /** Returns whether a Job that makes one attempt is running, has succeeded or has failed. */
     static RepairStep step(Job job, List<Pod> pods) {
-        if (condition(job, "Complete").isPresent()
-                || pods.stream().anyMatch(JobOutcome::hasSucceeded)) {
+        if (condition(job, "Complete").isPresent() || pods.stream().anyMatch(JobOutcome::hasSucceeded)) {
             return RepairStep.SUCCEEDED;
         }
         return condition(job, "Failed").isPresent() || pods.stream().anyMatch(JobOutcome::hasFailed)
@@ -51,7 +50,10 @@ final class JobOutcome {
                 : RepairStep.RUNNING;
     }
 
-    /** Whether Kubernetes ends a Job for its {@code activeDeadlineSeconds}. It sets {@code Failed} only once the Pods have stopped. */
+    /**
+     * Whether Kubernetes ends a Job for its {@code activeDeadlineSeconds}. It sets {@code Failed} only once the Pods
+     * have stopped.
+     */
     static boolean isExpired(Job job) {
         return Stream.of("FailureTarget", "Failed")
                 .flatMap(type -> condition(job, type).stream())
@@ -66,8 +68,7 @@ final class JobOutcome {
     }
 
     static boolean hasSucceeded(Pod pod) {
-        return isInPhase(pod, "Succeeded")
-                || end(pod).filter(ended -> ended.getExitCode() == 0).isPresent();
+        return isInPhase(pod, "Succeeded") || end(pod).filter(ended -> ended.getExitCode() == 0).isPresent();
     }
 
     static boolean hasFailed(Pod pod) {
@@ -89,10 +90,7 @@ final class JobOutcome {
     /** Returns in one line why a Job failed, even if its Pod is gone. */
     static String failure(Job job, List<Pod> pods) {
         return failure(pods)
-                .or(() ->
-                        condition(job, "Failed")
-                                .map(failed ->
-                                        "its Pod is gone (%s)".formatted(failed.getReason())))
+                .or(() -> condition(job, "Failed").map(failed -> "its Pod is gone (%s)".formatted(failed.getReason())))
                 .orElse("its Job failed");
     }
 
@@ -135,8 +133,7 @@ final class JobOutcome {
                 .flatMap(container ->
                         Stream.ofNullable(container.getState().getWaiting())
                                 .filter(waiting ->
-                                        waiting.getReason() != null
-                                                && START_FAILURES.contains(waiting.getReason()))
+                                        waiting.getReason() != null && START_FAILURES.contains(waiting.getReason()))
                                 .map(waiting ->
                                         "container %s cannot start: %s: %s"
                                                 .formatted(
@@ -155,17 +152,14 @@ final class JobOutcome {
     static Optional<String> refusal(Applier applier, Job job) {
         return new PodCreationFailures(applier.client())
                 .of(job)
-                .map(refusal ->
-                        "Job %s gets no Pod: %s".formatted(job.getMetadata().getName(), refusal));
+                .map(refusal -> "Job %s gets no Pod: %s".formatted(job.getMetadata().getName(), refusal));
     }
 
     /** Whether a Pod has yet to end, and runs nothing but sidecars. */
     static boolean isWaiting(Pod pod) {
         return isInPhase(pod, "Pending")
                 && end(pod).isEmpty()
-                && containers(pod)
-                        .noneMatch(
-                                one -> one.getState().getRunning() != null && !isSidecar(pod, one));
+                && containers(pod).noneMatch(one -> one.getState().getRunning() != null && !isSidecar(pod, one));
     }
 
     static boolean isInPhase(Pod pod, String phase) {
@@ -174,8 +168,7 @@ final class JobOutcome {
 
     /** Returns the operator's container, and all init containers, which can keep it from starting. */
     private static Stream<ContainerStatus> containers(Pod pod) {
-        return Stream.concat(
-                pod.getStatus().getInitContainerStatuses().stream(), ownContainers(pod));
+        return Stream.concat(pod.getStatus().getInitContainerStatuses().stream(), ownContainers(pod));
     }
 
     private static Stream<ContainerStatus> ownContainers(Pod pod) {
@@ -185,8 +178,6 @@ final class JobOutcome {
 
     private static boolean isSidecar(Pod pod, ContainerStatus container) {
         return pod.getSpec().getInitContainers().stream()
-                .anyMatch(one ->
-                        one.getName().equals(container.getName())
-                                && "Always".equals(one.getRestartPolicy()));
+                .anyMatch(one -> one.getName().equals(container.getName()) && "Always".equals(one.getRestartPolicy()));
     }
 }

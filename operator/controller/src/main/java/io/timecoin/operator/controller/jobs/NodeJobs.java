@@ -41,13 +41,7 @@ final class NodeJobs {
 
     /** Labels that mark the Pod of a masternode. */
     private static final Set<String> MASTERNODE_LABELS =
-            Set.of(
-                    Labels.NETWORK,
-                    Labels.POOL,
-                    Labels.TIER,
-                    Labels.REVISION,
-                    Labels.APPLICATION,
-                    Labels.MANAGED_BY);
+            Set.of(Labels.NETWORK, Labels.POOL, Labels.TIER, Labels.REVISION, Labels.APPLICATION, Labels.MANAGED_BY);
 
     private NodeJobs() {}
 
@@ -55,9 +49,7 @@ final class NodeJobs {
     static Job onVolume(TimeNetwork network, String name, RepairRequest request, StatefulSet set) {
         Names names = new Names(network.getMetadata().getName());
         PodTemplateSpec template = template(set.getSpec().getTemplate(), request);
-        template.getSpec()
-                .getVolumes()
-                .add(claim(Names.DATA_VOLUME, names.claim(request.masternode())));
+        template.getSpec().getVolumes().add(claim(Names.DATA_VOLUME, names.claim(request.masternode())));
         return new JobBuilder()
                 .withMetadata(Metadata.owned(network, name, Labels.ofNetwork(names.network())))
                 .withNewSpec()
@@ -79,10 +71,7 @@ final class NodeJobs {
     }
 
     static VolumeMount backupsMount() {
-        return new VolumeMountBuilder()
-                .withName(BACKUPS)
-                .withMountPath(RepairRequest.BACKUPS)
-                .build();
+        return new VolumeMountBuilder().withName(BACKUPS).withMountPath(RepairRequest.BACKUPS).build();
     }
 
     static VolumeMount mount(Container container, String volume) {
@@ -102,40 +91,34 @@ final class NodeJobs {
     }
 
     static boolean hasSameHash(ObjectMeta live, ObjectMeta wanted) {
-        return Objects.equals(
-                live.getAnnotations().get(Labels.APPLIED),
-                wanted.getAnnotations().get(Labels.APPLIED));
+        return Objects.equals(live.getAnnotations().get(Labels.APPLIED), wanted.getAnnotations().get(Labels.APPLIED));
     }
 
     /** Turns the Pod template of a masternode or pool into one that runs the request's command once. */
     static PodTemplateSpec template(PodTemplateSpec masternode, RepairRequest request) {
         ContainerBuilder container =
-                command(node(masternode.getSpec()), request.command())
-                        .addToArgs("--config", "/etc/time/node.yaml");
+                command(node(masternode.getSpec()), request.command()).addToArgs("--config", "/etc/time/node.yaml");
         if (request.backups().isPresent()) {
             container.addToVolumeMounts(backupsMount());
         }
         return runningOnce(masternode, request.masternode(), container.build())
                 .editSpec()
-                .addAllToVolumes(
-                        request.backups().map(name -> claim(BACKUPS, name)).stream().toList())
+                .addAllToVolumes(request.backups().map(name -> claim(BACKUPS, name)).stream().toList())
                 .endSpec()
                 .build();
     }
 
     /**
-     * Starts a template that runs one container once. It keeps the pool's custom labels but drops the network's, so that
-     * no Service or budget selects the Pod. It also drops Reloader's annotations.
+     * Starts a template that runs one container once. It keeps the pool's custom labels but drops the network's, so
+     * that no Service or budget selects the Pod. It also drops Reloader's annotations.
      *
      * @param name the node's name, which it reads from a label
      */
-    static PodTemplateSpecBuilder runningOnce(
-            PodTemplateSpec masternode, String name, Container container) {
+    static PodTemplateSpecBuilder runningOnce(PodTemplateSpec masternode, String name, Container container) {
         Map<String, String> labels = new TreeMap<>(masternode.getMetadata().getLabels());
         labels.keySet().removeAll(MASTERNODE_LABELS);
         labels.put(Labels.MASTERNODE, name);
-        Map<String, String> annotations =
-                new LinkedHashMap<>(masternode.getMetadata().getAnnotations());
+        Map<String, String> annotations = new LinkedHashMap<>(masternode.getMetadata().getAnnotations());
         annotations.keySet().removeIf(Reloader::isAnnotation);
         return new PodTemplateSpecBuilder(masternode)
                 .editMetadata()
@@ -151,20 +134,19 @@ final class NodeJobs {
     }
 
     /**
-     * Returns a pool's template for a Pod that shares a host with a masternode. A rule such as one masternode per host would leave it no host, so
-     * it keeps only the node affinity, and loses the labels by which the masternodes' own rule would repel it.
+     * Returns a pool's template for a Pod that shares a host with a masternode. A rule such as one masternode per host
+     * would leave it no host, so it keeps only the node affinity, and loses the labels by which the masternodes' own
+     * rule would repel it.
      */
     static PodTemplateSpec besideMasternodes(PodTemplateSpec pool) {
         Optional<Affinity> affinity = Optional.ofNullable(pool.getSpec().getAffinity());
         Map<String, String> labels = new TreeMap<>(pool.getMetadata().getLabels());
         affinity.map(Affinity::getPodAntiAffinity).stream()
-                .flatMap(
-                        rules -> rules.getRequiredDuringSchedulingIgnoredDuringExecution().stream())
+                .flatMap(rules -> rules.getRequiredDuringSchedulingIgnoredDuringExecution().stream())
                 .flatMap(term -> Stream.ofNullable(term.getLabelSelector()))
                 .forEach(selector -> {
                     selector.getMatchLabels().keySet().forEach(labels::remove);
-                    selector.getMatchExpressions()
-                            .forEach(expression -> labels.remove(expression.getKey()));
+                    selector.getMatchExpressions().forEach(expression -> labels.remove(expression.getKey()));
                 });
         return pool.edit()
                 .editMetadata()

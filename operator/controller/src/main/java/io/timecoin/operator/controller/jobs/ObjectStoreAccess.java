@@ -28,8 +28,7 @@ record ObjectStoreAccess(ObjectStoreSpec spec) {
     static final String IMAGE_UNKNOWN =
             "the operator cannot read its own Pod, whose image transfers backups: apply its manifests again";
 
-    private static final List<String> CREDENTIALS =
-            List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY");
+    private static final List<String> CREDENTIALS = List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY");
     private static final String SESSION_TOKEN = "AWS_SESSION_TOKEN";
     private static final String USERNAME = "username";
     private static final String PASSWORD = "password";
@@ -51,8 +50,7 @@ record ObjectStoreAccess(ObjectStoreSpec spec) {
             transfer.addToArgs(ObjectStoreCommand.REGION, spec.region());
         }
         if (spec.forcePathStyle() != null) {
-            transfer.addToArgs(
-                    ObjectStoreCommand.FORCE_PATH_STYLE, spec.forcePathStyle().toString());
+            transfer.addToArgs(ObjectStoreCommand.FORCE_PATH_STYLE, spec.forcePathStyle().toString());
         }
         if (spec.proxy() != null) {
             transfer.addToArgs(ObjectStoreCommand.PROXY, spec.proxy().url());
@@ -124,14 +122,8 @@ record ObjectStoreAccess(ObjectStoreSpec spec) {
      * @param field the path of the store in the spec
      */
     Optional<String> findMissing(Applier applier, String field) {
-        return missingEntry(
-                        applier,
-                        spec.credentialsSecret(),
-                        CREDENTIALS,
-                        field + ".credentialsSecret")
-                .or(() ->
-                        missingEntry(
-                                applier, spec.caSecret(), List.of(CA_ENTRY), field + ".caSecret"))
+        return missingEntry(applier, spec.credentialsSecret(), CREDENTIALS, field + ".credentialsSecret")
+                .or(() -> missingEntry(applier, spec.caSecret(), List.of(CA_ENTRY), field + ".caSecret"))
                 .or(() ->
                         missingEntry(
                                 applier,
@@ -155,8 +147,7 @@ record ObjectStoreAccess(ObjectStoreSpec spec) {
         return entries.stream()
                 .filter(entry -> SecretEntries.find(secret.get(), entry).orElse("").isBlank())
                 .findFirst()
-                .map(entry ->
-                        "Secret %s has no %s: add it, or correct %s".formatted(name, entry, field));
+                .map(entry -> "Secret %s has no %s: add it, or correct %s".formatted(name, entry, field));
     }
 
     private Optional<String> missingAccount(Applier applier, String field) {

@@ -23,15 +23,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs the Jobs of the preflight that a rollout waits for. Whatever keeps a check from running skips it, or delays it while
- * the rollout waits for a pull, so a preflight never raises an incident.
+ * Runs the Jobs of the preflight that a rollout waits for. Whatever keeps a check from running skips it, or delays it
+ * while the rollout waits for a pull, so a preflight never raises an incident.
  *
  * @param revisions finds a stored revision by its ID
  */
 public record PreflightChecks(
-        TimeNetwork network,
-        Applier applier,
-        Function<String, Optional<RevisionContent>> revisions) {
+        TimeNetwork network, Applier applier, Function<String, Optional<RevisionContent>> revisions) {
     /** One preflight of a revision. */
     private record Attempt(String revision, Instant since, List<String> pools) {
         static Optional<Attempt> runningIn(TimeNetworkStatus status) {
@@ -61,8 +59,7 @@ public record PreflightChecks(
                     .map(jobs -> byJob.computeIfAbsent(jobs, _ -> run(jobs, awaitsPull)))
                     .orElseGet(() ->
                             notRun(
-                                    "revision %s has no Pod template for this pool"
-                                            .formatted(attempt.revision()),
+                                    "revision %s has no Pod template for this pool".formatted(attempt.revision()),
                                     awaitsPull))
                     .ifPresent(result -> byPool.put(pool, result));
         }
@@ -84,13 +81,14 @@ public record PreflightChecks(
             return notRun(e.incident().message(), awaitsPull);
         } catch (KubernetesClientException e) {
             return notRun(
-                    "Job %s cannot be run: %s"
-                            .formatted(wanted.getMetadata().getName(), Applier.messageOf(e)),
+                    "Job %s cannot be run: %s".formatted(wanted.getMetadata().getName(), Applier.messageOf(e)),
                     awaitsPull);
         }
     }
 
-    /** Deletes a Job that has lost its Pod during a pull or has expired, so that the next reconcile creates it again. */
+    /**
+     * Deletes a Job that has lost its Pod during a pull or has expired, so that the next reconcile creates it again.
+     */
     private Optional<PreflightResult> resultOf(Job job, List<Job> fallbacks, boolean awaitsPull) {
         List<Pod> pods = applier.podsOf(job);
         boolean hasEnded = JobOutcome.step(job, pods) != RepairStep.RUNNING;
@@ -103,15 +101,10 @@ public record PreflightChecks(
             return PreflightOutcome.of(pods.getFirst());
         }
         return hasEnded
-                ? notRun(
-                        "Job %s has ended, and its Pod is gone"
-                                .formatted(job.getMetadata().getName()),
-                        awaitsPull)
+                ? notRun("Job %s has ended, and its Pod is gone".formatted(job.getMetadata().getName()), awaitsPull)
                 : JobOutcome.refusal(applier, job)
                         .flatMap(refusal ->
-                                fallbacks.isEmpty()
-                                        ? notRun(refusal, awaitsPull)
-                                        : run(fallbacks, awaitsPull));
+                                fallbacks.isEmpty() ? notRun(refusal, awaitsPull) : run(fallbacks, awaitsPull));
     }
 
     /** Deletes the Jobs of the preflight that {@code before} waited for, unless {@code next} still waits for it. */
@@ -141,9 +134,6 @@ public record PreflightChecks(
     }
 
     private static Optional<PreflightResult> notRun(String reason, boolean awaitsPull) {
-        return Optional.of(
-                awaitsPull
-                        ? new PreflightResult.Delayed(reason)
-                        : new PreflightResult.Skipped(reason));
+        return Optional.of(awaitsPull ? new PreflightResult.Delayed(reason) : new PreflightResult.Skipped(reason));
     }
 }

@@ -20,8 +20,8 @@ final class PreflightJob {
     private static final Set<String> VOLUMES = Set.of(Names.SETTINGS_VOLUME, Names.TMP_VOLUME);
 
     /**
-     * Kubernetes ends the Job this many seconds after the time that a pull may take, and deletes it after as many again. That
-     * only matters if the operator is not there to delete it.
+     * Kubernetes ends the Job this many seconds after the time that a pull may take, and deletes it after as many
+     * again. That only matters if the operator is not there to delete it.
      */
     private static final int MARGIN_SECONDS = 180;
 
@@ -34,10 +34,7 @@ final class PreflightJob {
      */
     static Job of(TimeNetwork network, PodTemplateSpec pool, String attempt) {
         return of(
-                network,
-                pool,
-                attempt,
-                NodeContainer.withSmallRequests(NodeJobs.node(pool.getSpec()).getResources()));
+                network, pool, attempt, NodeContainer.withSmallRequests(NodeJobs.node(pool.getSpec()).getResources()));
     }
 
     /** Builds the Job with the pool's own resources, which any LimitRange admits that admits its masternodes. */
@@ -45,21 +42,15 @@ final class PreflightJob {
         return of(network, pool, attempt, NodeJobs.node(pool.getSpec()).getResources());
     }
 
-    private static Job of(
-            TimeNetwork network,
-            PodTemplateSpec pool,
-            String attempt,
-            ResourceRequirements resources) {
+    private static Job of(TimeNetwork network, PodTemplateSpec pool, String attempt, ResourceRequirements resources) {
         PodTemplateSpec template = template(pool, resources);
-        String name =
-                Names.of(network).preflightJob(DesiredObject.hashOf(List.of(attempt, template)));
+        String name = Names.of(network).preflightJob(DesiredObject.hashOf(List.of(attempt, template)));
         return new JobBuilder()
                 .withMetadata(Metadata.owned(network, name))
                 .withNewSpec()
                 .withBackoffLimit(0)
                 .withActiveDeadlineSeconds(
-                        network.getSpec().rollout().progressDeadline().duration().toSeconds()
-                                + MARGIN_SECONDS)
+                        network.getSpec().rollout().progressDeadline().duration().toSeconds() + MARGIN_SECONDS)
                 .withTtlSecondsAfterFinished(MARGIN_SECONDS)
                 .withTemplate(template)
                 .endSpec()

@@ -23,8 +23,7 @@ final class PreflightOutcome {
             Pattern.compile("(?i)(?<!host |file )not found|manifest unknown|name unknown");
 
     /** A back-off message without its cause, which the kubelet reports again with its next attempt. */
-    private static final Pattern BARE_BACK_OFF =
-            Pattern.compile("Back-off pulling image \"[^\"]*\"");
+    private static final Pattern BARE_BACK_OFF = Pattern.compile("Back-off pulling image \"[^\"]*\"");
 
     /** The kubelet's reasons for a failed pull, which it retries. */
     private static final Set<String> PULL_ERRORS =
@@ -58,24 +57,17 @@ final class PreflightOutcome {
         Optional<ContainerStateWaiting> waiting = state.map(ContainerState::getWaiting);
         return state.map(ContainerState::getTerminated)
                 .map(ended -> resultOf(pod, ended))
-                .or(() ->
-                        waiting.filter(PreflightOutcome::lacksImage)
-                                .map(known -> notFound(pod, known)))
+                .or(() -> waiting.filter(PreflightOutcome::lacksImage).map(known -> notFound(pod, known)))
                 .or(() -> waiting.filter(_ -> !isLost(pod)).flatMap(known -> pull(pod, known)))
                 .or(() -> obstacle(pod).map(PreflightResult.Skipped::new))
-                .or(() ->
-                        state.map(ContainerState::getRunning)
-                                .map(_ -> new PreflightResult.Running()))
-                .or(() ->
-                        PodScheduling.unschedulable(List.of(pod))
-                                .map(PreflightResult.Delayed::new));
+                .or(() -> state.map(ContainerState::getRunning).map(_ -> new PreflightResult.Running()))
+                .or(() -> PodScheduling.unschedulable(List.of(pod)).map(PreflightResult.Delayed::new));
     }
 
     private static PreflightResult resultOf(Pod pod, ContainerStateTerminated ended) {
         return "OOMKilled".equals(ended.getReason())
                 ? new PreflightResult.Skipped("the check exceeded the pool's memory limit")
-                : ConfigCheck.resultOf(
-                        ended.getExitCode(), TerminationMessage.of(pod, ended).orElse(""));
+                : ConfigCheck.resultOf(ended.getExitCode(), TerminationMessage.of(pod, ended).orElse(""));
     }
 
     /** The kubelet reports a pull that is under way only as a container that is being created. */
@@ -83,8 +75,7 @@ final class PreflightOutcome {
         String reason = String.valueOf(waiting.getReason());
         boolean hasFailed = PULL_ERRORS.contains(reason);
         boolean isCreating =
-                reason.equals("ContainerCreating")
-                        || (reason.equals("PodInitializing") && isInitialized(pod));
+                reason.equals("ContainerCreating") || (reason.equals("PodInitializing") && isInitialized(pod));
         if (!hasFailed && !isCreating) {
             return Optional.empty();
         }
@@ -93,14 +84,12 @@ final class PreflightOutcome {
                         ? Optional.of(reason + ": " + message(waiting))
                         : Optional.empty();
         return Optional.of(
-                new PreflightResult.Pulling(
-                        error, "Always".equals(NodeJobs.node(pod.getSpec()).getImagePullPolicy())));
+                new PreflightResult.Pulling(error, "Always".equals(NodeJobs.node(pod.getSpec()).getImagePullPolicy())));
     }
 
     private static boolean isInitialized(Pod pod) {
         return pod.getStatus().getConditions().stream()
-                .anyMatch(one ->
-                        "Initialized".equals(one.getType()) && "True".equals(one.getStatus()));
+                .anyMatch(one -> "Initialized".equals(one.getType()) && "True".equals(one.getStatus()));
     }
 
     private static boolean lacksImage(ContainerStateWaiting waiting) {
@@ -114,17 +103,13 @@ final class PreflightOutcome {
     private static PreflightResult notFound(Pod pod, ContainerStateWaiting waiting) {
         return new PreflightResult.Failed(
                 "image %s is not found: %s: %s"
-                        .formatted(
-                                NodeJobs.node(pod.getSpec()).getImage(),
-                                waiting.getReason(),
-                                message(waiting)));
+                        .formatted(NodeJobs.node(pod.getSpec()).getImage(), waiting.getReason(), message(waiting)));
     }
 
     private static Optional<String> obstacle(Pod pod) {
         List<Pod> pods = List.of(pod);
         return JobOutcome.startFailure(pods)
-                .or(() ->
-                        JobOutcome.failure(pods).filter(_ -> JobOutcome.isInPhase(pod, "Failed")));
+                .or(() -> JobOutcome.failure(pods).filter(_ -> JobOutcome.isInPhase(pod, "Failed")));
     }
 
     private static String message(ContainerStateWaiting waiting) {

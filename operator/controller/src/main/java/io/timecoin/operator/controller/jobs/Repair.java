@@ -48,17 +48,11 @@ public record Repair(TimeNetwork network, ClusterView cluster, Applier applier) 
                         .filter(last -> last.step() == RepairStep.SUCCEEDED)
                         .filter(last -> last.request().equals(asked.get()))
                         .isPresent();
-        boolean hasEnded =
-                job.filter(live -> JobOutcome.step(live, List.of()) != RepairStep.RUNNING)
-                        .isPresent();
+        boolean hasEnded = job.filter(live -> JobOutcome.step(live, List.of()) != RepairStep.RUNNING).isPresent();
         if (hasEnded && hasSucceeded) {
-            return job.map(
-                    ended -> new RepairStatus(asked.get(), RepairStep.SUCCEEDED, logHint(ended)));
+            return job.map(ended -> new RepairStatus(asked.get(), RepairStep.SUCCEEDED, logHint(ended)));
         }
-        return Optional.of(
-                job.isPresent()
-                        ? status(applier, asked.get(), job.get())
-                        : start(asked.get(), decided));
+        return Optional.of(job.isPresent() ? status(applier, asked.get(), job.get()) : start(asked.get(), decided));
     }
 
     /** Deletes an outdated Job, but never a running one: a partial repair may be worse than none. */
@@ -69,8 +63,7 @@ public record Repair(TimeNetwork network, ClusterView cluster, Applier applier) 
             return Optional.of(last);
         }
         applier.delete(job);
-        return asked.map(next ->
-                new RepairStatus(next, RepairStep.WAITING, "the previous Job to be deleted"));
+        return asked.map(next -> new RepairStatus(next, RepairStep.WAITING, "the previous Job to be deleted"));
     }
 
     private RepairStatus start(String text, TimeNetworkStatus decided) throws IncidentException {
@@ -81,14 +74,10 @@ public record Repair(TimeNetwork network, ClusterView cluster, Applier applier) 
         String masternode = request.get().masternode();
         Optional<StatefulSet> set = cluster.statefulSet(masternode);
         if (set.isEmpty()) {
-            return new RepairStatus(
-                    text, RepairStep.FAILED, "there is no masternode " + masternode);
+            return new RepairStatus(text, RepairStep.FAILED, "there is no masternode " + masternode);
         }
         if (!Hibernation.isHibernated(decided, masternode)) {
-            return new RepairStatus(
-                    text,
-                    RepairStep.WAITING,
-                    masternode + " to hibernate: add it to spec.hibernate");
+            return new RepairStatus(text, RepairStep.WAITING, masternode + " to hibernate: add it to spec.hibernate");
         }
         if (applier.read(Pod.class, cluster.names().pod(masternode)).isPresent()) {
             return new RepairStatus(text, RepairStep.WAITING, masternode + " to stop");
@@ -111,9 +100,7 @@ public record Repair(TimeNetwork network, ClusterView cluster, Applier applier) 
         if (step == RepairStep.FAILED) {
             message.add(JobOutcome.failure(job, pods));
         } else if (step == RepairStep.RUNNING) {
-            JobOutcome.startFailure(pods)
-                    .or(() -> JobOutcome.obstacle(applier, job, pods))
-                    .ifPresent(message::add);
+            JobOutcome.startFailure(pods).or(() -> JobOutcome.obstacle(applier, job, pods)).ifPresent(message::add);
         }
         message.add(logHint(job));
         for (Pod pod : pods) {
@@ -125,8 +112,7 @@ public record Repair(TimeNetwork network, ClusterView cluster, Applier applier) 
     }
 
     private static String logHint(Job job) {
-        return "see kubectl logs job/%s -c %s"
-                .formatted(job.getMetadata().getName(), Names.CONTAINER);
+        return "see kubectl logs job/%s -c %s".formatted(job.getMetadata().getName(), Names.CONTAINER);
     }
 
     private static String stillRunning(String refusal) {

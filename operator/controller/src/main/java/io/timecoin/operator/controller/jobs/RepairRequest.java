@@ -31,8 +31,7 @@ record RepairRequest(String masternode, List<String> command, Optional<String> b
     static Optional<RepairRequest> parse(String text) {
         Matcher plain = PLAIN.matcher(text.strip());
         if (plain.matches()) {
-            return Optional.of(
-                    new RepairRequest(plain.group(1), List.of(plain.group(2)), Optional.empty()));
+            return Optional.of(new RepairRequest(plain.group(1), List.of(plain.group(2)), Optional.empty()));
         }
         Matcher copy = WITH_BACKUP.matcher(text.strip());
         return copy.matches()

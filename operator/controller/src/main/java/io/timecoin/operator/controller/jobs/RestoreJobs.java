@@ -71,7 +71,8 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
     }
 
     /**
-     * Downloads the data of the {@link #source} into an emptyDir and restores from there, so the Pod can run on any host.
+     * Downloads the data of the {@link #source} into an emptyDir and restores from there, so the Pod can run on any
+     * host.
      *
      * @param address of the source's Pod
      */
@@ -118,13 +119,7 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
         Job job = job(set, RepairRequest.BACKUPS, Optional.empty());
         PodSpec pod = job.getSpec().getTemplate().getSpec();
         Container restore = pod.getContainers().getFirst();
-        pod.getVolumes()
-                .add(
-                        new VolumeBuilder()
-                                .withName(NodeJobs.BACKUPS)
-                                .withNewEmptyDir()
-                                .endEmptyDir()
-                                .build());
+        pod.getVolumes().add(new VolumeBuilder().withName(NodeJobs.BACKUPS).withNewEmptyDir().endEmptyDir().build());
         restore.getVolumeMounts().add(NodeJobs.backupsMount());
         pod.getInitContainers().add(download.apply(pod, restore));
         return job;
@@ -132,12 +127,9 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
 
     private Job job(StatefulSet set, String folder, Optional<String> claim) {
         String masternode = Labels.find(set, Labels.MASTERNODE).orElseThrow();
-        List<String> command =
-                spec.rewind() ? List.of("restore", folder, "--rewind") : List.of("restore", folder);
+        List<String> command = spec.rewind() ? List.of("restore", folder, "--rewind") : List.of("restore", folder);
         String name = new Names(network.getMetadata().getName()).restoreJob(masternode);
-        Job job =
-                NodeJobs.onVolume(
-                        network, name, new RepairRequest(masternode, command, claim), set);
+        Job job = NodeJobs.onVolume(network, name, new RepairRequest(masternode, command, claim), set);
 
         PodTemplateSpec ofMasternode = set.getSpec().getTemplate();
         PodTemplateSpec template = job.getSpec().getTemplate();
@@ -145,9 +137,7 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
         // The operator must not mistake the Pod for a masternode.
         labels.remove(Labels.MANAGED_BY);
         template.getMetadata().setLabels(labels);
-        template.getSpec()
-                .setTopologySpreadConstraints(
-                        ofMasternode.getSpec().getTopologySpreadConstraints());
+        template.getSpec().setTopologySpreadConstraints(ofMasternode.getSpec().getTopologySpreadConstraints());
         return job;
     }
 

@@ -31,11 +31,7 @@ import java.util.stream.Stream;
  * @param image the operator's own, which uploads the backups
  */
 public record ScheduledBackups(
-        TimeNetwork network,
-        Applier applier,
-        TimeNetworkStatus before,
-        Supplier<Optional<String>> image,
-        Instant now) {
+        TimeNetwork network, Applier applier, TimeNetworkStatus before, Supplier<Optional<String>> image, Instant now) {
     /** A Pod may be unschedulable this long while its volume is provisioned. */
     private static final Duration SCHEDULING_TIME = Duration.ofSeconds(30);
 
@@ -47,9 +43,7 @@ public record ScheduledBackups(
     public Optional<BackupHealth> reconcile(Optional<RevisionContent> stable) {
         BackupSpec spec = network.getSpec().backup();
         if (spec == null) {
-            ConditionType.BACKED_UP
-                    .findIn(before)
-                    .ifPresent(_ -> applier.deleteIfOwned(BackupJobs.reference(network)));
+            ConditionType.BACKED_UP.findIn(before).ifPresent(_ -> applier.deleteIfOwned(BackupJobs.reference(network)));
             return Optional.empty();
         }
         if (stable.isEmpty()) {
@@ -57,13 +51,9 @@ public record ScheduledBackups(
         }
         BackupJobs jobs = new BackupJobs(network, spec);
         BackupPods pods = BackupPods.read(applier, jobs);
-        Optional<CronJob> known =
-                OptionalReads.unlessForbidden(() -> applier.read(BackupJobs.reference(network)));
+        Optional<CronJob> known = OptionalReads.unlessForbidden(() -> applier.read(BackupJobs.reference(network)));
         Optional<CronJob> wanted =
-                cronJob(
-                        jobs,
-                        stable.get().pools().sequencedValues().getFirst(),
-                        pods.lastBackup(known));
+                cronJob(jobs, stable.get().pools().sequencedValues().getFirst(), pods.lastBackup(known));
         if (wanted.isEmpty()) {
             return observe();
         }
@@ -80,8 +70,7 @@ public record ScheduledBackups(
             }
             return Optional.of(report(jobs, evaluate(spec, live, pods)));
         } catch (IncidentException e) {
-            return Optional.of(
-                    BackupHealth.noneYet().with(e.incident().toCondition(ConditionType.BACKED_UP)));
+            return Optional.of(BackupHealth.noneYet().with(e.incident().toCondition(ConditionType.BACKED_UP)));
         } catch (KubernetesClientException e) {
             if (!Applier.isRejection(e)) {
                 throw e;
@@ -89,8 +78,7 @@ public record ScheduledBackups(
             String message =
                     "a change to the backup CronJob or its Jobs is refused by the API server: %s; correct the permission, policy or webhook that refuses it"
                             .formatted(Applier.messageOf(e));
-            return Optional.of(
-                    BackupHealth.noneYet().with(no(ConditionReason.OBJECT_REFUSED, message)));
+            return Optional.of(BackupHealth.noneYet().with(no(ConditionReason.OBJECT_REFUSED, message)));
         }
     }
 
@@ -99,13 +87,11 @@ public record ScheduledBackups(
     }
 
     private CronJob markResumed(CronJob backups) {
-        return applier.patchMetadata(
-                backups, Map.of("annotations", Map.of(BackupHealth.RESUMED_AT, now.toString())));
+        return applier.patchMetadata(backups, Map.of("annotations", Map.of(BackupHealth.RESUMED_AT, now.toString())));
     }
 
     /** Returns the desired CronJob; empty if it needs the operator's image, and that is unknown. */
-    private Optional<CronJob> cronJob(
-            BackupJobs jobs, PodTemplateSpec pool, Optional<CompletedBackup> last) {
+    private Optional<CronJob> cronJob(BackupJobs jobs, PodTemplateSpec pool, Optional<CompletedBackup> last) {
         ObjectStoreSpec store = jobs.spec().objectStore();
         if (store == null) {
             return Optional.of(jobs.toClaim(pool));
@@ -122,34 +108,21 @@ public record ScheduledBackups(
 
     private BackupHealth observe(BackupSpec spec) {
         return applier.read(BackupJobs.reference(network))
-                .map(live ->
-                        evaluate(
-                                spec,
-                                live,
-                                BackupPods.read(applier, new BackupJobs(network, spec))))
+                .map(live -> evaluate(spec, live, BackupPods.read(applier, new BackupJobs(network, spec))))
                 .orElseGet(BackupHealth::noneYet);
     }
 
     private BackupHealth evaluate(BackupSpec spec, CronJob live, BackupPods pods) {
         boolean failedBefore =
-                ConditionType.BACKED_UP
-                        .findIn(before)
-                        .filter(ConditionReason.BACKUP_FAILED::matches)
-                        .isPresent();
+                ConditionType.BACKED_UP.findIn(before).filter(ConditionReason.BACKUP_FAILED::matches).isPresent();
         BackupHealth health = BackupHealth.of(live, pods, failedBefore, now);
         Optional<String> obstacle = obstacle(live, pods);
         if (obstacle.isPresent() && health.result().reason() != ConditionReason.BACKUP_OVERDUE) {
-            return health.with(
-                    no(
-                            ConditionReason.BACKUP_BLOCKED,
-                            "the backup cannot start: " + obstacle.get()));
+            return health.with(no(ConditionReason.BACKUP_BLOCKED, "the backup cannot start: " + obstacle.get()));
         }
         ObjectStoreSpec store = spec.objectStore();
         boolean isStoreNew =
-                store != null
-                        && pods.lastBackup(Optional.of(live))
-                                .filter(last -> !last.isIn(store))
-                                .isPresent();
+                store != null && pods.lastBackup(Optional.of(live)).filter(last -> !last.isIn(store)).isPresent();
         return isStoreNew && health.result().reason() == ConditionReason.AS_EXPECTED
                 ? health.with(BackupHealth.noneYet().result())
                 : health;
@@ -168,9 +141,7 @@ public record ScheduledBackups(
     }
 
     private BackupHealth report(BackupJobs jobs, BackupHealth health) {
-        return jobs.isSuspended()
-                ? health.whileHibernated()
-                : withPrerequisites(jobs.spec(), health);
+        return jobs.isSuspended() ? health.whileHibernated() : withPrerequisites(jobs.spec(), health);
     }
 
     /** Reports first what the next backup will lack. */

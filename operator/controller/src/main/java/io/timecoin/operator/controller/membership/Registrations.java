@@ -86,9 +86,7 @@ public final class Registrations {
     /** Returns the tracker of {@code status.collateral}, which reads the cached Secrets. */
     public CollateralTracker collateral(Supplier<Optional<NodeAccess>> node) {
         return new CollateralTracker(
-                network.getSpec(),
-                () -> SecretRegistrationStore.transactions(cluster.all(Secret.class)),
-                node);
+                network.getSpec(), () -> SecretRegistrationStore.transactions(cluster.all(Secret.class)), node);
     }
 
     /** Advances the registration of a masternode that is in the spec. */
@@ -101,8 +99,7 @@ public final class Registrations {
         attempt(new RegistrationRequest.Deregister(masternode), node, clock);
     }
 
-    private void attempt(
-            RegistrationRequest request, Optional<NodeAccess> node, InstantSource clock) {
+    private void attempt(RegistrationRequest request, Optional<NodeAccess> node, InstantSource clock) {
         Secret secret = keySecret(request.masternode()).orElseThrow();
         Instant now = clock.instant();
         if (attempts.find(secret).filter(last -> last.isAwaitingFunds(now)).isPresent()) {
@@ -128,17 +125,13 @@ public final class Registrations {
                             "Secret %s with an entry %s, the key that owns the coins"
                                     .formatted(FundingSecret.name(network), Names.KEY_ENTRY)));
         }
-        Optional<FundingLease> lease =
-                leases.tryAcquire(client, network, "time-operator-" + UUID.randomUUID());
+        Optional<FundingLease> lease = leases.tryAcquire(client, network, "time-operator-" + UUID.randomUUID());
         if (lease.isEmpty()) {
-            return Optional.of(
-                    new RegistrationBlocker(
-                            false, "another process that is spending the network's coins"));
+            return Optional.of(new RegistrationBlocker(false, "another process that is spending the network's coins"));
         }
         try (FundingLease _ = lease.get()) {
             RegistrationStore sent = new SecretRegistrationStore(client, network, applier);
-            return request.attempt(
-                    key, funding.get(), members.genesis().orElseThrow(), node, sent, clock);
+            return request.attempt(key, funding.get(), members.genesis().orElseThrow(), node, sent, clock);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while calling a node", e);

@@ -36,8 +36,7 @@ final class SecretRegistrationStore implements RegistrationStore {
     }
 
     private void remember(Secret secret) {
-        Labels.find(secret, Labels.MASTERNODE)
-                .ifPresent(masternode -> secrets.put(masternode, secret));
+        Labels.find(secret, Labels.MASTERNODE).ifPresent(masternode -> secrets.put(masternode, secret));
     }
 
     @Override
@@ -62,10 +61,7 @@ final class SecretRegistrationStore implements RegistrationStore {
     public void persist(String masternode, Transaction transaction) {
         Secret secret =
                 Optional.ofNullable(secrets.get(masternode))
-                        .orElseThrow(() ->
-                                new IllegalStateException(
-                                        "the key Secret of " + masternode + " is gone"));
-        remember(
-                applier.annotate(secret, Labels.REGISTRATION, Bincode.encode(transaction).toHex()));
+                        .orElseThrow(() -> new IllegalStateException("the key Secret of " + masternode + " is gone"));
+        remember(applier.annotate(secret, Labels.REGISTRATION, Bincode.encode(transaction).toHex()));
     }
 }

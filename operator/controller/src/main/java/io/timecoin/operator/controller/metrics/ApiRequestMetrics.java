@@ -18,10 +18,7 @@ public record ApiRequestMetrics(MeterRegistry registry) implements Interceptor {
     private static final String NO_RESPONSE = "none";
 
     @Override
-    public void after(
-            HttpRequest request,
-            HttpResponse<?> response,
-            AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+    public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         count(request, Integer.toString(response.code()));
     }
 

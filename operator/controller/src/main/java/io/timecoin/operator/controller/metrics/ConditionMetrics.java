@@ -23,12 +23,10 @@ final class ConditionMetrics {
                         network,
                         tags ->
                                 MultiGauge.builder("time.operator.condition")
-                                        .description(
-                                                "1 for each condition of a network, by type, status and reason")
+                                        .description("1 for each condition of a network, by type, status and reason")
                                         .tags(tags)
                                         .register(registry))
-                .register(
-                        conditions.stream().<MultiGauge.Row<?>>map(ConditionMetrics::row).toList());
+                .register(conditions.stream().<MultiGauge.Row<?>>map(ConditionMetrics::row).toList());
     }
 
     /** Removes the series of a deleted network. */
@@ -39,13 +37,7 @@ final class ConditionMetrics {
 
     private static MultiGauge.Row<?> row(Condition condition) {
         return MultiGauge.Row.of(
-                Tags.of(
-                        "type",
-                        condition.getType(),
-                        "status",
-                        condition.getStatus(),
-                        "reason",
-                        condition.getReason()),
+                Tags.of("type", condition.getType(), "status", condition.getStatus(), "reason", condition.getReason()),
                 1);
     }
 }

@@ -48,8 +48,7 @@ public final class OperatorMetrics {
     }
 
     /** Records a decision, once its status is stored. */
-    public synchronized void record(
-            TimeNetwork network, TimeNetworkStatus previous, Decision decision, Instant now) {
+    public synchronized void record(TimeNetwork network, TimeNetworkStatus previous, Decision decision, Instant now) {
         Tags tags = tags(network);
         decision.events()
                 .forEach(event ->
@@ -76,9 +75,7 @@ public final class OperatorMetrics {
         Tags tags = tags(network);
         if (completed.isPresent()) {
             lastBackups.put(tags, completed.get());
-            Gauge.builder(
-                            LAST_BACKUP,
-                            () -> lastBackups.getOrDefault(tags, Instant.EPOCH).getEpochSecond())
+            Gauge.builder(LAST_BACKUP, () -> lastBackups.getOrDefault(tags, Instant.EPOCH).getEpochSecond())
                     .description("Unix time at which the newest scheduled backup was completed")
                     .tags(tags)
                     .register(registry);
@@ -92,7 +89,10 @@ public final class OperatorMetrics {
         remove(tags(namespace, name));
     }
 
-    /** Removes the series of all networks in a namespace that is not watched, and whose deletions therefore go unnoticed. */
+    /**
+     * Removes the series of all networks in a namespace that is not watched, and whose deletions therefore go
+     * unnoticed.
+     */
     public synchronized void removeNamespace(String namespace) {
         Tag wanted = Tag.of("namespace", namespace);
         shown.keySet().stream()
@@ -107,8 +107,7 @@ public final class OperatorMetrics {
         lastBackups.remove(tags);
         List<Meter> ofNetwork =
                 registry.getMeters().stream()
-                        .filter(meter ->
-                                meter.getId().getTags().containsAll(tags.stream().toList()))
+                        .filter(meter -> meter.getId().getTags().containsAll(tags.stream().toList()))
                         .toList();
         ofNetwork.forEach(registry::remove);
     }
@@ -133,11 +132,8 @@ public final class OperatorMetrics {
     }
 
     private void timeWave(TimeNetworkStatus previous, Decision decision, Tags tags, Instant now) {
-        boolean passed =
-                decision.events().stream()
-                        .anyMatch(event -> event.reason() == EventReason.WAVE_PASSED);
-        Optional<Instant> began =
-                Optional.ofNullable(previous.rollout()).map(RolloutStatus::waveStartedAt);
+        boolean passed = decision.events().stream().anyMatch(event -> event.reason() == EventReason.WAVE_PASSED);
+        Optional<Instant> began = Optional.ofNullable(previous.rollout()).map(RolloutStatus::waveStartedAt);
         if (passed && began.isPresent()) {
             Timer.builder("time.operator.wave")
                     .description("Duration of successful waves")
@@ -182,14 +178,8 @@ public final class OperatorMetrics {
     }
 
     /** Starts a gauge that reads the network's latest status. */
-    private Gauge.Builder<?> gauge(
-            String name, Tags tags, ToLongFunction<TimeNetworkStatus> value) {
-        return Gauge.builder(
-                        name,
-                        () ->
-                                Optional.ofNullable(shown.get(tags))
-                                        .map(value::applyAsLong)
-                                        .orElse(0L))
+    private Gauge.Builder<?> gauge(String name, Tags tags, ToLongFunction<TimeNetworkStatus> value) {
+        return Gauge.builder(name, () -> Optional.ofNullable(shown.get(tags)).map(value::applyAsLong).orElse(0L))
                 .tags(tags);
     }
 
@@ -199,8 +189,7 @@ public final class OperatorMetrics {
         return Hibernation.isHibernated(status) ? 0 : all - status.hibernated().size();
     }
 
-    private static ToLongFunction<TimeNetworkStatus> ofCounts(
-            ToLongFunction<MasternodeCounts> count) {
+    private static ToLongFunction<TimeNetworkStatus> ofCounts(ToLongFunction<MasternodeCounts> count) {
         return status -> status.masternodes() == null ? 0 : count.applyAsLong(status.masternodes());
     }
 

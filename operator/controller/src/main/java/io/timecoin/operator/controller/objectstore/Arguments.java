@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 
 /** The command line of an {@link ObjectStoreCommand}. */
 record Arguments(Path directory, Map<String, String> options) {
-    private static final List<String> OF_LOCATION =
-            List.of(URL, ENDPOINT, REGION, CA, FORCE_PATH_STYLE, PROXY);
+    private static final List<String> OF_LOCATION = List.of(URL, ENDPOINT, REGION, CA, FORCE_PATH_STYLE, PROXY);
 
     /** Parses a command that takes the options of a {@link Location}, and its own. */
     static Arguments parse(List<String> words, List<String> own) {
@@ -60,8 +59,7 @@ record Arguments(Path directory, Map<String, String> options) {
     private boolean forcePathStyle() {
         String text = find(FORCE_PATH_STYLE).orElse(String.valueOf(options.containsKey(ENDPOINT)));
         if (!text.matches("true|false")) {
-            throw new ObjectStoreException(
-                    "%s is %s: write true or false".formatted(FORCE_PATH_STYLE, text));
+            throw new ObjectStoreException("%s is %s: write true or false".formatted(FORCE_PATH_STYLE, text));
         }
         return Boolean.parseBoolean(text);
     }
@@ -76,16 +74,14 @@ record Arguments(Path directory, Map<String, String> options) {
 
     Hash genesis() throws IOException {
         if (options.containsKey(GENESIS) == options.containsKey(GENESIS_HASH)) {
-            throw new ObjectStoreException(
-                    "name the chain with either %s or %s".formatted(GENESIS, GENESIS_HASH));
+            throw new ObjectStoreException("name the chain with either %s or %s".formatted(GENESIS, GENESIS_HASH));
         }
         if (options.containsKey(GENESIS)) {
             return LocalBackup.genesisHash(Path.of(require(GENESIS)));
         }
         String hex = require(GENESIS_HASH);
         if (!hex.matches("\\p{XDigit}{64}")) {
-            throw new ObjectStoreException(
-                    "%s is %s: give 64 hexadecimal digits".formatted(GENESIS_HASH, hex));
+            throw new ObjectStoreException("%s is %s: give 64 hexadecimal digits".formatted(GENESIS_HASH, hex));
         }
         return Hash.fromHex(hex);
     }

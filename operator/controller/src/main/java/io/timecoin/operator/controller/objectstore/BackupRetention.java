@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a successful upload does to the chain's other backups (rewind.md). A backup is deleted only if
- * a higher one has all its blocks, and never if it is damaged.
+ * What a successful upload does to the chain's other backups (rewind.md). A backup is deleted only if a higher one has
+ * all its blocks, and never if it is damaged.
  *
- * @param drop the backups to mark as dropped, highest first: in another order, an interruption would leave a dropped branch
- *     that seems to have grown
+ * @param drop the backups to mark as dropped, highest first: in another order, an interruption would leave a dropped
+ *     branch that seems to have grown
  * @param undrop the dropped backups whose branch the new one continues
  * @param delete the backups and abandoned uploads to delete
  */
@@ -22,11 +22,7 @@ record BackupRetention(List<String> drop, List<String> undrop, List<String> dele
      * @param keep how many backups to retain, including the new one
      */
     static BackupRetention plan(
-            Finished made,
-            List<StoredBackup> others,
-            int keep,
-            Duration abandonedAfter,
-            Branches branches) {
+            Finished made, List<StoredBackup> others, int keep, Duration abandonedAfter, Branches branches) {
         List<String> drop = new ArrayList<>();
         List<String> undrop = new ArrayList<>();
         List<String> delete = new ArrayList<>();
@@ -39,10 +35,7 @@ record BackupRetention(List<String> drop, List<String> undrop, List<String> dele
             }
         }
         for (Finished backup : StoredBackup.finished(others)) {
-            boolean isDropped =
-                    backup.dropped()
-                            ? !branches.contains(made, backup)
-                            : branches.conflict(made, backup);
+            boolean isDropped = backup.dropped() ? !branches.contains(made, backup) : branches.conflict(made, backup);
             if (isDropped != backup.dropped()) {
                 (isDropped ? drop : undrop).add(backup.name());
             }
@@ -52,15 +45,11 @@ record BackupRetention(List<String> drop, List<String> undrop, List<String> dele
         }
         current.sort(Finished.NEWEST_FIRST);
         // Only backups below the new one, so that concurrent uploads never delete each other.
-        current.stream()
-                .skip(Math.max(keep, current.indexOf(made) + 1))
-                .map(Finished::name)
-                .forEach(delete::add);
+        current.stream().skip(Math.max(keep, current.indexOf(made) + 1)).map(Finished::name).forEach(delete::add);
         int room = Math.max(keep - current.size(), 0) + 1;
         for (int index = room; index < dropped.size(); index++) {
             Finished backup = dropped.get(index);
-            if (dropped.subList(0, index).stream()
-                    .anyMatch(higher -> !branches.conflict(higher, backup))) {
+            if (dropped.subList(0, index).stream().anyMatch(higher -> !branches.conflict(higher, backup))) {
                 delete.add(backup.name());
             }
         }

@@ -29,7 +29,9 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
     private static final long SLOWEST_BYTES_PER_SECOND = 100_000;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** @param modified by the store's clock */
+    /**
+     * @param modified by the store's clock
+     */
     record Listed(long bytes, Instant modified) {}
 
     static Bucket open(Location location) {
@@ -44,17 +46,11 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
                 folder,
                 () ->
                         client
-                                .listObjectsV2Paginator(list ->
-                                        list.bucket(location.bucket())
-                                                .prefix(prefix)
-                                                .delimiter("/"))
+                                .listObjectsV2Paginator(
+                                        list -> list.bucket(location.bucket()).prefix(prefix).delimiter("/"))
                                 .commonPrefixes()
                                 .stream()
-                                .map(found ->
-                                        found.prefix()
-                                                .substring(
-                                                        prefix.length(),
-                                                        found.prefix().length() - 1))
+                                .map(found -> found.prefix().substring(prefix.length(), found.prefix().length() - 1))
                                 .toList());
     }
 
@@ -67,8 +63,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
                 () -> {
                     Map<String, Listed> objects = new HashMap<>();
                     for (S3Object object :
-                            client.listObjectsV2Paginator(
-                                            list -> list.bucket(location.bucket()).prefix(prefix))
+                            client.listObjectsV2Paginator(list -> list.bucket(location.bucket()).prefix(prefix))
                                     .contents()) {
                         objects.put(
                                 object.key().substring(prefix.length()),
@@ -78,7 +73,9 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
                 });
     }
 
-    /** Whether an object exists with that size. It lists, because a missing object can look like a missing permission. */
+    /**
+     * Whether an object exists with that size. It lists, because a missing object can look like a missing permission.
+     */
     boolean has(String name, long bytes) {
         Listed listed = objects(name).get("");
         return listed != null && listed.bytes() == bytes;
@@ -99,8 +96,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
     private void put(String name, RequestBody body) throws IOException {
         String md5 = Md5Utils.md5AsBase64(body.contentStreamProvider().newStream());
         Duration timeout =
-                PUT_TIMEOUT.plusSeconds(
-                        body.optionalContentLength().orElseThrow() / SLOWEST_BYTES_PER_SECOND);
+                PUT_TIMEOUT.plusSeconds(body.optionalContentLength().orElseThrow() / SLOWEST_BYTES_PER_SECOND);
         PutObjectRequest request =
                 PutObjectRequest.builder()
                         .bucket(location.bucket())
@@ -124,8 +120,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
                 Operation.READ,
                 name,
                 () ->
-                        client.getObjectAsBytes(get ->
-                                        get.bucket(location.bucket()).key(key(name)).range(range))
+                        client.getObjectAsBytes(get -> get.bucket(location.bucket()).key(key(name)).range(range))
                                 .asByteArrayUnsafe());
     }
 
@@ -150,8 +145,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
             }
             return file;
         } catch (IOException e) {
-            throw NonRetryableException.create(
-                    "cannot write " + file, ObjectStoreException.ofLocalFile(e));
+            throw NonRetryableException.create("cannot write " + file, ObjectStoreException.ofLocalFile(e));
         }
     }
 

@@ -82,11 +82,7 @@ record ChainFolder(Bucket bucket, Hash genesis) implements Branches {
         }
         boolean dropped = objects.containsKey(DROPPED);
         if (listed.bytes() == 0 || listed.bytes() > Manifest.MAX_BYTES) {
-            return Optional.of(
-                    new Unreadable(
-                            name,
-                            "is damaged (it has %s bytes)".formatted(listed.bytes()),
-                            dropped));
+            return Optional.of(new Unreadable(name, "is damaged (it has %s bytes)".formatted(listed.bytes()), dropped));
         }
         try {
             Manifest manifest = manifest(name);
@@ -111,8 +107,7 @@ record ChainFolder(Bucket bucket, Hash genesis) implements Branches {
             }
             if (object.bytes() != file.bytes()) {
                 return Optional.of(
-                        "%s has %s bytes instead of %s"
-                                .formatted(file.name(), object.bytes(), file.bytes()));
+                        "%s has %s bytes instead of %s".formatted(file.name(), object.bytes(), file.bytes()));
             }
         }
         return Optional.empty();
@@ -138,8 +133,8 @@ record ChainFolder(Bucket bucket, Hash genesis) implements Branches {
     }
 
     /**
-     * Deletes the manifest first, so that an interruption leaves nothing that counts as a backup. The manifest was written
-     * last, so a lock protects it longest, and a locked backup stays whole.
+     * Deletes the manifest first, so that an interruption leaves nothing that counts as a backup. The manifest was
+     * written last, so a lock protects it longest, and a locked backup stays whole.
      *
      * @return false if a lock stopped the deletion
      */

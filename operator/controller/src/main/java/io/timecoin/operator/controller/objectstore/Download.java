@@ -44,8 +44,7 @@ record Download(ChainFolder folder, Path target) {
         deleteTree(staging);
         Files.createDirectories(staging.resolve(Manifest.DATABASE));
         for (Manifest.Entry file : folder.manifest(chosen.name()).files()) {
-            folder.bucket()
-                    .download(folder.key(chosen.name(), file.name()), staging.resolve(file.name()));
+            folder.bucket().download(folder.key(chosen.name(), file.name()), staging.resolve(file.name()));
             if (!Manifest.Entry.of(staging, file.name()).equals(file)) {
                 throw damaged(chosen, file.name() + " has the wrong SHA-256");
             }
@@ -55,8 +54,7 @@ record Download(ChainFolder folder, Path target) {
         }
         Fsync.rename(staging.resolve(Manifest.DATABASE), database);
         deleteTree(staging);
-        return "%s: downloaded the backup up to height %s"
-                .formatted(folder.url(chosen.name()), chosen.height());
+        return "%s: downloaded the backup up to height %s".formatted(folder.url(chosen.name()), chosen.height());
     }
 
     /** Returns the named backup, or else all that were not dropped, newest first. */
@@ -72,10 +70,7 @@ record Download(ChainFolder folder, Path target) {
                     if (name.isPresent() || !unreadable.dropped()) {
                         throw new ObjectStoreException(
                                 "the manifest of %s %s: to restore another backup, name it as the folder. Found: %s"
-                                        .formatted(
-                                                folder.url(backup.name()),
-                                                unreadable.problem(),
-                                                describe(stored)));
+                                        .formatted(folder.url(backup.name()), unreadable.problem(), describe(stored)));
                     }
                 }
                 case Finished finished -> {
@@ -105,13 +100,10 @@ record Download(ChainFolder folder, Path target) {
         for (Finished other : candidates) {
             if (other.differsFrom(LocalBackup.blockHash(staging, other.height()))) {
                 throw other.equals(chosen)
-                        ? damaged(
-                                chosen,
-                                "its manifest names another block than " + Manifest.BLOCK_HASHES)
+                        ? damaged(chosen, "its manifest names another block than " + Manifest.BLOCK_HASHES)
                         : new ObjectStoreException(
                                 "%s and %s in %s are on different branches, as after a rewind or when two networks write to one prefix: name the one to restore as the folder"
-                                        .formatted(
-                                                describe(chosen), describe(other), folder.url("")));
+                                        .formatted(describe(chosen), describe(other), folder.url("")));
             }
         }
     }
@@ -145,13 +137,8 @@ record Download(ChainFolder folder, Path target) {
     }
 
     private static String list(List<String> names) {
-        String more =
-                names.size() > MAX_LISTED
-                        ? " and %s more".formatted(names.size() - MAX_LISTED)
-                        : "";
-        return names.isEmpty()
-                ? "none"
-                : names.stream().limit(MAX_LISTED).collect(Collectors.joining(", ", "", more));
+        String more = names.size() > MAX_LISTED ? " and %s more".formatted(names.size() - MAX_LISTED) : "";
+        return names.isEmpty() ? "none" : names.stream().limit(MAX_LISTED).collect(Collectors.joining(", ", "", more));
     }
 
     private static void deleteTree(Path tree) throws IOException {

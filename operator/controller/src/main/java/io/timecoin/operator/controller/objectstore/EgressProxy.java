@@ -24,8 +24,8 @@ record EgressProxy(String host, int port) {
     }
 
     /**
-     * Routes the HTTP requests of the whole process, which runs one transfer. The SDK's own proxy setting would miss the
-     * STS client of a workload identity, and cannot log in for a TLS tunnel.
+     * Routes the HTTP requests of the whole process, which runs one transfer. The SDK's own proxy setting would miss
+     * the STS client of a workload identity, and cannot log in for a TLS tunnel.
      */
     void install() {
         ProxySelector.setDefault(ProxySelector.of(InetSocketAddress.createUnresolved(host, port)));

@@ -19,8 +19,7 @@ record LocalBackup(Path directory, Manifest manifest) {
     /** Reads the backup that was added last, and computes its manifest. */
     static LocalBackup latest(Path archive) throws IOException {
         Path latest = archive.resolve(LATEST);
-        Path directory =
-                Files.exists(latest) ? archive.resolve(Files.readString(latest).strip()) : archive;
+        Path directory = Files.exists(latest) ? archive.resolve(Files.readString(latest).strip()) : archive;
         Path hashes = directory.resolve(Manifest.BLOCK_HASHES);
         if (!Files.exists(hashes)) {
             throw new ObjectStoreException(
@@ -34,12 +33,10 @@ record LocalBackup(Path directory, Manifest manifest) {
             }
             long height = Files.size(hashes) / Hash.LENGTH - 1;
             Hash genesis = genesisHash(directory.resolve(Manifest.GENESIS));
-            return new LocalBackup(
-                    directory, new Manifest(genesis, height, blockHash(directory, height), files));
+            return new LocalBackup(directory, new Manifest(genesis, height, blockHash(directory, height), files));
         } catch (IllegalArgumentException e) {
             throw new ObjectStoreException(
-                    "the local backup %s is damaged (%s): run the backup again"
-                            .formatted(directory, e.getMessage()),
+                    "the local backup %s is damaged (%s): run the backup again".formatted(directory, e.getMessage()),
                     e);
         }
     }
@@ -47,9 +44,7 @@ record LocalBackup(Path directory, Manifest manifest) {
     private static List<String> fileNames(Path directory) throws IOException {
         List<String> names = new ArrayList<>(List.of(Manifest.GENESIS, Manifest.BLOCK_HASHES));
         try (Stream<Path> files = Files.list(directory.resolve(Manifest.DATABASE))) {
-            files.map(file -> Manifest.DATABASE + "/" + file.getFileName())
-                    .sorted()
-                    .forEach(names::add);
+            files.map(file -> Manifest.DATABASE + "/" + file.getFileName()).sorted().forEach(names::add);
         }
         if (names.size() > Manifest.MAX_FILES) {
             throw new ObjectStoreException(
@@ -61,8 +56,7 @@ record LocalBackup(Path directory, Manifest manifest) {
             if (bytes > Manifest.MAX_FILE_BYTES) {
                 throw new ObjectStoreException(
                         "%s has %s bytes, and the limit for one object is %s: back up to the claim only"
-                                .formatted(
-                                        directory.resolve(name), bytes, Manifest.MAX_FILE_BYTES));
+                                .formatted(directory.resolve(name), bytes, Manifest.MAX_FILE_BYTES));
             }
         }
         return names;
@@ -81,9 +75,7 @@ record LocalBackup(Path directory, Manifest manifest) {
             return Genesis.parse(Files.readString(file)).hash();
         } catch (IllegalArgumentException e) {
             throw new ObjectStoreException(
-                    "%s is invalid (%s): provide the chain's genesis.json"
-                            .formatted(file, e.getMessage()),
-                    e);
+                    "%s is invalid (%s): provide the chain's genesis.json".formatted(file, e.getMessage()), e);
         }
     }
 }

@@ -42,8 +42,7 @@ record Location(
                     "the object store's url is invalid: write s3://bucket or s3://bucket/prefix");
         }
         if (region.filter(name -> !name.matches("[\\w-]+")).isPresent()) {
-            throw new ObjectStoreException(
-                    "the object store's region is invalid: write a name such as eu-west-1");
+            throw new ObjectStoreException("the object store's region is invalid: write a name such as eu-west-1");
         }
         return new Location(
                 parts.group(1),
@@ -60,9 +59,7 @@ record Location(
                 "the object store's endpoint is invalid: write https://host or https://host:port, without credentials";
         try {
             URI uri = new URI(text);
-            if (!text.matches("https?://[^@?#]+")
-                    || uri.getHost() == null
-                    || uri.getPort() > MAX_PORT) {
+            if (!text.matches("https?://[^@?#]+") || uri.getHost() == null || uri.getPort() > MAX_PORT) {
                 throw new ObjectStoreException(invalid);
             }
             return uri;

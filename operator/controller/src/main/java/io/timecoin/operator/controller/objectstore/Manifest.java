@@ -45,14 +45,12 @@ record Manifest(Hash genesis, long height, Hash head, List<Entry> files) {
     private static final int FORMAT = 1;
 
     /** The only files that are uploaded, downloaded or deleted: no key, and no path that leaves the backup. */
-    private static final Pattern FILE_NAME =
-            Pattern.compile("genesis\\.json|block-hashes|chain/\\w[\\w.-]{0,63}");
+    private static final Pattern FILE_NAME = Pattern.compile("genesis\\.json|block-hashes|chain/\\w[\\w.-]{0,63}");
 
     record Entry(String name, long bytes, Hash sha256) {
         Entry {
             if (!isFileName(name)) {
-                throw new IllegalArgumentException(
-                        "\"%s\" is not a file of a backup".formatted(name));
+                throw new IllegalArgumentException("\"%s\" is not a file of a backup".formatted(name));
             }
         }
 
@@ -60,9 +58,7 @@ record Manifest(Hash genesis, long height, Hash head, List<Entry> files) {
         static Entry of(Path backup, String name) throws IOException {
             try (InputStream in = Files.newInputStream(backup.resolve(name))) {
                 MessageDigest digest = Sha256.newDigest();
-                long bytes =
-                        in.transferTo(
-                                new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+                long bytes = in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
                 return new Entry(name, bytes, new Hash(Bytes.of(digest.digest())));
             }
         }
@@ -73,9 +69,7 @@ record Manifest(Hash genesis, long height, Hash head, List<Entry> files) {
         // A damaged height would decide what is restored and deleted.
         long hashBytes = (height + 1) * Hash.LENGTH;
         if (height < 0
-                || files.stream()
-                        .noneMatch(file ->
-                                file.name().equals(BLOCK_HASHES) && file.bytes() == hashBytes)) {
+                || files.stream().noneMatch(file -> file.name().equals(BLOCK_HASHES) && file.bytes() == hashBytes)) {
             throw new IllegalArgumentException(
                     "the size of %s does not match height %s".formatted(BLOCK_HASHES, height));
         }
@@ -90,10 +84,7 @@ record Manifest(Hash genesis, long height, Hash head, List<Entry> files) {
 
     byte[] toJson() {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
-        root.put("format", FORMAT)
-                .put("genesis", genesis.toHex())
-                .put("height", height)
-                .put("head", head.toHex());
+        root.put("format", FORMAT).put("genesis", genesis.toHex()).put("height", height).put("head", head.toHex());
         ArrayNode entries = root.putArray("files");
         for (Entry file : files) {
             entries.addObject()
@@ -131,10 +122,7 @@ record Manifest(Hash genesis, long height, Hash head, List<Entry> files) {
                     root.path("files")
                             .valueStream()
                             .map(file ->
-                                    new Entry(
-                                            file.path("name").asText(),
-                                            number(file, "bytes"),
-                                            hash(file, "sha256")))
+                                    new Entry(file.path("name").asText(), number(file, "bytes"), hash(file, "sha256")))
                             .toList());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("is damaged (%s)".formatted(e.getMessage()), e);

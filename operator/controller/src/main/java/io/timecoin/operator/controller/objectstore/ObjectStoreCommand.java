@@ -84,8 +84,7 @@ public final class ObjectStoreCommand {
         Hash genesis = arguments.genesis();
         Path target = arguments.directory();
         try (Bucket bucket = Bucket.open(arguments.location())) {
-            return new Download(new ChainFolder(bucket, genesis), target)
-                    .run(arguments.find(FOLDER));
+            return new Download(new ChainFolder(bucket, genesis), target).run(arguments.find(FOLDER));
         }
     }
 }

@@ -39,9 +39,7 @@ public final class ObjectStoreException extends RuntimeException {
 
     static ObjectStoreException ofLocalFile(Exception cause) {
         return new ObjectStoreException(
-                "cannot use a local file (%s): check the Pod's volumes and their free space"
-                        .formatted(cause),
-                cause);
+                "cannot use a local file (%s): check the Pod's volumes and their free space".formatted(cause), cause);
     }
 
     private static String oneLine(String message) {

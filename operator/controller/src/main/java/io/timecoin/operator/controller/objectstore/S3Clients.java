@@ -48,12 +48,8 @@ final class S3Clients {
     static S3Client create(Location location) {
         location.proxy().ifPresent(EgressProxy::install);
         UrlConnectionHttpClient.Builder http =
-                UrlConnectionHttpClient.builder()
-                        .connectionTimeout(CONNECT_TIMEOUT)
-                        .socketTimeout(READ_TIMEOUT);
-        location.ca()
-                .map(S3Clients::trust)
-                .ifPresent(managers -> http.tlsTrustManagersProvider(() -> managers));
+                UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(READ_TIMEOUT);
+        location.ca().map(S3Clients::trust).ifPresent(managers -> http.tlsTrustManagersProvider(() -> managers));
         S3ClientBuilder builder =
                 S3Client.builder()
                         .httpClientBuilder(http)
@@ -64,8 +60,7 @@ final class S3Clients {
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                         .serviceConfiguration(s3 ->
-                                s3.chunkedEncodingEnabled(false)
-                                        .expectContinueThresholdInBytes(EXPECT_CONTINUE_BYTES))
+                                s3.chunkedEncodingEnabled(false).expectContinueThresholdInBytes(EXPECT_CONTINUE_BYTES))
                         .overrideConfiguration(client ->
                                 client.retryStrategy(
                                         AwsRetryStrategy.standardRetryStrategy().toBuilder()
@@ -92,8 +87,7 @@ final class S3Clients {
                         "AWS_ACCESS_KEY_ID has spaces or control characters: correct the credentials Secret");
             }
             // The HTTP client would quote a header that it refuses.
-            if (found instanceof AwsSessionCredentials session
-                    && !Secrets.fitsHeader(session.sessionToken())) {
+            if (found instanceof AwsSessionCredentials session && !Secrets.fitsHeader(session.sessionToken())) {
                 throw new ObjectStoreException(
                         "AWS_SESSION_TOKEN is not one line of printable ASCII: correct the credentials Secret");
             }
@@ -112,22 +106,18 @@ final class S3Clients {
         try (InputStream in = Files.newInputStream(bundle)) {
             KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
             authorities.load(null, null);
-            for (Certificate certificate :
-                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+            for (Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
                 authorities.setCertificateEntry("ca-" + authorities.size(), certificate);
             }
             if (authorities.size() == 0) {
                 throw new CertificateException("it has no certificate");
             }
-            TrustManagerFactory factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(authorities);
             return factory.getTrustManagers();
         } catch (IOException | GeneralSecurityException e) {
             throw new ObjectStoreException(
-                    "cannot read the CA bundle %s (%s): provide certificates in PEM format"
-                            .formatted(bundle, e),
-                    e);
+                    "cannot read the CA bundle %s (%s): provide certificates in PEM format".formatted(bundle, e), e);
         }
     }
 }

@@ -17,17 +17,15 @@ final class S3Failures {
             "rejected the credentials (%s): check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
     private static final String DENIED =
             "denied access (%s): allow s3:ListBucket and s3:GetObject, and for backups s3:PutObject and s3:DeleteObject";
-    private static final String FULL =
-            "is full (%s): free space, raise the bucket's quota, or keep fewer backups";
+    private static final String FULL = "is full (%s): free space, raise the bucket's quota, or keep fewer backups";
     private static final String REGION = "has the bucket in another region (%s): set the region";
 
-    /** The codes of Google Cloud Storage (two), Cloudflare R2 and Alibaba OSS. Amazon's Object Lock keeps a version instead. */
+    /**
+     * The codes of Google Cloud Storage (two), Cloudflare R2 and Alibaba OSS. Amazon's Object Lock keeps a version
+     * instead.
+     */
     private static final Set<String> LOCKED =
-            Set.of(
-                    "RetentionPolicyNotMet",
-                    "ObjectUnderActiveHold",
-                    "ObjectLockedByBucketPolicy",
-                    "FileImmutable");
+            Set.of("RetentionPolicyNotMet", "ObjectUnderActiveHold", "ObjectLockedByBucketPolicy", "FileImmutable");
 
     enum Operation {
         LIST,
@@ -55,8 +53,7 @@ final class S3Failures {
     }
 
     /** Explains why an operation on the object or folder of that name failed. */
-    static ObjectStoreException explain(
-            Location location, Operation operation, String name, SdkException failure) {
+    static ObjectStoreException explain(Location location, Operation operation, String name, SdkException failure) {
         List<Throwable> causes = new ArrayList<>();
         for (Throwable link = failure; link != null; link = link.getCause()) {
             // The SDK wraps what the consumer of a response throws.
@@ -94,24 +91,16 @@ final class S3Failures {
 
     private static Optional<String> ofCode(String code) {
         return switch (code) {
-            case "InvalidAccessKeyId",
-                    "SignatureDoesNotMatch",
-                    "InvalidToken",
-                    "InvalidTokenId",
-                    "ExpiredToken" ->
+            case "InvalidAccessKeyId", "SignatureDoesNotMatch", "InvalidToken", "InvalidTokenId", "ExpiredToken" ->
                     Optional.of(CREDENTIALS);
-            case "NoSuchBucket" ->
-                    Optional.of("has no such bucket (%s): create it, or correct the url");
+            case "NoSuchBucket" -> Optional.of("has no such bucket (%s): create it, or correct the url");
             case "NoSuchKey" -> Optional.of("no longer has the object (%s): try again");
-            case "AuthorizationHeaderMalformed",
-                    "IllegalLocationConstraintException",
-                    "InvalidRegion" ->
+            case "AuthorizationHeaderMalformed", "IllegalLocationConstraintException", "InvalidRegion" ->
                     Optional.of(REGION);
             case "SecondLevelDomainForbidden", "PathStyleDomainForbidden" ->
                     Optional.of("refuses path-style URLs (%s): set forcePathStyle to false");
             case "RequestTimeTooSkewed" ->
-                    Optional.of(
-                            "has a different time (%s): correct the clock of this host or of the store");
+                    Optional.of("has a different time (%s): correct the clock of this host or of the store");
             case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded" -> Optional.of(FULL);
             default -> Optional.empty();
         };
@@ -124,24 +113,20 @@ final class S3Failures {
             case 403 -> DENIED;
             case 407 -> "needs a login at the proxy (%s): check proxy.credentialsSecret";
             case 507 -> FULL;
-            default ->
-                    "refused the request (%s): check the endpoint, and the store's free space and log";
+            default -> "refused the request (%s): check the endpoint, and the store's free space and log";
         };
     }
 
     private static String unanswered(List<Throwable> causes) {
         String text;
         if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
-            text =
-                    "has an untrusted certificate (%s): provide its CA, and use a host name that the certificate has";
+            text = "has an untrusted certificate (%s): provide its CA, and use a host name that the certificate has";
         } else if (causes.stream().anyMatch(SSLException.class::isInstance)) {
             text = "failed at TLS (%s): check the endpoint's scheme and port";
         } else if (String.valueOf(causes.getLast().getMessage()).contains("tunnel through proxy")) {
-            text =
-                    "is blocked by the proxy (%s): check that it allows the store's host, and proxy.credentialsSecret";
+            text = "is blocked by the proxy (%s): check that it allows the store's host, and proxy.credentialsSecret";
         } else {
-            text =
-                    "is unreachable or broke off (%s): check the endpoint, DNS, network policies and the store's log";
+            text = "is unreachable or broke off (%s): check the endpoint, DNS, network policies and the store's log";
         }
         Throwable root = causes.getLast();
         return text.formatted(root.getClass().getSimpleName() + ": " + root.getMessage());

@@ -36,13 +36,7 @@ sealed interface StoredBackup {
      * @param dropped whether it has blocks that a rewind dropped
      * @param damage names an object that is missing or has the wrong size
      */
-    record Finished(
-            String name,
-            long height,
-            Hash head,
-            Instant finished,
-            boolean dropped,
-            Optional<String> damage)
+    record Finished(String name, long height, Hash head, Instant finished, boolean dropped, Optional<String> damage)
             implements StoredBackup {
         /** Orders by height, because the time in a name may come from a wrong clock. */
         static final Comparator<Finished> NEWEST_FIRST =

@@ -45,8 +45,7 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
 
     private Finished write(String name) throws IOException {
         for (Manifest.Entry file : backup.manifest().files()) {
-            folder.bucket()
-                    .put(folder.key(name, file.name()), backup.directory().resolve(file.name()));
+            folder.bucket().put(folder.key(name, file.name()), backup.directory().resolve(file.name()));
         }
         folder.bucket().put(folder.key(name, ChainFolder.MANIFEST), backup.manifest().toJson());
         return complete(name)
@@ -63,8 +62,8 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
     }
 
     /**
-     * Frees the space of a failed upload; otherwise retries would keep a full store full. A complete one stays, because a
-     * concurrent upload may have deleted older backups in its favour.
+     * Frees the space of a failed upload; otherwise retries would keep a full store full. A complete one stays, because
+     * a concurrent upload may have deleted older backups in its favour.
      */
     private void discard(String name, Exception failure) {
         try {
@@ -80,9 +79,7 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
     /** Returns what it did. */
     private String retain(Finished made, int keep) throws IOException {
         List<StoredBackup> others =
-                folder.backups().stream()
-                        .filter(other -> !other.name().equals(made.name()))
-                        .toList();
+                folder.backups().stream().filter(other -> !other.name().equals(made.name())).toList();
         Optional<Finished> secondWriter = SecondWriter.find(made, others, folder);
         if (secondWriter.isPresent()) {
             throw new ObjectStoreException(
@@ -118,9 +115,7 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
                 .formatted(
                         retention.delete().size() - locked,
                         retention.drop().size(),
-                        locked == 0
-                                ? ""
-                                : ", kept %s that the bucket still locks".formatted(locked),
+                        locked == 0 ? "" : ", kept %s that the bucket still locks".formatted(locked),
                         needsName
                                 ? "; the bucket still locks a dropped mark on this branch, so a restore needs a folder until a later backup removes it"
                                 : "");

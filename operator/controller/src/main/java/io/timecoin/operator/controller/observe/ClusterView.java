@@ -40,8 +40,7 @@ public final class ClusterView {
                     NetworkPolicy.class,
                     ControllerRevision.class);
 
-    private final Map<Class<? extends HasMetadata>, Map<String, HasMetadata>> objects =
-            new LinkedHashMap<>();
+    private final Map<Class<? extends HasMetadata>, Map<String, HasMetadata>> objects = new LinkedHashMap<>();
     private final Names names;
 
     /**
@@ -53,15 +52,12 @@ public final class ClusterView {
                 network,
                 kind ->
                         informer(kind, context)
-                                .list(
-                                        network.getMetadata().getNamespace(),
-                                        object -> belongsTo(object, network)));
+                                .list(network.getMetadata().getNamespace(), object -> belongsTo(object, network)));
     }
 
     /** Takes the snapshot from a function that lists the network's objects of a kind. */
     public ClusterView(
-            TimeNetwork network,
-            Function<Class<? extends HasMetadata>, Stream<? extends HasMetadata>> list) {
+            TimeNetwork network, Function<Class<? extends HasMetadata>, Stream<? extends HasMetadata>> list) {
         names = new Names(network.getMetadata().getName());
         for (Class<? extends HasMetadata> kind : KINDS) {
             Map<String, HasMetadata> byName = new LinkedHashMap<>();
@@ -74,14 +70,11 @@ public final class ClusterView {
 
     private static <T extends HasMetadata> InformerEventSource<T, StoredNetwork> informer(
             Class<T> kind, Context<StoredNetwork> context) {
-        return (InformerEventSource<T, StoredNetwork>)
-                context.eventSourceRetriever().getEventSourceFor(kind);
+        return (InformerEventSource<T, StoredNetwork>) context.eventSourceRetriever().getEventSourceFor(kind);
     }
 
     private static boolean belongsTo(HasMetadata object, TimeNetwork network) {
-        return Labels.find(object, Labels.NETWORK)
-                .filter(network.getMetadata().getName()::equals)
-                .isPresent();
+        return Labels.find(object, Labels.NETWORK).filter(network.getMetadata().getName()::equals).isPresent();
     }
 
     /** The names of the network's objects. */

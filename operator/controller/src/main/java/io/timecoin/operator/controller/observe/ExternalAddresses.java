@@ -31,12 +31,9 @@ public record ExternalAddresses(ClusterView cluster, Hosts hosts) {
     private Optional<PeerAddress> address(Service service, String masternode) {
         ServicePort port = service.getSpec().getPorts().getFirst();
         return switch (service.getSpec().getType()) {
-            case "LoadBalancer" ->
-                    balancer(service).map(host -> new PeerAddress(host, port.getPort()));
-            case "NodePort" ->
-                    host(masternode).map(host -> new PeerAddress(host, port.getNodePort()));
-            default ->
-                    Optional.of(new PeerAddress(service.getSpec().getClusterIP(), port.getPort()));
+            case "LoadBalancer" -> balancer(service).map(host -> new PeerAddress(host, port.getPort()));
+            case "NodePort" -> host(masternode).map(host -> new PeerAddress(host, port.getNodePort()));
+            default -> Optional.of(new PeerAddress(service.getSpec().getClusterIP(), port.getPort()));
         };
     }
 

@@ -9,9 +9,9 @@ import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.util.Set;
 
 /**
- * Tells whether the informers behind a {@link ClusterView} still run. When the operator stops, or stops watching a namespace,
- * the SDK empties them while reconciles are running. At a stop it then interrupts those, which makes their requests fail. What
- * such a reconcile sees says nothing about the network.
+ * Tells whether the informers behind a {@link ClusterView} still run. When the operator stops, or stops watching a
+ * namespace, the SDK empties them while reconciles are running. At a stop it then interrupts those, which makes their
+ * requests fail. What such a reconcile sees says nothing about the network.
  *
  * @param namespace that of the reconciled network
  */
@@ -28,13 +28,13 @@ public record Informers(Context<StoredNetwork> context, String namespace) {
      */
     public void requireRunning() {
         if (!areRunning()) {
-            throw new IllegalStateException(
-                    "the operator has stopped watching namespace " + namespace);
+            throw new IllegalStateException("the operator has stopped watching namespace " + namespace);
         }
     }
 
     /**
-     * Takes the snapshot of a network's objects. An informer may stop or start meanwhile, so they are checked before and after.
+     * Takes the snapshot of a network's objects. An informer may stop or start meanwhile, so they are checked before
+     * and after.
      *
      * @throws IllegalStateException if a cache may have been empty
      */
@@ -48,9 +48,7 @@ public record Informers(Context<StoredNetwork> context, String namespace) {
     private boolean isRunning(Class<? extends HasMetadata> kind) {
         Set<String> covering = Set.of(namespace, Constants.WATCH_ALL_NAMESPACES);
         return context.eventSourceRetriever().getEventSourcesFor(kind).stream()
-                .flatMap(source ->
-                        ((InformerEventSource<?, ?>) source)
-                                .informerHealthIndicators().values().stream())
+                .flatMap(source -> ((InformerEventSource<?, ?>) source).informerHealthIndicators().values().stream())
                 .anyMatch(informer ->
                         covering.contains(informer.getTargetNamespace())
                                 && informer.isRunning()

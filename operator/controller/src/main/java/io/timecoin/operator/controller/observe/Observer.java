@@ -34,12 +34,7 @@ public final class Observer implements AutoCloseable {
     private final Clock clock;
     private final ExecutorService polls = Executors.newVirtualThreadPerTaskExecutor();
 
-    public Observer(
-            NodeClient nodes,
-            NodeAddresses addresses,
-            Hosts hosts,
-            PodCreationFailures refusals,
-            Clock clock) {
+    public Observer(NodeClient nodes, NodeAddresses addresses, Hosts hosts, PodCreationFailures refusals, Clock clock) {
         this.nodes = nodes;
         this.hosts = hosts;
         this.refusals = refusals;
@@ -64,20 +59,13 @@ public final class Observer implements AutoCloseable {
             Set<String> revisions = alike.getOrDefault(masternode.name(), Set.of());
             pending.add(
                     CompletableFuture.supplyAsync(
-                            () -> observeMasternode(network, masternode, revisions, cluster),
-                            polls));
+                            () -> observeMasternode(network, masternode, revisions, cluster), polls));
         }
-        return new Observation(
-                pending.stream().map(CompletableFuture::join).toList(),
-                registration,
-                clock.instant());
+        return new Observation(pending.stream().map(CompletableFuture::join).toList(), registration, clock.instant());
     }
 
     private Masternode observeMasternode(
-            TimeNetwork network,
-            MasternodeIdentity masternode,
-            Set<String> alike,
-            ClusterView cluster) {
+            TimeNetwork network, MasternodeIdentity masternode, Set<String> alike, ClusterView cluster) {
         Optional<StatefulSet> set = cluster.statefulSet(masternode.name());
         Optional<PersistentVolumeClaim> claim = cluster.claim(masternode.name());
         Optional<PodStatusView> pod = cluster.pod(masternode.name()).map(PodStatusView::new);
@@ -97,8 +85,7 @@ public final class Observer implements AutoCloseable {
                 health,
                 alike,
                 pod.map(PodStatusView::pod)
-                        .filter(known ->
-                                RestartRequest.isPending(known, set, claim, clock.instant()))
+                        .filter(known -> RestartRequest.isPending(known, set, claim, clock.instant()))
                         .isPresent());
     }
 
@@ -124,13 +111,10 @@ public final class Observer implements AutoCloseable {
     private Health pollHealth(TimeNetwork network, PodStatusView pod) {
         Health health =
                 rpc(network, pod.pod())
-                        .map(rpc ->
-                                nodes.healthForGates(
-                                        rpc, pod.pod().getMetadata().getUid(), NodeClient.TIMEOUT))
+                        .map(rpc -> nodes.healthForGates(rpc, pod.pod().getMetadata().getUid(), NodeClient.TIMEOUT))
                         .orElseGet(() -> new Health.Unreachable("the Pod has no address yet"));
         Optional<String> ended = pod.lastTermination();
-        return health instanceof Health.Unreachable(String cause, boolean isSlow)
-                        && ended.isPresent()
+        return health instanceof Health.Unreachable(String cause, boolean isSlow) && ended.isPresent()
                 ? new Health.Unreachable(cause + "; " + ended.get(), isSlow)
                 : health;
     }

@@ -45,8 +45,7 @@ public record Placement(List<Optional<Site>> sites) {
 
     static boolean isStandby(ChainStatus chain, String masternode) {
         return chain.seats() != null
-                && chain.seats().waiting().stream()
-                        .anyMatch(one -> one.here() && masternode.equals(one.name()));
+                && chain.seats().waiting().stream().anyMatch(one -> one.here() && masternode.equals(one.name()));
     }
 
     /** Returns the condition; empty while no masternode should run. */
@@ -58,9 +57,7 @@ public record Placement(List<Optional<Site>> sites) {
         Stream<String> hosts = placed.stream().map(Site::host);
         Stream<String> zones = placed.stream().flatMap(site -> site.zone().stream());
         return checkConcentration("host", hosts, ConditionReason.HOST_HOLDS_TOO_MANY, quorum)
-                .or(() ->
-                        checkConcentration(
-                                "zone", zones, ConditionReason.ZONE_HOLDS_TOO_MANY, quorum))
+                .or(() -> checkConcentration("zone", zones, ConditionReason.ZONE_HOLDS_TOO_MANY, quorum))
                 .or(() -> Optional.of(withoutConcentration(placed)));
     }
 
@@ -79,9 +76,7 @@ public record Placement(List<Optional<Site>> sites) {
     private static Optional<ConditionResult> checkConcentration(
             String kind, Stream<String> domains, ConditionReason reason, Quorum quorum) {
         return domains
-                .collect(
-                        Collectors.groupingBy(
-                                domain -> domain, TreeMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(domain -> domain, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .max(Map.Entry.comparingByValue())

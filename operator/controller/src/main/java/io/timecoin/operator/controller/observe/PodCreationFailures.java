@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Finds out why a StatefulSet or Job has no Pod. Kubernetes reports a rejection by a quota or policy only as an event, so
- * without permission to read events nothing is found.
+ * Finds out why a StatefulSet or Job has no Pod. Kubernetes reports a rejection by a quota or policy only as an event,
+ * so without permission to read events nothing is found.
  */
 public record PodCreationFailures(KubernetesClient client) {
     /** Returns the message of the owner's latest FailedCreate event. */
@@ -30,7 +30,6 @@ public record PodCreationFailures(KubernetesClient client) {
     }
 
     private static String time(Event event) {
-        return Optional.ofNullable(event.getLastTimestamp())
-                .orElse(event.getMetadata().getCreationTimestamp());
+        return Optional.ofNullable(event.getLastTimestamp()).orElse(event.getMetadata().getCreationTimestamp());
     }
 }

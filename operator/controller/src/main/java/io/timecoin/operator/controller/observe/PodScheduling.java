@@ -16,9 +16,7 @@ public final class PodScheduling {
                                 .filter(condition -> "Unschedulable".equals(condition.getReason()))
                                 .map(condition ->
                                         "Pod %s is unschedulable: %s"
-                                                .formatted(
-                                                        pod.getMetadata().getName(),
-                                                        condition.getMessage())))
+                                                .formatted(pod.getMetadata().getName(), condition.getMessage())))
                 .findFirst();
     }
 }

@@ -33,8 +33,7 @@ record PodStatusView(Pod pod) {
     private static final String INITIALIZING = "PodInitializing";
 
     /** Why a kubelet reports a Pod as not ready, although its node container is. */
-    private static final Set<String> KUBELET_REASONS =
-            Set.of("ContainersNotReady", "ReadinessGatesNotReady");
+    private static final Set<String> KUBELET_REASONS = Set.of("ContainersNotReady", "ReadinessGatesNotReady");
 
     Instance instance() {
         return new Instance(
@@ -49,16 +48,15 @@ record PodStatusView(Pod pod) {
     }
 
     /**
-     * Whether Kubernetes has given up on the Pod's host. Its node controller then marks the Pod as not ready, while the containers keep what the
-     * kubelet last reported.
+     * Whether Kubernetes has given up on the Pod's host. Its node controller then marks the Pod as not ready, while the
+     * containers keep what the kubelet last reported.
      */
     boolean hasLostHost() {
         return container().map(ContainerStatus::getReady).orElse(false)
                 && conditions("Ready")
                         .anyMatch(ready ->
                                 "False".equals(ready.getStatus())
-                                        && !KUBELET_REASONS.contains(
-                                                String.valueOf(ready.getReason())));
+                                        && !KUBELET_REASONS.contains(String.valueOf(ready.getReason())));
     }
 
     /** Returns the host's zone, if the cluster labels Pods with it. */
@@ -77,8 +75,7 @@ record PodStatusView(Pod pod) {
         }
         String phase = pod.getStatus() == null ? "Pending" : pod.getStatus().getPhase();
         if ("Failed".equals(phase) || "Succeeded".equals(phase)) {
-            return new Stopped(
-                    Optional.ofNullable(pod.getStatus().getReason()).orElse("the Pod ended"));
+            return new Stopped(Optional.ofNullable(pod.getStatus().getReason()).orElse("the Pod ended"));
         }
         Optional<ContainerState> own = container().map(ContainerStatus::getState);
         if (own.map(ContainerState::getRunning).isPresent()) {
@@ -112,11 +109,9 @@ record PodStatusView(Pod pod) {
 
     /** A container that has just ended is not waiting yet. The kubelet's back-off message does not say why it ended. */
     private Waiting waiting(ContainerStatus status) {
-        Optional<ContainerStateWaiting> waiting =
-                Optional.ofNullable(status.getState().getWaiting());
+        Optional<ContainerStateWaiting> waiting = Optional.ofNullable(status.getState().getWaiting());
         String reason =
-                waiting.map(known -> Objects.requireNonNullElse(known.getReason(), "Waiting"))
-                        .orElse(RESTARTING);
+                waiting.map(known -> Objects.requireNonNullElse(known.getReason(), "Waiting")).orElse(RESTARTING);
         Optional<String> container =
                 Optional.of(status.getName())
                         .filter(name -> !Names.CONTAINER.equals(name))
@@ -124,8 +119,7 @@ record PodStatusView(Pod pod) {
         Optional<String> detail =
                 waiting.isEmpty() || reason.equals(CRASH_LOOP)
                         ? lastTermination(status)
-                        : waiting.map(ContainerStateWaiting::getMessage)
-                                .flatMap(PodStatusView::oneLine);
+                        : waiting.map(ContainerStateWaiting::getMessage).flatMap(PodStatusView::oneLine);
         return new Waiting(
                 Stream.of(Optional.of(reason), container, detail)
                         .flatMap(Optional::stream)
@@ -140,20 +134,13 @@ record PodStatusView(Pod pod) {
     private Optional<String> lastTermination(ContainerStatus status) {
         return Optional.ofNullable(status.getState())
                 .map(ContainerState::getTerminated)
-                .or(() ->
-                        Optional.ofNullable(status.getLastState())
-                                .map(ContainerState::getTerminated))
+                .or(() -> Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated))
                 .map(this::describe);
     }
 
     private String describe(ContainerStateTerminated ended) {
-        String error =
-                TerminationMessage.of(pod, ended)
-                        .flatMap(NodeError::lastIn)
-                        .map(text -> ": " + text)
-                        .orElse("");
-        return "it ended last with exit code %d (%s)%s"
-                .formatted(ended.getExitCode(), ended.getReason(), error);
+        String error = TerminationMessage.of(pod, ended).flatMap(NodeError::lastIn).map(text -> ": " + text).orElse("");
+        return "it ended last with exit code %d (%s)%s".formatted(ended.getExitCode(), ended.getReason(), error);
     }
 
     private String schedulingReason() {
@@ -172,10 +159,7 @@ record PodStatusView(Pod pod) {
     private static Optional<String> oneLine(String message) {
         return Optional.of(message.strip().replaceAll("\\s+", " "))
                 .filter(line -> !line.isEmpty())
-                .map(line ->
-                        line.length() > MESSAGE_LENGTH
-                                ? line.substring(0, MESSAGE_LENGTH) + "…"
-                                : line);
+                .map(line -> line.length() > MESSAGE_LENGTH ? line.substring(0, MESSAGE_LENGTH) + "…" : line);
     }
 
     /** Returns when the running container started, or else when the Pod was created. */

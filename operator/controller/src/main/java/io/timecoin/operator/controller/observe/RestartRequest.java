@@ -40,10 +40,7 @@ public final class RestartRequest {
 
     /** Whether a restart was requested after the Pod was created, or a volume resize is waiting for one. */
     public static boolean isPending(
-            Pod pod,
-            Optional<StatefulSet> set,
-            Optional<PersistentVolumeClaim> claim,
-            Instant now) {
+            Pod pod, Optional<StatefulSet> set, Optional<PersistentVolumeClaim> claim, Instant now) {
         return pod.getMetadata().getDeletionTimestamp() == null
                 && (set.filter(known -> isRequested(known, pod)).isPresent()
                         || claim.filter(known -> waitsForRestart(known, pod, now)).isPresent());
@@ -54,15 +51,11 @@ public final class RestartRequest {
         SortedMap<String, Map<String, String>> requests = new TreeMap<>();
         sets.forEach(set -> requests.put(set.getMetadata().getName(), marksOf(set)));
         requests.values().removeIf(Map::isEmpty);
-        return Sha256.hash(Bytes.utf8(requests.toString()))
-                .toHex()
-                .substring(0, FINGERPRINT_DIGITS);
+        return Sha256.hash(Bytes.utf8(requests.toString())).toHex().substring(0, FINGERPRINT_DIGITS);
     }
 
     private static boolean isRequested(StatefulSet set, Pod pod) {
-        return !marks(pod.getMetadata(), pod.getSpec())
-                .entrySet()
-                .containsAll(marksOf(set).entrySet());
+        return !marks(pod.getMetadata(), pod.getSpec()).entrySet().containsAll(marksOf(set).entrySet());
     }
 
     private static SortedMap<String, String> marksOf(StatefulSet set) {
@@ -76,13 +69,10 @@ public final class RestartRequest {
                 new TreeMap<>(Objects.requireNonNullElse(metadata.getAnnotations(), Map.of()));
         marks.keySet().retainAll(Set.of(RESTARTED_AT, RELOADED_FROM));
         Stream.ofNullable(pod)
-                .flatMap(spec ->
-                        Stream.concat(
-                                spec.getContainers().stream(), spec.getInitContainers().stream()))
+                .flatMap(spec -> Stream.concat(spec.getContainers().stream(), spec.getInitContainers().stream()))
                 .flatMap(container -> container.getEnv().stream())
                 .filter(variable -> variable.getName().startsWith(RELOADER_PREFIX))
-                .forEach(variable ->
-                        marks.put(variable.getName(), String.valueOf(variable.getValue())));
+                .forEach(variable -> marks.put(variable.getName(), String.valueOf(variable.getValue())));
         return marks;
     }
 

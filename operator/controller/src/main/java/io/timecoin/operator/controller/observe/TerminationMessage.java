@@ -59,9 +59,7 @@ public final class TerminationMessage {
 
     private static boolean mayBeSecret(Pod pod, String variable) {
         return Stream.ofNullable(pod.getSpec())
-                .flatMap(spec ->
-                        Stream.concat(
-                                spec.getContainers().stream(), spec.getInitContainers().stream()))
+                .flatMap(spec -> Stream.concat(spec.getContainers().stream(), spec.getInitContainers().stream()))
                 .filter(container -> Names.CONTAINER.equals(container.getName()))
                 .anyMatch(container -> mayBeSecret(container, variable));
     }
@@ -69,12 +67,9 @@ public final class TerminationMessage {
     /** A variable of {@code env} hides that of {@code envFrom}, and may contain another one as {@code $(NAME)}. */
     private static boolean mayBeSecret(Container container, String name) {
         Optional<EnvVar> own =
-                container.getEnv().stream()
-                        .filter(variable -> variable.getName().equals(name))
-                        .findFirst();
+                container.getEnv().stream().filter(variable -> variable.getName().equals(name)).findFirst();
         if (own.isEmpty()) {
-            return container.getEnvFrom().stream()
-                    .anyMatch(source -> source.getSecretRef() != null);
+            return container.getEnvFrom().stream().anyMatch(source -> source.getSecretRef() != null);
         }
         return own.map(EnvVar::getValueFrom).map(EnvVarSource::getSecretKeyRef).isPresent()
                 || own.map(EnvVar::getValue).filter(value -> value.contains("$(")).isPresent();

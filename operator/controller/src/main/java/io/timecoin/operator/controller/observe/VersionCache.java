@@ -19,8 +19,7 @@ public final class VersionCache<T> {
     private static final float LOAD_FACTOR = 0.75f;
 
     /** Least recently used first. */
-    private final SequencedMap<String, CacheEntry<T>> byUid =
-            new LinkedHashMap<>(16, LOAD_FACTOR, true);
+    private final SequencedMap<String, CacheEntry<T>> byUid = new LinkedHashMap<>(16, LOAD_FACTOR, true);
 
     private record CacheEntry<T>(String version, T value) {}
 

@@ -56,9 +56,7 @@ public final class ConfigMaps {
         return new ConfigMapBuilder()
                 .withMetadata(Reloader.ignored(Metadata.owned(network, names.peers())))
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
-                .addToData(
-                        EndorsementList.FILE,
-                        EndorsementList.render(own, network.getSpec().endorse()))
+                .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
                 .build();
     }
@@ -71,18 +69,14 @@ public final class ConfigMaps {
     }
 
     private static Map<String, String> recoveries(List<String> accepted) {
-        return accepted.isEmpty()
-                ? Map.of()
-                : Map.of(RecoveryList.FILE, RecoveryList.render(accepted));
+        return accepted.isEmpty() ? Map.of() : Map.of(RecoveryList.FILE, RecoveryList.render(accepted));
     }
 
     /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */
     public static ConfigMap withAdvertised(ConfigMap peers, List<PeerList.Entry> advertised) {
         return advertised.isEmpty()
                 ? peers
-                : peers.edit()
-                        .addToData("advertised.yaml", PeerList.render(advertised, List.of()))
-                        .build();
+                : peers.edit().addToData("advertised.yaml", PeerList.render(advertised, List.of())).build();
     }
 
     /** Builds an immutable settings ConfigMap, named after the hash of its text. */

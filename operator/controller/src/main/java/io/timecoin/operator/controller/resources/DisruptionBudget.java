@@ -27,7 +27,9 @@ public final class DisruptionBudget {
         return budget(network, name, "In", Math.max(0, nodes - Math.max(1, nodes / 2)));
     }
 
-    /** Returns a copy that allows no eviction, not even of a Pod that is not ready, from a network of this many nodes. */
+    /**
+     * Returns a copy that allows no eviction, not even of a Pod that is not ready, from a network of this many nodes.
+     */
     public static PodDisruptionBudget allowingNone(PodDisruptionBudget budget, int nodes) {
         return budget.edit()
                 .editSpec()
@@ -37,8 +39,7 @@ public final class DisruptionBudget {
                 .build();
     }
 
-    private static PodDisruptionBudget budget(
-            TimeNetwork network, String name, String tierOperator, int leastPods) {
+    private static PodDisruptionBudget budget(TimeNetwork network, String name, String tierOperator, int leastPods) {
 
         return new PodDisruptionBudgetBuilder()
                 .withMetadata(Metadata.owned(network, name))

@@ -24,10 +24,7 @@ public final class FundingSecret {
     public static Secret of(TimeNetwork network, MasternodeKey key) {
         return new SecretBuilder()
                 .withMetadata(
-                        Metadata.ofIdentity(
-                                network,
-                                name(network),
-                                Labels.ofNetwork(network.getMetadata().getName())))
+                        Metadata.ofIdentity(network, name(network), Labels.ofNetwork(network.getMetadata().getName())))
                 .withType("Opaque")
                 .withData(Map.of(Names.KEY_ENTRY, SecretEntries.encode(key.pem())))
                 .build();

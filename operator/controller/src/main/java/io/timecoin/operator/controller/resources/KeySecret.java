@@ -42,9 +42,7 @@ public final class KeySecret {
         return new SecretBuilder()
                 .withMetadata(
                         Metadata.ofIdentity(
-                                network,
-                                names.keySecret(masternode.name()),
-                                masternode.labels(names.network())))
+                                network, names.keySecret(masternode.name()), masternode.labels(names.network())))
                 .editMetadata()
                 .addToAnnotations(Labels.KEY_SOURCE, source(brought))
                 .endMetadata()
@@ -83,8 +81,7 @@ public final class KeySecret {
     public static MasternodeKey key(Secret secret) {
         return SecretEntries.find(secret, Names.KEY_ENTRY)
                 .map(MasternodeKey::parse)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("it has no entry " + Names.KEY_ENTRY));
+                .orElseThrow(() -> new IllegalArgumentException("it has no entry " + Names.KEY_ENTRY));
     }
 
     /** The token of the node's RPC port. */

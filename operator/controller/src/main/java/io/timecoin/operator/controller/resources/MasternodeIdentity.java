@@ -19,10 +19,7 @@ public record MasternodeIdentity(String name, String pool, Tier tier, PublicKey 
     public static MasternodeIdentity of(Member member) {
         String name = member.name();
         return new MasternodeIdentity(
-                name,
-                name.substring(0, name.lastIndexOf('-')),
-                tier(member.tier()),
-                member.publicKey());
+                name, name.substring(0, name.lastIndexOf('-')), tier(member.tier()), member.publicKey());
     }
 
     /** Reads the masternode from an object's labels; empty for a network-wide object. */

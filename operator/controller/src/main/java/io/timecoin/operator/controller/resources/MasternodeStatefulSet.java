@@ -47,8 +47,7 @@ public final class MasternodeStatefulSet {
         SortedMap<String, String> stamped = masternode.labels(names.network());
         stamped.put(Labels.REVISION, revision.id());
         return new StatefulSetBuilder()
-                .withMetadata(
-                        Metadata.owned(network, names.statefulSet(masternode.name()), stamped))
+                .withMetadata(Metadata.owned(network, names.statefulSet(masternode.name()), stamped))
                 .editMetadata()
                 .addToAnnotations(Labels.GENESIS, genesis)
                 .addToAnnotations(Labels.PUBLIC_KEY, masternode.key().toHex())
@@ -69,10 +68,7 @@ public final class MasternodeStatefulSet {
                 .endPersistentVolumeClaimRetentionPolicy()
                 .withTemplate(template(masternode, revision, stamped, names))
                 .withVolumeClaimTemplates(
-                        claim(
-                                Labels.ofMasternode(
-                                        names.network(), masternode.name(), masternode.pool()),
-                                claim))
+                        claim(Labels.ofMasternode(names.network(), masternode.name(), masternode.pool()), claim))
                 .endSpec()
                 .build();
     }
@@ -98,9 +94,7 @@ public final class MasternodeStatefulSet {
     /** Returns the reclaim policy that the StatefulSet currently has. */
     public static ReclaimPolicy reclaim(StatefulSet live) {
         String written = live.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted();
-        return whenDeleted(ReclaimPolicy.DELETE).equals(written)
-                ? ReclaimPolicy.DELETE
-                : ReclaimPolicy.RETAIN;
+        return whenDeleted(ReclaimPolicy.DELETE).equals(written) ? ReclaimPolicy.DELETE : ReclaimPolicy.RETAIN;
     }
 
     /** Builds the claim of a StatefulSet as its controller would, which then uses it instead of creating one. */
@@ -122,15 +116,11 @@ public final class MasternodeStatefulSet {
     }
 
     private static PodTemplateSpec template(
-            MasternodeIdentity masternode,
-            RevisionContent revision,
-            Map<String, String> labels,
-            Names names) {
+            MasternodeIdentity masternode, RevisionContent revision, Map<String, String> labels, Names names) {
         PodTemplateSpec template = revision.pools().get(masternode.pool());
         if (template == null) {
             throw new IllegalArgumentException(
-                    "revision %s does not know pool %s"
-                            .formatted(revision.id(), masternode.pool()));
+                    "revision %s does not know pool %s".formatted(revision.id(), masternode.pool()));
         }
         return new PodTemplateSpecBuilder(template)
                 .editMetadata()
@@ -146,8 +136,7 @@ public final class MasternodeStatefulSet {
                 .build();
     }
 
-    private static PersistentVolumeClaim claim(
-            SortedMap<String, String> labels, VolumeClaim claim) {
+    private static PersistentVolumeClaim claim(SortedMap<String, String> labels, VolumeClaim claim) {
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName(Names.DATA_VOLUME)

@@ -28,10 +28,7 @@ public final class Metadata {
     }
 
     private static ObjectMeta of(
-            TimeNetwork network,
-            String name,
-            Map<String, String> labels,
-            List<OwnerReference> owners) {
+            TimeNetwork network, String name, Map<String, String> labels, List<OwnerReference> owners) {
         return new ObjectMetaBuilder()
                 .withName(name)
                 .withNamespace(network.getMetadata().getNamespace())

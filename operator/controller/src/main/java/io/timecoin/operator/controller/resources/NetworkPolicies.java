@@ -55,25 +55,14 @@ public final class NetworkPolicies {
 
     /** Returns the sources allowed on the RPC port; an empty list allows all. */
     private static List<NetworkPolicyPeer> rpcSources(ServiceSpec service) {
-        boolean everyone =
-                service.type() != ServiceType.CLUSTER_IP
-                        && service.loadBalancerSourceRanges().isEmpty();
+        boolean everyone = service.type() != ServiceType.CLUSTER_IP && service.loadBalancerSourceRanges().isEmpty();
         if (everyone) {
             return List.of();
         }
         List<NetworkPolicyPeer> callers = new ArrayList<>();
-        callers.add(
-                new NetworkPolicyPeerBuilder()
-                        .withNewNamespaceSelector()
-                        .endNamespaceSelector()
-                        .build());
+        callers.add(new NetworkPolicyPeerBuilder().withNewNamespaceSelector().endNamespaceSelector().build());
         service.loadBalancerSourceRanges().stream()
-                .map(range ->
-                        new NetworkPolicyPeerBuilder()
-                                .withNewIpBlock()
-                                .withCidr(range)
-                                .endIpBlock()
-                                .build())
+                .map(range -> new NetworkPolicyPeerBuilder().withNewIpBlock().withCidr(range).endIpBlock().build())
                 .forEach(callers::add);
         return callers;
     }

@@ -14,8 +14,7 @@ import java.util.Map;
 public record NodeConfigFile(String yaml) {
     private static final int HASH_DIGITS = 10;
 
-    private static final String GENESIS =
-            PodTemplate.GENESIS_DIRECTORY + "/" + ConfigMaps.GENESIS_FILE;
+    private static final String GENESIS = PodTemplate.GENESIS_DIRECTORY + "/" + ConfigMaps.GENESIS_FILE;
     private static final String KEY = PodTemplate.KEY_DIRECTORY + "/" + Names.KEY_ENTRY;
     private static final String TOKEN = PodTemplate.KEY_DIRECTORY + "/" + Names.RPC_TOKEN_ENTRY;
     private static final String PEERS = PodTemplate.PEERS_DIRECTORY + "/" + ConfigMaps.PEERS_FILE;

@@ -45,8 +45,7 @@ public final class NodeContainer {
     /** A node is about 110 MB resident; the rest is room for the page cache and a large sync. */
     private static final SortedMap<String, Quantity> REQUESTS =
             Collections.unmodifiableSortedMap(
-                    new TreeMap<>(
-                            Map.of("cpu", new Quantity("100m"), "memory", new Quantity("192Mi"))));
+                    new TreeMap<>(Map.of("cpu", new Quantity("100m"), "memory", new Quantity("192Mi"))));
 
     private static final Map<String, Quantity> LIMITS = Map.of("memory", new Quantity("384Mi"));
 
@@ -80,11 +79,9 @@ public final class NodeContainer {
                 // A rollback deletes the Pod with its log, so the status must quote the error
                 // before.
                 .withTerminationMessagePolicy(QUOTE_LOG)
-                .withSecurityContext(
-                        restrictedSecurityContext().withReadOnlyRootFilesystem(true).build())
+                .withSecurityContext(restrictedSecurityContext().withReadOnlyRootFilesystem(true).build())
                 .withStartupProbe(probe("/health/live", STARTUP_PERIOD_SECONDS, STARTUP_FAILURES))
-                .withLivenessProbe(
-                        probe("/health/live", LIVENESS_PERIOD_SECONDS, LIVENESS_FAILURES))
+                .withLivenessProbe(probe("/health/live", LIVENESS_PERIOD_SECONDS, LIVENESS_FAILURES))
                 .withReadinessProbe(probe("/health/ready", READINESS_PERIOD_SECONDS, 2))
                 .withVolumeMounts(
                         PodTemplate.mounts().entrySet().stream()
@@ -111,20 +108,14 @@ public final class NodeContainer {
     public static ResourceRequirements resources(MasternodePool pool) {
         ResourceRequirements wanted = pool.resources();
         boolean empty = wanted.getRequests().isEmpty() && wanted.getLimits().isEmpty();
-        return empty
-                ? new ResourceRequirementsBuilder()
-                        .withRequests(REQUESTS)
-                        .withLimits(LIMITS)
-                        .build()
-                : wanted;
+        return empty ? new ResourceRequirementsBuilder().withRequests(REQUESTS).withLimits(LIMITS).build() : wanted;
     }
 
     /** Lowers the requests to those of an idle node, so that a short command fits on a host beside a masternode. */
     public static ResourceRequirements withSmallRequests(ResourceRequirements resources) {
         SortedMap<String, Quantity> requests = new TreeMap<>(resources.getLimits());
         requests.putAll(resources.getRequests());
-        requests.replaceAll((name, wanted) ->
-                Collections.min(List.of(wanted, REQUESTS.getOrDefault(name, wanted))));
+        requests.replaceAll((name, wanted) -> Collections.min(List.of(wanted, REQUESTS.getOrDefault(name, wanted))));
         return new ResourceRequirementsBuilder(resources).withRequests(requests).build();
     }
 

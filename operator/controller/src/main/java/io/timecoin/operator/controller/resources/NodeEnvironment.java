@@ -74,11 +74,10 @@ public final class NodeEnvironment {
     }
 
     /**
-     * The kubelet expands only references to earlier variables. Apart from that they stay sorted by name, because another
-     * order would restart the Pods.
+     * The kubelet expands only references to earlier variables. Apart from that they stay sorted by name, because
+     * another order would restart the Pods.
      */
-    private static void moveAfterReferences(
-            String name, Map<String, EnvVar> left, List<EnvVar> ordered) {
+    private static void moveAfterReferences(String name, Map<String, EnvVar> left, List<EnvVar> ordered) {
         EnvVar variable = left.remove(name);
         if (variable == null) {
             return;
@@ -95,10 +94,7 @@ public final class NodeEnvironment {
     private static EnvVar of(EnvSetting setting) {
         return setting.valueFrom() == null
                 ? plain(setting.name(), setting.value())
-                : new EnvVarBuilder()
-                        .withName(setting.name())
-                        .withValueFrom(setting.valueFrom())
-                        .build();
+                : new EnvVarBuilder().withName(setting.name()).withValueFrom(setting.valueFrom()).build();
     }
 
     private static EnvVar plain(String name, String value) {

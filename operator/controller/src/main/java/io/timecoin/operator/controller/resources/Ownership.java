@@ -13,11 +13,12 @@ public final class Ownership {
 
     /** Returns the owners of an object that is deleted with the network. */
     static List<OwnerReference> of(TimeNetwork network) {
-        return List.of(
-                reference(network).withController(true).withBlockOwnerDeletion(true).build());
+        return List.of(reference(network).withController(true).withBlockOwnerDeletion(true).build());
     }
 
-    /** Returns the network as the owner of a claim. It is not the controller, because a StatefulSet may still be that. */
+    /**
+     * Returns the network as the owner of a claim. It is not the controller, because a StatefulSet may still be that.
+     */
     public static OwnerReference ofClaim(TimeNetwork network) {
         return reference(network).build();
     }

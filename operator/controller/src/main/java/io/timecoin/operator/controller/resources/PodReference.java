@@ -26,36 +26,21 @@ public record PodReference(Class<? extends HasMetadata> kind, String name, Optio
     public static List<PodReference> of(PodSpec pod) {
         List<PodReference> found = new ArrayList<>();
         for (Container container :
-                Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
-                        .toList()) {
+                Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()).toList()) {
             for (EnvFromSource source : container.getEnvFrom()) {
                 Stream.ofNullable(source.getConfigMapRef())
-                        .forEach(to ->
-                                add(found, ConfigMap.class, to.getName(), null, to.getOptional()));
+                        .forEach(to -> add(found, ConfigMap.class, to.getName(), null, to.getOptional()));
                 Stream.ofNullable(source.getSecretRef())
-                        .forEach(to ->
-                                add(found, Secret.class, to.getName(), null, to.getOptional()));
+                        .forEach(to -> add(found, Secret.class, to.getName(), null, to.getOptional()));
             }
             for (EnvVarSource source :
                     container.getEnv().stream()
                             .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
                             .toList()) {
                 Stream.ofNullable(source.getConfigMapKeyRef())
-                        .forEach(to ->
-                                add(
-                                        found,
-                                        ConfigMap.class,
-                                        to.getName(),
-                                        to.getKey(),
-                                        to.getOptional()));
+                        .forEach(to -> add(found, ConfigMap.class, to.getName(), to.getKey(), to.getOptional()));
                 Stream.ofNullable(source.getSecretKeyRef())
-                        .forEach(to ->
-                                add(
-                                        found,
-                                        Secret.class,
-                                        to.getName(),
-                                        to.getKey(),
-                                        to.getOptional()));
+                        .forEach(to -> add(found, Secret.class, to.getName(), to.getKey(), to.getOptional()));
             }
         }
         pod.getVolumes().forEach(volume -> addVolume(found, volume));
@@ -66,18 +51,13 @@ public record PodReference(Class<? extends HasMetadata> kind, String name, Optio
         Stream.ofNullable(volume.getConfigMap())
                 .forEach(to -> add(found, ConfigMap.class, to.getName(), null, to.getOptional()));
         Stream.ofNullable(volume.getSecret())
-                .forEach(
-                        to -> add(found, Secret.class, to.getSecretName(), null, to.getOptional()));
+                .forEach(to -> add(found, Secret.class, to.getSecretName(), null, to.getOptional()));
         Stream.ofNullable(volume.getPersistentVolumeClaim())
-                .forEach(to ->
-                        add(found, PersistentVolumeClaim.class, to.getClaimName(), null, false));
+                .forEach(to -> add(found, PersistentVolumeClaim.class, to.getClaimName(), null, false));
         for (VolumeProjection source :
-                Stream.ofNullable(volume.getProjected())
-                        .flatMap(all -> all.getSources().stream())
-                        .toList()) {
+                Stream.ofNullable(volume.getProjected()).flatMap(all -> all.getSources().stream()).toList()) {
             Stream.ofNullable(source.getConfigMap())
-                    .forEach(to ->
-                            add(found, ConfigMap.class, to.getName(), null, to.getOptional()));
+                    .forEach(to -> add(found, ConfigMap.class, to.getName(), null, to.getOptional()));
             Stream.ofNullable(source.getSecret())
                     .forEach(to -> add(found, Secret.class, to.getName(), null, to.getOptional()));
         }
@@ -104,9 +84,6 @@ public record PodReference(Class<? extends HasMetadata> kind, String name, Optio
 
     /** Names it for a message. */
     public String describe() {
-        return key.map(entry -> "the entry " + entry + " of ").orElse("")
-                + kind.getSimpleName()
-                + " "
-                + name;
+        return key.map(entry -> "the entry " + entry + " of ").orElse("") + kind.getSimpleName() + " " + name;
     }
 }

@@ -62,8 +62,7 @@ final class PodTemplate {
                 .withEnableServiceLinks(false)
                 .withTerminationGracePeriodSeconds(GRACE_SECONDS)
                 .withSecurityContext(
-                        Optional.ofNullable(pool.podSecurityContext())
-                                .orElseGet(PodTemplate::securityContext))
+                        Optional.ofNullable(pool.podSecurityContext()).orElseGet(PodTemplate::securityContext))
                 .withImagePullSecrets(
                         network.getSpec().imagePullSecrets().stream()
                                 .map(secret -> new LocalObjectReference(secret.name()))
@@ -71,11 +70,9 @@ final class PodTemplate {
                 .withPriorityClassName(pool.priorityClassName())
                 .withNodeSelector(pool.nodeSelector())
                 .withTolerations(pool.tolerations())
-                .withAffinity(
-                        HostAntiAffinity.addTo(pool.affinity(), network.getMetadata().getName()))
+                .withAffinity(HostAntiAffinity.addTo(pool.affinity(), network.getMetadata().getName()))
                 .withTopologySpreadConstraints(spread(network, pool))
-                .withInitContainers(
-                        pool.initContainers().stream().map(PodTemplate::restricted).toList())
+                .withInitContainers(pool.initContainers().stream().map(PodTemplate::restricted).toList())
                 .withContainers(NodeContainer.of(network, pool))
                 .withVolumes(volumes(network, settings))
                 .addAllToVolumes(RpcVolumes.volumes(network))
@@ -93,14 +90,13 @@ final class PodTemplate {
     }
 
     /**
-     * Whether they differ at most in what newer operators add, or in a {@code rollout.restartAt} that the spec no longer has.
-     * Neither is a reason to restart a Pod.
+     * Whether they differ at most in what newer operators add, or in a {@code rollout.restartAt} that the spec no
+     * longer has. Neither is a reason to restart a Pod.
      */
     static boolean areEquivalent(PodTemplateSpec one, PodTemplateSpec other, TimeNetwork network) {
         // Normalizing copies both templates several times, and most revisions differ in the image.
         return images(one).equals(images(other))
-                && (one.equals(other)
-                        || normalized(one, network).equals(normalized(other, network)));
+                && (one.equals(other) || normalized(one, network).equals(normalized(other, network)));
     }
 
     private static List<String> images(PodTemplateSpec template) {
@@ -109,8 +105,7 @@ final class PodTemplate {
 
     private static PodTemplateSpec normalized(PodTemplateSpec template, TimeNetwork network) {
         Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
-        if (!Objects.equals(
-                annotations.get(Labels.RESTART_AT), network.getSpec().rollout().restartAt())) {
+        if (!Objects.equals(annotations.get(Labels.RESTART_AT), network.getSpec().rollout().restartAt())) {
             annotations.remove(Labels.RESTART_AT);
         }
         return new PodTemplateSpecBuilder(RpcVolumes.withoutClientTokens(template))
@@ -119,9 +114,7 @@ final class PodTemplate {
                 .endMetadata()
                 .editSpec()
                 .withTerminationGracePeriodSeconds(null)
-                .withAffinity(
-                        HostAntiAffinity.addTo(
-                                template.getSpec().getAffinity(), network.getMetadata().getName()))
+                .withAffinity(HostAntiAffinity.addTo(template.getSpec().getAffinity(), network.getMetadata().getName()))
                 .editMatchingContainer(container -> Names.CONTAINER.equals(container.getName()))
                 .withTerminationMessagePolicy(null)
                 .endContainer()
@@ -226,11 +219,6 @@ final class PodTemplate {
     }
 
     private static Volume configMap(String name, String configMap) {
-        return new VolumeBuilder()
-                .withName(name)
-                .withNewConfigMap()
-                .withName(configMap)
-                .endConfigMap()
-                .build();
+        return new VolumeBuilder().withName(name).withNewConfigMap().withName(configMap).endConfigMap().build();
     }
 }

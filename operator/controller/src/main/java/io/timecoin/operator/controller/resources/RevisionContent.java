@@ -38,8 +38,7 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
         for (MasternodePool pool : network.getSpec().masternodes()) {
             pools.put(pool.name(), PodTemplate.of(network, pool, settings));
         }
-        return new RevisionContent(
-                Revision.of(network.getSpec()).id(), network.getSpec().image(), pools);
+        return new RevisionContent(Revision.of(network.getSpec()).id(), network.getSpec().image(), pools);
     }
 
     /** Adapts the revision to a platform that assigns user IDs per namespace and rejects others. */
@@ -92,8 +91,7 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
                 pool,
                 new PodTemplateSpecBuilder(template)
                         .editSpec()
-                        .editMatchingContainer(
-                                container -> Names.CONTAINER.equals(container.getName()))
+                        .editMatchingContainer(container -> Names.CONTAINER.equals(container.getName()))
                         .withImage(image)
                         .endContainer()
                         .endSpec()

@@ -65,14 +65,11 @@ public final class Services {
      * Builds the Services that expose the P2P port, if the spec asks for them. Like {@link #peers}, they route to
      * unready masternodes, which may need external peers for a quorum.
      */
-    public static List<Service> externalPeers(
-            TimeNetwork network, List<MasternodeIdentity> masternodes) {
+    public static List<Service> externalPeers(TimeNetwork network, List<MasternodeIdentity> masternodes) {
         Names names = Names.of(network);
         ServiceSpec wanted = network.getSpec().p2p().service();
         if (wanted.perMasternode()) {
-            return masternodes.stream()
-                    .map(one -> forMasternode(network, names, one.name()))
-                    .toList();
+            return masternodes.stream().map(one -> forMasternode(network, names, one.name())).toList();
         }
         return wanted.type() == ServiceType.CLUSTER_IP
                 ? List.of()
@@ -82,9 +79,7 @@ public final class Services {
     /** Whether a live Service is one that {@link #externalPeers} builds. */
     public static boolean isForExternalPeers(Service service, Names names) {
         String name =
-                Labels.find(service, Labels.MASTERNODE)
-                        .map(names::ownPeerService)
-                        .orElse(names.externalPeerService());
+                Labels.find(service, Labels.MASTERNODE).map(names::ownPeerService).orElse(names.externalPeerService());
         return service.getMetadata().getName().equals(name);
     }
 
@@ -112,8 +107,7 @@ public final class Services {
         return service;
     }
 
-    private static Service exposed(
-            TimeNetwork network, String name, ServiceSpec wanted, ServicePort port) {
+    private static Service exposed(TimeNetwork network, String name, ServiceSpec wanted, ServicePort port) {
 
         return new ServiceBuilder()
                 .withMetadata(Metadata.owned(network, name))
@@ -125,8 +119,7 @@ public final class Services {
                 .withSelector(Labels.selectingPods(network.getMetadata().getName()))
                 .withPorts(port)
                 .withLoadBalancerSourceRanges(wanted.loadBalancerSourceRanges())
-                .withExternalTrafficPolicy(
-                        wanted.loadBalancerSourceRanges().isEmpty() ? null : PRESERVE_SOURCE_IP)
+                .withExternalTrafficPolicy(wanted.loadBalancerSourceRanges().isEmpty() ? null : PRESERVE_SOURCE_IP)
                 .endSpec()
                 .build();
     }

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param accessMode as in a PersistentVolumeClaim
  * @param reclaim whether the volume is retained when its StatefulSet is deleted
  */
-public record VolumeClaim(
-        String size, @Nullable String storageClassName, String accessMode, ReclaimPolicy reclaim) {
+public record VolumeClaim(String size, @Nullable String storageClassName, String accessMode, ReclaimPolicy reclaim) {
     /** One Pod at a time may use the volume, wherever it runs. */
     public static final String READ_WRITE_ONCE_POD = "ReadWriteOncePod";
 
@@ -29,12 +28,9 @@ public record VolumeClaim(
 
     /** Reads the claim template of a live StatefulSet, which is immutable. */
     public static VolumeClaim of(StatefulSet live, ReclaimPolicy reclaim) {
-        PersistentVolumeClaimSpec claim =
-                live.getSpec().getVolumeClaimTemplates().getFirst().getSpec();
+        PersistentVolumeClaimSpec claim = live.getSpec().getVolumeClaimTemplates().getFirst().getSpec();
         return new VolumeClaim(
-                requireNonNull(
-                                claim.getResources().getRequests().get("storage"),
-                                "a claim asks for storage")
+                requireNonNull(claim.getResources().getRequests().get("storage"), "a claim asks for storage")
                         .toString(),
                 claim.getStorageClassName(),
                 claim.getAccessModes().getFirst(),

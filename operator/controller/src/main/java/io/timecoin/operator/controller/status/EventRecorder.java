@@ -43,7 +43,10 @@ public final class EventRecorder {
         }
     }
 
-    /** Timestamps have whole seconds, and kubectl lists the events of one second by name. So names ascend, as those of Kubernetes do. */
+    /**
+     * Timestamps have whole seconds, and kubectl lists the events of one second by name. So names ascend, as those of
+     * Kubernetes do.
+     */
     private String nextName(Instant now) {
         lastEpochNanos = Math.max(lastEpochNanos + 1, ChronoUnit.NANOS.between(Instant.EPOCH, now));
         return "%s.%016x".formatted(network.getMetadata().getName(), lastEpochNanos);

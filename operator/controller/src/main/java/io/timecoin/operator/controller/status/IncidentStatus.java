@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 public final class IncidentStatus {
 
     /** The conditions that report an incident. */
-    private static final Set<ConditionType> TYPES =
-            Set.of(ConditionType.READY, ConditionType.DEGRADED);
+    private static final Set<ConditionType> TYPES = Set.of(ConditionType.READY, ConditionType.DEGRADED);
 
     private IncidentStatus() {}
 
-    /** Whether a status reports an incident, which shows as the reason of its Ready condition, or a failed reconcile. */
+    /**
+     * Whether a status reports an incident, which shows as the reason of its Ready condition, or a failed reconcile.
+     */
     public static boolean hasIncident(TimeNetworkStatus status) {
         return !reportedIn(status).isEmpty();
     }
@@ -41,8 +42,7 @@ public final class IncidentStatus {
     }
 
     /** Carries the previous status's incident over into the new one. It is cleared only once a reconcile completes. */
-    public static TimeNetworkStatus carryOver(
-            TimeNetworkStatus previous, TimeNetworkStatus decided) {
+    public static TimeNetworkStatus carryOver(TimeNetworkStatus previous, TimeNetworkStatus decided) {
         List<Condition> conditions =
                 decided.conditions().stream()
                         .map(next ->
@@ -75,14 +75,10 @@ public final class IncidentStatus {
         Stream<Condition> reported =
                 Stream.of(
                                 incident.toCondition(ConditionType.READY),
-                                ConditionResult.yes(
-                                        ConditionType.DEGRADED,
-                                        incident.reason(),
-                                        incident.message()))
+                                ConditionResult.yes(ConditionType.DEGRADED, incident.reason(), incident.message()))
                         .map(result -> result.condition(previous, generation, now));
         Stream<Condition> others =
-                measured.conditions().stream()
-                        .filter(known -> TYPES.stream().noneMatch(type -> type.matches(known)));
+                measured.conditions().stream().filter(known -> TYPES.stream().noneMatch(type -> type.matches(known)));
         return measured.toBuilder()
                 .observedGeneration(generation)
                 .phase(Phase.DEGRADED)
@@ -91,17 +87,15 @@ public final class IncidentStatus {
     }
 
     /**
-     * Adds a failed reconcile to the stored status. An error may pass with the next retry, so {@code Ready} stays as it was
-     * observed; and the spec may not have been applied, so {@code observedGeneration} stays too.
+     * Adds a failed reconcile to the stored status. An error may pass with the next retry, so {@code Ready} stays as it
+     * was observed; and the spec may not have been applied, so {@code observedGeneration} stays too.
      */
     public static TimeNetworkStatus ofFailure(
             TimeNetworkStatus stored, Incident failure, @Nullable Long generation, Instant now) {
         Condition degraded =
                 ConditionResult.yes(ConditionType.DEGRADED, failure.reason(), failure.message())
                         .condition(stored, generation, now);
-        Stream<Condition> others =
-                stored.conditions().stream()
-                        .filter(known -> !ConditionType.DEGRADED.matches(known));
+        Stream<Condition> others = stored.conditions().stream().filter(known -> !ConditionType.DEGRADED.matches(known));
         return stored.toBuilder()
                 .phase(Phase.DEGRADED)
                 .conditions(Stream.concat(others, Stream.of(degraded)).toList())

@@ -21,15 +21,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies to a ConfigMap the part of the status that cannot be observed again: the stable revision, a revision that
- * failed, the history, and the collateral of removed masternodes. Backup tools and GitOps restore a TimeNetwork without its status, and it could then not roll
- * back.
+ * failed, the history, and the collateral of removed masternodes. Backup tools and GitOps restore a TimeNetwork without
+ * its status, and it could then not roll back.
  */
 public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applier applier) {
     private static final String FILE = "status.json";
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
     private static final Logger LOG = LoggerFactory.getLogger(RolloutCheckpoint.class);
 
-    /** Saves the copy. A rollout in progress is left out: after a restore it starts again from what the masternodes run. */
+    /**
+     * Saves the copy. A rollout in progress is left out: after a restore it starts again from what the masternodes run.
+     */
     public void save(TimeNetworkStatus status) throws IncidentException {
         if (status.stable() == null) {
             return;
@@ -44,29 +46,24 @@ public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applie
             copy.failedRevision(status.failedRevision()).rollout(last);
         }
         TimeNetworkStatus saved = copy.build();
-        applier.apply(
-                List.of(network.getMetadata().getUid(), saved), () -> resource(saved), live());
+        applier.apply(List.of(network.getMetadata().getUid(), saved), () -> resource(saved), live());
     }
 
     /** Returns the saved status, if masternodes exist but the stored status has no revision or rollout. */
     public Optional<TimeNetworkStatus> recover(TimeNetworkStatus stored) throws IncidentException {
         boolean isLost =
-                stored.stable() == null
-                        && stored.rollout() == null
-                        && !cluster.all(StatefulSet.class).isEmpty();
+                stored.stable() == null && stored.rollout() == null && !cluster.all(StatefulSet.class).isEmpty();
         if (!isLost) {
             return Optional.empty();
         }
-        Optional<ConfigMap> live =
-                live().or(() -> applier.read(ConfigMap.class, cluster.names().rollouts()));
+        Optional<ConfigMap> live = live().or(() -> applier.read(ConfigMap.class, cluster.names().rollouts()));
         if (live.isPresent()) {
             applier.requireOwned(live.get());
         }
         return live.map(file -> file.getData().get(FILE))
                 .flatMap(this::parse)
                 .filter(saved -> saved.stable() != null)
-                .map(saved ->
-                        saved.toBuilder().observedGeneration(stored.observedGeneration()).build());
+                .map(saved -> saved.toBuilder().observedGeneration(stored.observedGeneration()).build());
     }
 
     private Optional<TimeNetworkStatus> parse(String text) {

@@ -54,14 +54,12 @@ public final class StatusWriter {
                         status);
         try {
             StoredNetwork written =
-                    context.resourceOperations()
-                            .serverSideApplyPrimaryStatus(patch, Options.cacheOnly());
+                    context.resourceOperations().serverSideApplyPrimaryStatus(patch, Options.cacheOnly());
             metadata = written.getMetadata();
             stored = written.readStatus();
             return true;
         } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT
-                    || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return false;
             }
             throw e;
@@ -69,8 +67,7 @@ public final class StatusWriter {
     }
 
     /** Whether more than chain progress has changed, or the stored progress is outdated. */
-    public static boolean needsUpdate(
-            TimeNetworkStatus previous, TimeNetworkStatus next, Instant now) {
+    public static boolean needsUpdate(TimeNetworkStatus previous, TimeNetworkStatus next, Instant now) {
         if (next.equals(previous)) {
             return false;
         }

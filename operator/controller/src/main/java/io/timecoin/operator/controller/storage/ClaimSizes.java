@@ -15,9 +15,7 @@ final class ClaimSizes {
     private ClaimSizes() {}
 
     static Quantity requested(PersistentVolumeClaim claim) {
-        return requireNonNull(
-                claim.getSpec().getResources().getRequests().get(STORAGE),
-                "a claim asks for storage");
+        return requireNonNull(claim.getSpec().getResources().getRequests().get(STORAGE), "a claim asks for storage");
     }
 
     /** Returns the claim's capacity, or its request until it is bound. */

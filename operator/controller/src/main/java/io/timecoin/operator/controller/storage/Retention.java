@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies {@code storage.reclaim} to the objects that exist. A network can be deleted at any moment, so this comes before every step
- * that can block a reconcile, and depends on none of them.
+ * Applies {@code storage.reclaim} to the objects that exist. A network can be deleted at any moment, so this comes
+ * before every step that can block a reconcile, and depends on none of them.
  */
 public final class Retention {
 
@@ -83,8 +83,7 @@ public final class Retention {
         cluster.all(StatefulSet.class).stream()
                 .filter(this::isActive)
                 .filter(set ->
-                        policy.ofStatefulSet(pool(set), masternode(set), Optional.of(set))
-                                == ReclaimPolicy.RETAIN)
+                        policy.ofStatefulSet(pool(set), masternode(set), Optional.of(set)) == ReclaimPolicy.RETAIN)
                 .forEach(this::releaseClaim);
     }
 
@@ -102,8 +101,7 @@ public final class Retention {
 
     private List<HasMetadata> identity() {
         Stream<Secret> keys =
-                cluster.all(Secret.class).stream()
-                        .filter(secret -> Labels.find(secret, Labels.MASTERNODE).isPresent());
+                cluster.all(Secret.class).stream().filter(secret -> Labels.find(secret, Labels.MASTERNODE).isPresent());
         return Stream.<Stream<? extends HasMetadata>>of(
                         keys,
                         cluster.find(Secret.class, FundingSecret.name(network)).stream(),
@@ -113,7 +111,9 @@ public final class Retention {
                 .toList();
     }
 
-    /** A claim that has another owner is not taken over, nor one that was retained when its masternode was scaled down. */
+    /**
+     * A claim that has another owner is not taken over, nor one that was retained when its masternode was scaled down.
+     */
     private void setOwner(PersistentVolumeClaim claim) {
         ReclaimPolicy wanted = policy.of(pool(claim), masternode(claim));
         if (wanted == ReclaimPolicy.RETAIN && claim.hasOwnerReferenceFor(network)) {
@@ -127,15 +127,12 @@ public final class Retention {
         String name = cluster.names().statefulSet(masternode(claim));
         return cluster.statefulSet(masternode(claim)).filter(this::isActive).isPresent()
                 && claim.getMetadata().getOwnerReferences().stream()
-                        .allMatch(owner ->
-                                owner.getKind().equals("StatefulSet")
-                                        && owner.getName().equals(name));
+                        .allMatch(owner -> owner.getKind().equals("StatefulSet") && owner.getName().equals(name));
     }
 
     private void releaseClaim(StatefulSet set) {
         if (MasternodeStatefulSet.reclaim(set) != ReclaimPolicy.RETAIN) {
-            Map<String, String> retain =
-                    Map.of("whenDeleted", MasternodeStatefulSet.whenDeleted(ReclaimPolicy.RETAIN));
+            Map<String, String> retain = Map.of("whenDeleted", MasternodeStatefulSet.whenDeleted(ReclaimPolicy.RETAIN));
             patch(set, Map.of("spec", Map.of("persistentVolumeClaimRetentionPolicy", retain)));
         }
         // The StatefulSet controller updates the owners of a claim only while it has the claim's

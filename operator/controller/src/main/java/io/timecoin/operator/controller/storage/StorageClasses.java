@@ -29,8 +29,7 @@ public final class StorageClasses {
     static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
 
     /** Kubernetes still honours this earlier form. */
-    private static final String IS_DEFAULT_BETA =
-            "storageclass.beta.kubernetes.io/is-default-class";
+    private static final String IS_DEFAULT_BETA = "storageclass.beta.kubernetes.io/is-default-class";
 
     private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})");
     private static final int FS_GROUP_SINCE_MINOR = 32;
@@ -65,9 +64,7 @@ public final class StorageClasses {
 
     /** Whether the class is known not to allow volume expansion. */
     boolean forbidsExpansion(@Nullable String name) {
-        return find(name)
-                .filter(found -> !Boolean.TRUE.equals(found.getAllowVolumeExpansion()))
-                .isPresent();
+        return find(name).filter(found -> !Boolean.TRUE.equals(found.getAllowVolumeExpansion())).isPresent();
     }
 
     private Optional<StorageClass> find(@Nullable String name) {
@@ -85,13 +82,14 @@ public final class StorageClasses {
 
     private boolean supportsReadWriteOncePod(StorageClass storageClass) {
         return read(client.storage().v1().csiDrivers().withName(storageClass.getProvisioner()))
-                .filter(driver ->
-                        appliesFsGroup(
-                                driver.getSpec().getFsGroupPolicy(), client::getKubernetesVersion))
+                .filter(driver -> appliesFsGroup(driver.getSpec().getFsGroupPolicy(), client::getKubernetesVersion))
                 .isPresent();
     }
 
-    /** Before Kubernetes 1.32, the default policy skips {@code fsGroup} for ReadWriteOncePod, and the node cannot write its volume. */
+    /**
+     * Before Kubernetes 1.32, the default policy skips {@code fsGroup} for ReadWriteOncePod, and the node cannot write
+     * its volume.
+     */
     static boolean appliesFsGroup(@Nullable String policy, Supplier<VersionInfo> cluster) {
         if ("File".equals(policy) || "None".equals(policy)) {
             return true;

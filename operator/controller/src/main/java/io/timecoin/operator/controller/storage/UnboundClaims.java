@@ -23,19 +23,13 @@ public final class UnboundClaims {
     private UnboundClaims() {}
 
     /** Returns the condition, while a claim has waited for a default class longer than binding takes. */
-    public static Optional<ConditionResult> condition(
-            List<PersistentVolumeClaim> claims, Instant now) {
+    public static Optional<ConditionResult> condition(List<PersistentVolumeClaim> claims, Instant now) {
         List<PersistentVolumeClaim> overdue =
-                claims.stream()
-                        .filter(claim ->
-                                now.isAfter(Timestamps.createdAt(claim).plus(BINDING_TIME)))
-                        .toList();
+                claims.stream().filter(claim -> now.isAfter(Timestamps.createdAt(claim).plus(BINDING_TIME))).toList();
         return explain(overdue)
                 .map(message ->
                         ConditionResult.no(
-                                ConditionType.VOLUMES_MATCH,
-                                ConditionReason.STORAGE_CLASS_MISSING,
-                                message));
+                                ConditionType.VOLUMES_MATCH, ConditionReason.STORAGE_CLASS_MISSING, message));
     }
 
     /** Says which of the claims wait for a default class, and what to do; empty if none does. */
@@ -49,9 +43,7 @@ public final class UnboundClaims {
                 ? Optional.empty()
                 : Optional.of(
                         "the cluster has no default StorageClass, so there is no volume for %s: make a class the default with kubectl annotate --overwrite storageclass CLASS %s=true"
-                                .formatted(
-                                        MessageText.abbreviate(waiting),
-                                        StorageClasses.IS_DEFAULT));
+                                .formatted(MessageText.abbreviate(waiting), StorageClasses.IS_DEFAULT));
     }
 
     private static boolean waitsForClass(PersistentVolumeClaim claim) {

@@ -28,11 +28,9 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
      *
      * @throws IncidentException if the storage class of a new volume does not exist
      */
-    public VolumeClaim of(MasternodeIdentity masternode, Optional<StatefulSet> live)
-            throws IncidentException {
+    public VolumeClaim of(MasternodeIdentity masternode, Optional<StatefulSet> live) throws IncidentException {
         ReclaimPolicy reclaim =
-                new VolumePolicy(network, cluster)
-                        .ofStatefulSet(masternode.pool(), masternode.name(), live);
+                new VolumePolicy(network, cluster).ofStatefulSet(masternode.pool(), masternode.name(), live);
         if (live.isPresent()) {
             return VolumeClaim.of(live.get(), reclaim);
         }
@@ -41,15 +39,12 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
             requireClass(masternode.pool(), wanted);
         }
         return new VolumeClaim(
-                wanted.size(),
-                wanted.storageClassName(),
-                classes.accessMode(wanted.storageClassName()),
-                reclaim);
+                wanted.size(), wanted.storageClassName(), classes.accessMode(wanted.storageClassName()), reclaim);
     }
 
     /**
-     * Creates the claim of a new StatefulSet, with the network as its owner. An owner that is added later, even by the StatefulSet
-     * controller, conflicts with the scheduler's and the provisioner's updates of the claim.
+     * Creates the claim of a new StatefulSet, with the network as its owner. An owner that is added later, even by the
+     * StatefulSet controller, conflicts with the scheduler's and the provisioner's updates of the claim.
      *
      * @return whether the network owns the claim; if not, the StatefulSet has to, and {@link Retention} takes it over
      * @throws IncidentException if the API server would refuse the StatefulSet, which then gets no claim
@@ -73,11 +68,9 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
 
     /** Returns the claim that goes when this masternode is scaled down; empty if it is retained. */
     public Optional<PersistentVolumeClaim> toDelete(MasternodeIdentity masternode) {
-        ReclaimPolicy policy =
-                new VolumePolicy(network, cluster).of(masternode.pool(), masternode.name());
+        ReclaimPolicy policy = new VolumePolicy(network, cluster).of(masternode.pool(), masternode.name());
         return cluster.claim(masternode.name())
-                .filter(claim ->
-                        policy == ReclaimPolicy.DELETE && claim.hasOwnerReferenceFor(network))
+                .filter(claim -> policy == ReclaimPolicy.DELETE && claim.hasOwnerReferenceFor(network))
                 .filter(claim -> !claim.isMarkedForDeletion());
     }
 
@@ -87,9 +80,7 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
     }
 
     private Optional<MasternodePool> pool(String name) {
-        return network.getSpec().masternodes().stream()
-                .filter(known -> known.name().equals(name))
-                .findFirst();
+        return network.getSpec().masternodes().stream().filter(known -> known.name().equals(name)).findFirst();
     }
 
     private void requireClass(String pool, StorageSpec wanted) throws IncidentException {
@@ -99,12 +90,7 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
             throw new IncidentException(
                     ConditionReason.STORAGE_CLASS_MISSING,
                     "storage class %s of pool %s does not exist (there are: %s): create it, or delete this TimeNetwork and create it with one of those"
-                            .formatted(
-                                    name,
-                                    pool,
-                                    known.get().isEmpty()
-                                            ? "none"
-                                            : String.join(", ", known.get())));
+                            .formatted(name, pool, known.get().isEmpty() ? "none" : String.join(", ", known.get())));
         }
     }
 }

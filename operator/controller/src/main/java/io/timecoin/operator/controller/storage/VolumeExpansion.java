@@ -33,15 +33,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Expands volumes to {@code storage.size}, and towards {@code storage.maxSize} as they fill, without restarting Pods. */
+/**
+ * Expands volumes to {@code storage.size}, and towards {@code storage.maxSize} as they fill, without restarting Pods.
+ */
 public final class VolumeExpansion {
 
     /** HTTP status for a change that is well-formed but invalid. */
     private static final int UNPROCESSABLE = 422;
 
     /** Conditions of a claim whose expansion the API server accepted, and the provider or the host then failed. */
-    private static final Set<String> RESIZE_ERRORS =
-            Set.of("ControllerResizeError", "NodeResizeError");
+    private static final Set<String> RESIZE_ERRORS = Set.of("ControllerResizeError", "NodeResizeError");
 
     /** The most characters of a provider's error that are quoted; a condition quotes several. */
     private static final int MAX_ERROR = 400;
@@ -56,8 +57,7 @@ public final class VolumeExpansion {
     private final List<String> larger = new ArrayList<>();
     private final List<String> withheld = new ArrayList<>();
 
-    public VolumeExpansion(
-            TimeNetwork network, ClusterView cluster, Applier applier, StorageClasses classes) {
+    public VolumeExpansion(TimeNetwork network, ClusterView cluster, Applier applier, StorageClasses classes) {
         this.network = network;
         this.cluster = cluster;
         this.applier = applier;
@@ -90,28 +90,22 @@ public final class VolumeExpansion {
 
     private ConditionResult condition(int volumes) {
         if (!refused.isEmpty() || !failed.isEmpty()) {
-            return ConditionResult.no(
-                    ConditionType.VOLUMES_MATCH, ConditionReason.VOLUME_GROWTH_REFUSED, refusals());
+            return ConditionResult.no(ConditionType.VOLUMES_MATCH, ConditionReason.VOLUME_GROWTH_REFUSED, refusals());
         }
         if (growing.isEmpty() && !larger.isEmpty()) {
             return ConditionResult.no(
                     ConditionType.VOLUMES_MATCH,
                     ConditionReason.VOLUMES_LARGER,
-                    MessageText.abbreviate(larger)
-                            + "; a volume cannot shrink, so only new ones get the smaller size");
+                    MessageText.abbreviate(larger) + "; a volume cannot shrink, so only new ones get the smaller size");
         }
         String notes = withheld.isEmpty() ? "" : "; " + MessageText.abbreviate(withheld);
         return growing.isEmpty()
                 ? ConditionResult.yes(
                         ConditionType.VOLUMES_MATCH,
                         ConditionReason.AS_EXPECTED,
-                        MessageText.count(volumes, "volume")
-                                + " as large as the spec asks for"
-                                + notes)
+                        MessageText.count(volumes, "volume") + " as large as the spec asks for" + notes)
                 : ConditionResult.no(
-                        ConditionType.VOLUMES_MATCH,
-                        ConditionReason.VOLUMES_GROWING,
-                        MessageText.abbreviate(growing));
+                        ConditionType.VOLUMES_MATCH, ConditionReason.VOLUMES_GROWING, MessageText.abbreviate(growing));
     }
 
     private String refusals() {
@@ -129,11 +123,7 @@ public final class VolumeExpansion {
         return String.join("; ", parts);
     }
 
-    private void expand(
-            PersistentVolumeClaim claim,
-            StorageSpec storage,
-            Optional<DiskUsage> disk,
-            Instant now) {
+    private void expand(PersistentVolumeClaim claim, StorageSpec storage, Optional<DiskUsage> disk, Instant now) {
         Quantity size = new Quantity(storage.size());
         Optional<Quantity> max = Optional.ofNullable(storage.maxSize()).map(Quantity::new);
         Quantity requested = requested(claim);
@@ -147,9 +137,7 @@ public final class VolumeExpansion {
             request(claim, wanted, Map.of());
         } else if (isSmaller(capacity(claim), wanted)) {
             String measured = describe(claim, wanted);
-            resizeError(claim)
-                    .ifPresentOrElse(
-                            why -> failed.add(measured + ": " + why), () -> growing.add(measured));
+            resizeError(claim).ifPresentOrElse(why -> failed.add(measured + ": " + why), () -> growing.add(measured));
         } else if (isSmaller(wanted, requested)) {
             larger.add("%s asks for %s, the spec for %s".formatted(nameOf(claim), requested, size));
         } else if (max.isPresent() && disk.isPresent() && !claim.isMarkedForDeletion()) {
@@ -158,8 +146,7 @@ public final class VolumeExpansion {
     }
 
     private void growIfDue(PersistentVolumeClaim claim, Quantity max, DiskUsage disk, Instant now) {
-        VolumeGrowth.Volume volume =
-                new VolumeGrowth.Volume(bytes(capacity(claim)), bytes(max), grownAt(claim));
+        VolumeGrowth.Volume volume = new VolumeGrowth.Volume(bytes(capacity(claim)), bytes(max), grownAt(claim));
         switch (volume.decide(disk, now)) {
             case VolumeGrowth.NotDue() -> {}
             case VolumeGrowth.Withheld(String reason) -> withheld.add(nameOf(claim) + " " + reason);
@@ -167,9 +154,7 @@ public final class VolumeExpansion {
                     request(
                             claim,
                             ClaimSizes.of(bytes),
-                            Map.of(
-                                    Labels.GROWN_AT,
-                                    now.truncatedTo(ChronoUnit.SECONDS).toString()));
+                            Map.of(Labels.GROWN_AT, now.truncatedTo(ChronoUnit.SECONDS).toString()));
         }
     }
 
@@ -182,12 +167,10 @@ public final class VolumeExpansion {
         }
     }
 
-    private void request(
-            PersistentVolumeClaim claim, Quantity size, Map<String, String> annotations) {
+    private void request(PersistentVolumeClaim claim, Quantity size, Map<String, String> annotations) {
         String measured = describe(claim, size);
         requestExpansion(claim, size, annotations)
-                .ifPresentOrElse(
-                        why -> refused.add(measured + ": " + why), () -> growing.add(measured));
+                .ifPresentOrElse(why -> refused.add(measured + ": " + why), () -> growing.add(measured));
     }
 
     private static String describe(PersistentVolumeClaim claim, Quantity wanted) {
@@ -201,10 +184,7 @@ public final class VolumeExpansion {
         if (classes.forbidsExpansion(storageClass)) {
             return Optional.of(
                     "%s does not allow volume expansion"
-                            .formatted(
-                                    storageClass == null
-                                            ? "the storage class"
-                                            : "storage class " + storageClass));
+                            .formatted(storageClass == null ? "the storage class" : "storage class " + storageClass));
         }
         try {
             applier.expand(claim, size.toString(), annotations);
@@ -217,8 +197,7 @@ public final class VolumeExpansion {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN && e.getCode() != UNPROCESSABLE) {
                 throw e;
             }
-            return Optional.of(
-                    e.getStatus() == null ? "refused" : String.valueOf(e.getStatus().getMessage()));
+            return Optional.of(e.getStatus() == null ? "refused" : String.valueOf(e.getStatus().getMessage()));
         }
     }
 

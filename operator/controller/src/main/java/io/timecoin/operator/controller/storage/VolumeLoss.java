@@ -22,17 +22,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Reports volumes that are gone or were replaced. The StatefulSet controller silently creates an empty claim in place of a
- * deleted one, so each StatefulSet and its claim are marked with a shared id.
+ * Reports volumes that are gone or were replaced. The StatefulSet controller silently creates an empty claim in place
+ * of a deleted one, so each StatefulSet and its claim are marked with a shared id.
  */
 public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier applier) {
     /** The mark of a recreated StatefulSet whose claim is gone too. No claim has it. */
     private static final String NO_VOLUME = "lost";
 
     /**
-     * Marks a new or replaced volume once its masternode is ready: until then the claim may be left over from a deleted network.
-     * If the network's own chain has lost every copy, nothing is marked: its masternodes would be ready on a chain that restarted
-     * from the genesis.
+     * Marks a new or replaced volume once its masternode is ready: until then the claim may be left over from a deleted
+     * network. If the network's own chain has lost every copy, nothing is marked: its masternodes would be ready on a
+     * chain that restarted from the genesis.
      */
     public void markVolumes() {
         boolean canResync = hasLastingCopy() || !onDeletedVolumes().isEmpty();
@@ -62,16 +62,15 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
 
     /** The informer misses a claim that has lost its labels, as by {@code kubectl replace}. */
     private void relabelClaim(StatefulSet set) {
-        Map<String, String> labels =
-                set.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getLabels();
+        Map<String, String> labels = set.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getLabels();
         applier.read(PersistentVolumeClaim.class, cluster.names().claim(masternode(set)))
                 .filter(claim -> Labels.find(claim, Labels.NETWORK).isEmpty())
                 .ifPresent(claim -> applier.patchMetadata(claim, Map.of("labels", labels)));
     }
 
     /**
-     * Returns the mark for a StatefulSet that is created again: that of its claim. An unmarked claim may be a new, empty one,
-     * so the volume counts as lost, unless the network is still starting for the first time.
+     * Returns the mark for a StatefulSet that is created again: that of its claim. An unmarked claim may be a new,
+     * empty one, so the volume counts as lost, unless the network is still starting for the first time.
      */
     public Optional<String> markOfRecreated(String masternode) {
 
@@ -83,9 +82,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     /** A network whose first rollout has not passed its gates may have blocks too. */
     private boolean hasStarted() {
         TimeNetworkStatus status = network.getStatus();
-        return status != null
-                && (status.stable() != null
-                        || (status.chain() != null && status.chain().height() > 0));
+        return status != null && (status.stable() != null || (status.chain() != null && status.chain().height() > 0));
     }
 
     /** The condition, while a volume is lost. */
@@ -93,14 +90,14 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
         List<String> lost = sets().stream().flatMap(set -> loss(set).stream()).toList();
         return Optional.of(lost)
                 .filter(any -> !any.isEmpty())
-                .map(all ->
-                        lastCopies().orElseGet(() -> MessageText.abbreviate(all) + "; " + advice()))
-                .map(message ->
-                        ConditionResult.no(
-                                ConditionType.VOLUMES_MATCH, ConditionReason.VOLUME_LOST, message));
+                .map(all -> lastCopies().orElseGet(() -> MessageText.abbreviate(all) + "; " + advice()))
+                .map(message -> ConditionResult.no(ConditionType.VOLUMES_MATCH, ConditionReason.VOLUME_LOST, message));
     }
 
-    /** Says what to do while the chain exists only on deleted volumes. No Pod may be stopped meanwhile. The volume of a masternode that is not ready may lack any number of blocks. */
+    /**
+     * Says what to do while the chain exists only on deleted volumes. No Pod may be stopped meanwhile. The volume of a
+     * masternode that is not ready may lack any number of blocks.
+     */
     public Optional<String> lastCopies() {
         List<String> copies = onDeletedVolumes();
         return copies.isEmpty() || hasLastingCopy(this::isReady)
@@ -119,8 +116,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                         .filter(name -> !copies.contains(name) || isStopping(name))
                         .toList();
         if (!syncing.isEmpty() && !copies.stream().allMatch(this::isStopping)) {
-            return "stop no Pod, and wait until one of these has synced to a new volume: "
-                    + podsOf(syncing);
+            return "stop no Pod, and wait until one of these has synced to a new volume: " + podsOf(syncing);
         }
         return copies.stream().filter(name -> !isStopping(name)).count() > 1
                 ? "delete one Pod and wait until it has synced to a new volume, then replace the others one at a time"
@@ -152,9 +148,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
 
     private boolean hasLastingCopy(Predicate<String> counts) {
         return network.getSpec().chain().join() != null
-                || sets().stream()
-                        .filter(set -> counts.test(masternode(set)))
-                        .anyMatch(this::hasItsVolume)
+                || sets().stream().filter(set -> counts.test(masternode(set))).anyMatch(this::hasItsVolume)
                 || withPods().filter(counts).anyMatch(this::isOrphanOnMarkedVolume);
     }
 
@@ -184,9 +178,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     private boolean runsOnDeletedVolume(String masternode) {
-        return cluster.claim(masternode)
-                        .filter(PersistentVolumeClaim::isMarkedForDeletion)
-                        .isPresent()
+        return cluster.claim(masternode).filter(PersistentVolumeClaim::isMarkedForDeletion).isPresent()
                 && cluster.pod(masternode)
                         .map(Pod::getStatus)
                         .filter(status -> "Running".equals(status.getPhase()))
@@ -194,9 +186,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     private List<StatefulSet> sets() {
-        return cluster.all(StatefulSet.class).stream()
-                .filter(set -> !isBeingRemoved(masternode(set)))
-                .toList();
+        return cluster.all(StatefulSet.class).stream().filter(set -> !isBeingRemoved(masternode(set))).toList();
     }
 
     private Optional<String> loss(StatefulSet set) {
@@ -225,9 +215,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     private boolean isBeingRemoved(String masternode) {
         return Optional.ofNullable(network.getStatus())
                 .map(TimeNetworkStatus::scaling)
-                .filter(scaling ->
-                        scaling.step() == ScalingStep.REMOVING
-                                && scaling.masternode().equals(masternode))
+                .filter(scaling -> scaling.step() == ScalingStep.REMOVING && scaling.masternode().equals(masternode))
                 .isPresent();
     }
 

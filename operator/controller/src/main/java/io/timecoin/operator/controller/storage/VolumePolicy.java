@@ -9,9 +9,9 @@ import io.timecoin.operator.platform.SharedChain;
 import java.util.Optional;
 
 /**
- * Derives who owns a masternode's claim. Under {@code reclaim: Delete} it is the network, so that deleting a StatefulSet
- * deletes no data. A claim that the operator has not created belongs to the StatefulSet until then, as with operators
- * before 1.5.0, so that the volume goes with the network at every moment.
+ * Derives who owns a masternode's claim. Under {@code reclaim: Delete} it is the network, so that deleting a
+ * StatefulSet deletes no data. A claim that the operator has not created belongs to the StatefulSet until then, as with
+ * operators before 1.5.0, so that the volume goes with the network at every moment.
  */
 record VolumePolicy(TimeNetwork network, ClusterView cluster) {
     /** Returns the policy of a masternode's volume. A removed pool keeps its last one, which the owners show. */
@@ -30,21 +30,17 @@ record VolumePolicy(TimeNetwork network, ClusterView cluster) {
     }
 
     /**
-     * Returns {@code whenDeleted} for the masternode's StatefulSet. It never returns to Delete, so a stale cache can delay
-     * the handover but not undo it.
+     * Returns {@code whenDeleted} for the masternode's StatefulSet. It never returns to Delete, so a stale cache can
+     * delay the handover but not undo it.
      */
     ReclaimPolicy ofStatefulSet(String pool, String masternode, Optional<StatefulSet> live) {
         boolean ownsClaim =
                 live.map(set -> MasternodeStatefulSet.reclaim(set) == ReclaimPolicy.DELETE)
                         .orElseGet(() -> cluster.claim(masternode).isEmpty());
-        return ownsClaim && !isOwnedByNetwork(masternode)
-                ? of(pool, masternode)
-                : ReclaimPolicy.RETAIN;
+        return ownsClaim && !isOwnedByNetwork(masternode) ? of(pool, masternode) : ReclaimPolicy.RETAIN;
     }
 
     private boolean isOwnedByNetwork(String masternode) {
-        return cluster.claim(masternode)
-                .filter(claim -> claim.hasOwnerReferenceFor(network))
-                .isPresent();
+        return cluster.claim(masternode).filter(claim -> claim.hasOwnerReferenceFor(network)).isPresent();
     }
 }

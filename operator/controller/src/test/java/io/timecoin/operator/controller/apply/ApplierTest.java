@@ -53,8 +53,7 @@ class ApplierTest {
     }
 
     @Test
-    void aStatefulSetThatAWebhookRewritesIsAppliedAgainOnlyAfterDrift()
-            throws IOException, IncidentException {
+    void aStatefulSetThatAWebhookRewritesIsAppliedAgainOnlyAfterDrift() throws IOException, IncidentException {
         String yaml =
                 """
                 metadata: {name: gold-0, uid: s, resourceVersion: '1', labels: {time-coin.io/network: testnet}}
@@ -83,10 +82,7 @@ class ApplierTest {
 
     private static KubernetesClientException internalError(String cause) {
         return new KubernetesClientException(
-                new StatusBuilder()
-                        .withCode(500)
-                        .withMessage("Internal error occurred: " + cause)
-                        .build());
+                new StatusBuilder().withCode(500).withMessage("Internal error occurred: " + cause).build());
     }
 
     @ParameterizedTest
@@ -105,8 +101,7 @@ class ApplierTest {
         try (StubApi api = new StubApi()) {
             Applier applier = api.applier("");
             ChainStatus chain = ChainStatus.ofHead(7, null, null, null, 4, 3, null, 0);
-            applier.network()
-                    .setStatus(TimeNetworkStatus.builder().chain(hasRun ? chain : null).build());
+            applier.network().setStatus(TimeNetworkStatus.builder().chain(hasRun ? chain : null).build());
             Secret replaced =
                     api.add(
                             Secret.class,
@@ -118,9 +113,7 @@ class ApplierTest {
                                     .formatted(metadata));
 
             Throwable refusal =
-                    catchThrowable(() ->
-                            applier.adoptReplaced(
-                                    replaced, Labels.ofNetwork("testnet"), List.of()));
+                    catchThrowable(() -> applier.adoptReplaced(replaced, Labels.ofNetwork("testnet"), List.of()));
 
             if (isAdopted) {
                 assertThat(refusal).isNull();

@@ -40,13 +40,7 @@ class DesiredObjectTest {
     @Test
     void aLabelAddedToASelectorIsDrift() {
         Service desired = DESIRED.edit().editSpec().addToSelector("app", "node").endSpec().build();
-        Service live =
-                ((Service) applied(desired))
-                        .edit()
-                        .editSpec()
-                        .addToSelector("other", "x")
-                        .endSpec()
-                        .build();
+        Service live = ((Service) applied(desired)).edit().editSpec().addToSelector("other", "x").endSpec().build();
 
         assertThat(new DesiredObject(desired).matches(applied(desired))).isTrue();
         assertThat(new DesiredObject(desired).matches(live)).isFalse();
@@ -74,8 +68,7 @@ class DesiredObjectTest {
                         .editSpec()
                         .editTemplate()
                         .editSpec()
-                        .addNewContainerLike(
-                                new ContainerBuilder().withName("proxy").withImage("mesh").build())
+                        .addNewContainerLike(new ContainerBuilder().withName("proxy").withImage("mesh").build())
                         .endContainer()
                         .editFirstContainer()
                         .addNewEnv()
@@ -102,30 +95,22 @@ class DesiredObjectTest {
 
     @Test
     void changedFieldIsDrift() {
-        Service live =
-                new ServiceBuilder((Service) applied(DESIRED))
-                        .editSpec()
-                        .withType("NodePort")
-                        .endSpec()
-                        .build();
+        Service live = new ServiceBuilder((Service) applied(DESIRED)).editSpec().withType("NodePort").endSpec().build();
 
         assertThat(new DesiredObject(DESIRED).matches(live)).isFalse();
     }
 
     @Test
     void aFieldThatIsNoLongerDesiredIsWrittenToo() {
-        Service less =
-                new ServiceBuilder(DESIRED).editMetadata().withLabels(null).endMetadata().build();
+        Service less = new ServiceBuilder(DESIRED).editMetadata().withLabels(null).endMetadata().build();
 
         assertThat(new DesiredObject(less).matches(applied(DESIRED))).isFalse();
     }
 
     @Test
     void equivalentQuantityIsNotDrift() {
-        assertThat(new DesiredObject(requesting("1000m")).matches(stampedAs("1000m", "1")))
-                .isTrue();
-        assertThat(new DesiredObject(requesting("1000m")).matches(stampedAs("1000m", "2")))
-                .isFalse();
+        assertThat(new DesiredObject(requesting("1000m")).matches(stampedAs("1000m", "1"))).isTrue();
+        assertThat(new DesiredObject(requesting("1000m")).matches(stampedAs("1000m", "2"))).isFalse();
     }
 
     private static StatefulSet stampedAs(String desired, String live) {

@@ -34,14 +34,12 @@ class InheritingObjectsTest {
     void anObjectAndItsTemplatesInheritButNoSelector(String fields) {
         HasMetadata desired = KUBERNETES.unmarshal("---\n{metadata: {name: a}, " + fields + "}");
 
-        JsonNode written =
-                KUBERNETES.convertValue(PAY.of(desired, Optional.empty()), JsonNode.class);
+        JsonNode written = KUBERNETES.convertValue(PAY.of(desired, Optional.empty()), JsonNode.class);
 
         assertThat(written.findValues("metadata"))
                 .isNotEmpty()
                 .allMatch(metadata -> metadata.at("/labels/team").asText().equals("pay"));
-        assertThat(written.findValues("selector"))
-                .noneMatch(one -> one.toString().contains("team"));
+        assertThat(written.findValues("selector")).noneMatch(one -> one.toString().contains("team"));
     }
 
     @ParameterizedTest
@@ -60,12 +58,10 @@ class InheritingObjectsTest {
                         "secret.reloader.stakater.com/reload", "mine",
                         "cost-center", "7");
         InheritingObjects objects =
-                new InheritingObjects(
-                        new Inheritance(new InheritedMetadata(Map.of(), annotations)));
+                new InheritingObjects(new Inheritance(new InheritedMetadata(Map.of(), annotations)));
         HasMetadata desired = KUBERNETES.unmarshal("---\n{metadata: {name: a}, " + fields + "}");
 
-        JsonNode written =
-                KUBERNETES.convertValue(objects.of(desired, Optional.empty()), JsonNode.class);
+        JsonNode written = KUBERNETES.convertValue(objects.of(desired, Optional.empty()), JsonNode.class);
 
         assertThat(written.findValues("metadata"))
                 .map(metadata -> metadata.path("annotations"))
@@ -91,14 +87,11 @@ class InheritingObjectsTest {
 
         StatefulSet next = inheriting("ops").of(desired, Optional.of(live));
 
-        assertThat(next.getSpec().getVolumeClaimTemplates())
-                .isEqualTo(live.getSpec().getVolumeClaimTemplates());
-        assertThat(next.getSpec().getTemplate().getMetadata().getLabels())
-                .containsEntry("team", "ops");
+        assertThat(next.getSpec().getVolumeClaimTemplates()).isEqualTo(live.getSpec().getVolumeClaimTemplates());
+        assertThat(next.getSpec().getTemplate().getMetadata().getLabels()).containsEntry("team", "ops");
     }
 
     private static InheritingObjects inheriting(String team) {
-        return new InheritingObjects(
-                new Inheritance(new InheritedMetadata(Map.of("team", team), Map.of())));
+        return new InheritingObjects(new Inheritance(new InheritedMetadata(Map.of("team", team), Map.of())));
     }
 }

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * One etcd and API server, shared by all tests of a run, with this checkout's CRD. If none is available, the tests are skipped with the
- * reason.
+ * One etcd and API server, shared by all tests of a run, with this checkout's CRD. If none is available, the tests are
+ * skipped with the reason.
  */
 public final class ApiServer implements ExecutionCondition, ParameterResolver {
     private static final Namespace STORE = Namespace.create(ApiServer.class);
@@ -54,7 +54,9 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             }
         }
 
-        /** Starts another server with its own etcd, for an operator that watches every namespace. The caller closes it. */
+        /**
+         * Starts another server with its own etcd, for an operator that watches every namespace. The caller closes it.
+         */
         Running another() {
             return new Running(programs);
         }
@@ -71,13 +73,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         /** Applies {@code manifests/operator}, once per server; returns what kubectl printed. */
         synchronized String install() {
             if (installation.isEmpty()) {
-                installation =
-                        Optional.of(
-                                kubectl(
-                                        "apply",
-                                        "--server-side",
-                                        "-k",
-                                        "../../manifests/operator"));
+                installation = Optional.of(kubectl("apply", "--server-side", "-k", "../../manifests/operator"));
             }
             return installation.orElseThrow();
         }
@@ -104,13 +100,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             try {
                 Path file = Files.createTempFile(server.folder(), "apply", ".yaml");
                 Files.writeString(file, yaml);
-                String printed =
-                        kubectl(
-                                "apply",
-                                "--server-side",
-                                "--force-conflicts",
-                                "-f",
-                                file.toString());
+                String printed = kubectl("apply", "--server-side", "--force-conflicts", "-f", file.toString());
                 if (printed.contains("Error") || printed.contains("error")) {
                     throw new IllegalStateException(printed);
                 }
@@ -129,8 +119,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         /** A new admin client whose requests are recorded. */
         public KubernetesClient client(Requests requests) {
             return TestClients.builder(Config.fromKubeconfig(server.kubeconfig()))
-                    .withHttpClientBuilderConsumer(
-                            http -> http.addOrReplaceInterceptor("requests", requests))
+                    .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("requests", requests))
                     .build();
         }
 
@@ -149,9 +138,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
                     .customResourceDefinitions()
                     .withName("timenetworks.time-coin.io")
                     .waitUntilCondition(
-                            ApiServer::isEstablished,
-                            ControlPlane.STARTUP_TIMEOUT.toSeconds(),
-                            TimeUnit.SECONDS);
+                            ApiServer::isEstablished, ControlPlane.STARTUP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
 
         @Override
@@ -166,9 +153,8 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         return Stream.ofNullable(crd.getStatus())
                 .map(CustomResourceDefinitionStatus::getConditions)
                 .flatMap(conditions -> Stream.ofNullable(conditions).flatMap(List::stream))
-                .anyMatch(condition ->
-                        condition.getType().equals("Established")
-                                && condition.getStatus().equals("True"));
+                .anyMatch(
+                        condition -> condition.getType().equals("Established") && condition.getStatus().equals("True"));
     }
 
     @Override
@@ -182,10 +168,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
     private static ApiServerPrograms programs(ExtensionContext context) {
         return context.getRoot()
                 .getStore(STORE)
-                .computeIfAbsent(
-                        ApiServerPrograms.class,
-                        _ -> ApiServerPrograms.find(),
-                        ApiServerPrograms.class);
+                .computeIfAbsent(ApiServerPrograms.class, _ -> ApiServerPrograms.find(), ApiServerPrograms.class);
     }
 
     @Override
@@ -198,8 +181,6 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         return context.getRoot()
                 .getStore(STORE)
                 .computeIfAbsent(
-                        Running.class,
-                        _ -> new Running(programs(context).folder().orElseThrow()),
-                        Running.class);
+                        Running.class, _ -> new Running(programs(context).folder().orElseThrow()), Running.class);
     }
 }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The directory with etcd, kube-apiserver and kubectl. It is {@code KUBEBUILDER_ASSETS} if set; otherwise {@code e2e/cluster/assets}
- * compiles them from Go modules, once per machine.
+ * The directory with etcd, kube-apiserver and kubectl. It is {@code KUBEBUILDER_ASSETS} if set; otherwise {@code
+ * e2e/cluster/assets} compiles them from Go modules, once per machine.
  *
  * @param missing why there is no directory; empty if there is one
  */
@@ -24,8 +24,7 @@ record ApiServerPrograms(Optional<Path> folder, String missing) {
 
     private static ApiServerPrograms compiled() {
         try {
-            Process process =
-                    new ProcessBuilder(COMPILE.toString()).redirectErrorStream(true).start();
+            Process process = new ProcessBuilder(COMPILE.toString()).redirectErrorStream(true).start();
             String last =
                     process.inputReader(StandardCharsets.UTF_8)
                             .lines()
@@ -33,8 +32,7 @@ record ApiServerPrograms(Optional<Path> folder, String missing) {
                             .orElse("it said nothing");
             return process.waitFor() == 0
                     ? new ApiServerPrograms(Optional.of(Path.of(last)), "")
-                    : new ApiServerPrograms(
-                            Optional.empty(), "no API server could be compiled: " + last);
+                    : new ApiServerPrograms(Optional.empty(), "no API server could be compiled: " + last);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

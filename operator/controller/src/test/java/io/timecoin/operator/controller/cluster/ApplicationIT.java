@@ -48,10 +48,7 @@ class ApplicationIT {
         // A reconcile is counted when it ends, after its events.
         await(
                 "counted",
-                () ->
-                        operator.get("/metrics")
-                                .contains(
-                                        "time_operator_passes_seconds_count{outcome=\"success\"}"));
+                () -> operator.get("/metrics").contains("time_operator_passes_seconds_count{outcome=\"success\"}"));
         await("told", () -> operator.get("/metrics").contains("time_operator_events_total"));
         await(
                 "seen",
@@ -59,11 +56,7 @@ class ApplicationIT {
                         operator.get("/metrics")
                                 .contains(
                                         "time_operator_masternodes{namespace=\"default\",network=\"testnet\",state=\"desired\"} 4.0"));
-        await(
-                "logged",
-                () ->
-                        operator.output()
-                                .contains("\"message\":\"created ConfigMap testnet-genesis\""));
+        await("logged", () -> operator.output().contains("\"message\":\"created ConfigMap testnet-genesis\""));
         assertThat(operator.output()).doesNotContain("PRIVATE KEY");
         assertThat(operator.get("/metrics"))
                 .contains(
@@ -98,19 +91,14 @@ class ApplicationIT {
                                 "-Dquarkus.kubernetes-client.namespace=time-system",
                                 "-Dquarkus.operator-sdk.controllers.timenetwork.namespaces=kept,deleted"))) {
             await(second, "ready", () -> second.status("/health/ready") == 200);
-            assertThat(second.get("/health/ready"))
-                    .containsPattern("missingNamespaces\": ?\"deleted\"");
+            assertThat(second.get("/health/ready")).containsPattern("missingNamespaces\": ?\"deleted\"");
             assertThat(second.output()).contains("namespace deleted is not watched");
             operator.end();
             await(second, "the leader", () -> holder().isPresent() && !holder().equals(leader));
 
             admit("deleted");
-            server.kubectl(
-                    "apply", "--namespace=deleted", "-f", "../../manifests/networks/testnet.yaml");
-            await(
-                    second,
-                    "serving it",
-                    () -> second.output().contains("created ConfigMap testnet-genesis"));
+            server.kubectl("apply", "--namespace=deleted", "-f", "../../manifests/networks/testnet.yaml");
+            await(second, "serving it", () -> second.output().contains("created ConfigMap testnet-genesis"));
 
             server.kubectl(
                     "patch",

@@ -31,27 +31,19 @@ class BackupIT {
     private static final String RESTORE = "  restore: {claimName: backups, rewind: true}\n";
 
     private static String scheduled(String schedule) {
-        return TestCluster.YAML
-                + "  backup: {schedule: '%s', claimName: backups}\n".formatted(schedule);
+        return TestCluster.YAML + "  backup: {schedule: '%s', claimName: backups}\n".formatted(schedule);
     }
 
     @Test
     void conditionReportsWhyBackupsFail(ApiServer.Running server) {
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.bootstrap(scheduled("at night"));
-            assertThat(cluster.awaitCondition("BackedUp", "ObjectRefused").getMessage())
-                    .contains("spec.schedule");
+            assertThat(cluster.awaitCondition("BackedUp", "ObjectRefused").getMessage()).contains("spec.schedule");
 
             cluster.apply(scheduled("@daily"), Behaviour.GOOD);
             cluster.awaitCondition("BackedUp", "ClaimMissing");
             CronJob backups = cluster.find(CronJob.class, NAME).orElseThrow();
-            assertThat(
-                            backups.getSpec()
-                                    .getJobTemplate()
-                                    .getSpec()
-                                    .getTemplate()
-                                    .getSpec()
-                                    .getVolumes())
+            assertThat(backups.getSpec().getJobTemplate().getSpec().getTemplate().getSpec().getVolumes())
                     .extracting(Volume::getName)
                     .contains("backups")
                     .doesNotContain("key", "data");
@@ -61,8 +53,7 @@ class BackupIT {
             ran(cluster, now.toString(), now.minus(Duration.ofDays(1)).toString());
             cluster.awaitCondition("BackedUp", "BackupFailed");
             ran(cluster, now.toString(), now.toString());
-            assertThat(cluster.awaitCondition("BackedUp", "AsExpected").getMessage())
-                    .contains(now.toString());
+            assertThat(cluster.awaitCondition("BackedUp", "AsExpected").getMessage()).contains(now.toString());
             assertThat(cluster.gauge("time.operator.backup.last.success.timestamp.seconds"))
                     .isEqualTo((double) now.getEpochSecond());
 
@@ -79,8 +70,7 @@ class BackupIT {
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.apply(TestCluster.YAML + RESTORE, Behaviour.GOOD);
 
-            assertThat(cluster.awaitCondition("Degraded", "RestoreFailed").getMessage())
-                    .contains("testnet-genesis");
+            assertThat(cluster.awaitCondition("Degraded", "RestoreFailed").getMessage()).contains("testnet-genesis");
             assertThat(cluster.all(Secret.class)).isEmpty();
         }
     }
@@ -91,8 +81,7 @@ class BackupIT {
         String joined =
                 TestCluster.YAML.replace(
                                 "blockInterval: 1s",
-                                "join: {genesisHash: %s, trusted: {height: 3, hash: %s}}"
-                                        .formatted(hash, hash))
+                                "join: {genesisHash: %s, trusted: {height: 3, hash: %s}}".formatted(hash, hash))
                         + "  peers: [{address: 'seed.example:24100'}]\n"
                         + RESTORE.replace("true", "false");
         try (TestCluster cluster = TestCluster.installed(server)) {
@@ -101,14 +90,10 @@ class BackupIT {
             cluster.apply(joined, Behaviour.GOOD);
 
             Job source = awaitJob(cluster, "gold-0");
-            assertThat(claimsOf(source))
-                    .containsExactlyInAnyOrder("backups", "data-testnet-gold-0-0");
+            assertThat(claimsOf(source)).containsExactlyInAnyOrder("backups", "data-testnet-gold-0-0");
             serve(cluster, source);
 
-            List<Job> others =
-                    Stream.of("gold-1", "silver-0", "free-0")
-                            .map(name -> awaitJob(cluster, name))
-                            .toList();
+            List<Job> others = Stream.of("gold-1", "silver-0", "free-0").map(name -> awaitJob(cluster, name)).toList();
             for (Job job : others) {
                 PodTemplateSpec pod = job.getSpec().getTemplate();
                 assertThat(claimsOf(job))
@@ -116,14 +101,12 @@ class BackupIT {
                         .singleElement()
                         .asString()
                         .startsWith("data-");
-                assertThat(pod.getSpec().getInitContainers().getLast().getArgs())
-                        .contains("10.0.0.7");
+                assertThat(pod.getSpec().getInitContainers().getLast().getArgs()).contains("10.0.0.7");
                 assertThat(pod.getSpec().getTopologySpreadConstraints())
                         .isNotEmpty()
                         .allSatisfy(spread ->
                                 assertThat(pod.getMetadata().getLabels())
-                                        .containsAllEntriesOf(
-                                                spread.getLabelSelector().getMatchLabels()));
+                                        .containsAllEntriesOf(spread.getLabelSelector().getMatchLabels()));
                 assertThat(cluster.all(StatefulSet.class)).isEmpty();
                 cluster.succeed(job);
             }
@@ -134,19 +117,14 @@ class BackupIT {
     }
 
     private static void countsABackupDespiteAnInjectedContainer(TestCluster cluster, Instant last) {
-        InjectedPod.endedIn(
-                        cluster,
-                        schedule(cluster, "failing"),
-                        1,
-                        "INFO dialling\ntime-node: no block\n")
+        InjectedPod.endedIn(cluster, schedule(cluster, "failing"), 1, "INFO dialling\ntime-node: no block\n")
                 .awaitStop();
         assertThat(cluster.awaitCondition("BackedUp", "BackupFailed").getMessage())
                 .isEqualTo("the last backup Job failed: no block");
 
         InjectedPod.endedIn(cluster, schedule(cluster, "passing"), 0, "");
         cluster.awaitTrue("room for the next", () -> cluster.find(Job.class, "passing").isEmpty());
-        assertThat(cluster.awaitCondition("BackedUp", "AsExpected").getMessage())
-                .doesNotContain(last.toString());
+        assertThat(cluster.awaitCondition("BackedUp", "AsExpected").getMessage()).doesNotContain(last.toString());
     }
 
     private static void cancelsABackupForHibernation(TestCluster cluster) {

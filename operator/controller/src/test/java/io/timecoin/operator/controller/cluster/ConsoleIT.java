@@ -45,11 +45,7 @@ class ConsoleIT {
         @Test
         @Order(1)
         void consoleGetsTokensButNoKeys(ApiServer.Running server) {
-            assertThat(
-                            cluster.find(Deployment.class, NAME)
-                                    .orElseThrow()
-                                    .getMetadata()
-                                    .getGeneration())
+            assertThat(cluster.find(Deployment.class, NAME).orElseThrow().getMetadata().getGeneration())
                     .as("it was written once")
                     .isOne();
             try (KubernetesClient console = server.clientOf(cluster.namespace(), NAME)) {
@@ -63,17 +59,14 @@ class ConsoleIT {
 
         @Test
         @Order(2)
-        void consoleChangesTheSpecOnlyThroughTheOperator(ApiServer.Running server)
-                throws Exception {
+        void consoleChangesTheSpecOnlyThroughTheOperator(ApiServer.Running server) throws Exception {
             try (KubernetesClient account = server.clientOf(cluster.namespace(), NAME)) {
                 KubernetesConsoleBackend console =
-                        new KubernetesConsoleBackend(
-                                account, cluster.namespace(), new Names("testnet"));
+                        new KubernetesConsoleBackend(account, cluster.namespace(), new Names("testnet"));
                 PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
 
                 assertThatThrownBy(() ->
-                                account.resource(console.resource())
-                                        .patch(merge, "{\"spec\":{\"image\":\"other:1\"}}"))
+                                account.resource(console.resource()).patch(merge, "{\"spec\":{\"image\":\"other:1\"}}"))
                         .hasMessageContaining("forbidden");
                 assertThatThrownBy(() -> console.change(NetworkChange.ROLL_BACK))
                         .hasMessageContaining("nothing to go back to");
@@ -81,19 +74,10 @@ class ConsoleIT {
                 assertThat(console.resource().getSpec().rollout().paused()).isTrue();
 
                 var requests = account.configMaps().inNamespace(cluster.namespace()).withName(NAME);
-                Map.of(
-                                "resume",
-                                "the spec has changed",
-                                "other:1",
-                                "must be pause, resume, promote or roll-back")
+                Map.of("resume", "the spec has changed", "other:1", "must be pause, resume, promote or roll-back")
                         .forEach((action, refusal) -> {
-                            requests.patch(
-                                    merge,
-                                    "{\"data\":{\"action\":\"%s\",\"outcome\":null}}"
-                                            .formatted(action));
-                            cluster.awaitTrue(
-                                    "answered",
-                                    () -> requests.get().getData().containsKey("outcome"));
+                            requests.patch(merge, "{\"data\":{\"action\":\"%s\",\"outcome\":null}}".formatted(action));
+                            cluster.awaitTrue("answered", () -> requests.get().getData().containsKey("outcome"));
                             assertThat(requests.get().getData().get("outcome")).contains(refusal);
                         });
                 assertThat(console.resource().getSpec().rollout().paused()).isTrue();
@@ -113,8 +97,7 @@ class ConsoleIT {
         void consolePromotesAHeldRollout(ApiServer.Running server) throws Exception {
             try (KubernetesClient account = server.clientOf(cluster.namespace(), NAME)) {
                 KubernetesConsoleBackend console =
-                        new KubernetesConsoleBackend(
-                                account, cluster.namespace(), new Names("testnet"));
+                        new KubernetesConsoleBackend(account, cluster.namespace(), new Names("testnet"));
                 assertThatThrownBy(() -> console.change(NetworkChange.PROMOTE))
                         .hasMessageContaining("nothing to promote");
                 cluster.apply(
@@ -135,8 +118,7 @@ class ConsoleIT {
         void consoleIsDeletedWhenDisabled() {
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 
-            cluster.awaitTrue(
-                    "without a console", () -> cluster.find(Secret.class, NAME).isEmpty());
+            cluster.awaitTrue("without a console", () -> cluster.find(Secret.class, NAME).isEmpty());
         }
     }
 
@@ -145,11 +127,7 @@ class ConsoleIT {
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.bootstrap(YAML.replace("  rollout:\n", "  rollout:\n    paused: false\n"));
             cluster.awaitCondition("ConsoleAvailable", "NotReady");
-            long generation =
-                    cluster.find(TimeNetwork.class, "testnet")
-                            .orElseThrow()
-                            .getMetadata()
-                            .getGeneration();
+            long generation = cluster.find(TimeNetwork.class, "testnet").orElseThrow().getMetadata().getGeneration();
             cluster.client
                     .configMaps()
                     .inNamespace(cluster.namespace())
@@ -160,13 +138,9 @@ class ConsoleIT {
                                     .formatted(generation));
             cluster.awaitEvents("ConsoleRequest");
 
-            cluster.client
-                    .resource(cluster.find(Secret.class, "testnet-rpc-client").orElseThrow())
-                    .delete();
+            cluster.client.resource(cluster.find(Secret.class, "testnet-rpc-client").orElseThrow()).delete();
 
-            cluster.awaitTrue(
-                    "recreated",
-                    () -> cluster.find(Secret.class, "testnet-rpc-client").isPresent());
+            cluster.awaitTrue("recreated", () -> cluster.find(Secret.class, "testnet-rpc-client").isPresent());
         }
     }
 

@@ -78,9 +78,7 @@ final class ControlPlane implements AutoCloseable {
     }
 
     private void startApiServer(int etcd) throws IOException {
-        Path tokens =
-                Files.writeString(
-                        folder.resolve("tokens.csv"), token + ",admin,admin,system:masters\n");
+        Path tokens = Files.writeString(folder.resolve("tokens.csv"), token + ",admin,admin,system:masters\n");
         Path key = Files.writeString(folder.resolve("accounts.key"), privateKey());
         start(
                 "kube-apiserver",
@@ -135,8 +133,7 @@ final class ControlPlane implements AutoCloseable {
             if (!processes.stream().allMatch(Process::isAlive)
                     || System.nanoTime() - began > STARTUP_TIMEOUT.toNanos()) {
                 throw new IllegalStateException(
-                        "the API server did not start. It and etcd printed:\n"
-                                + Files.readString(log()));
+                        "the API server did not start. It and etcd printed:\n" + Files.readString(log()));
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }

@@ -21,13 +21,10 @@ class ControlPlaneTest {
     void aFailedStartQuotesTheLogAndLeavesNoEtcd() throws IOException {
         Path pid = programs.resolve("etcd.pid");
         script("etcd", "echo $$ >'%s'; exec sleep 600".formatted(pid));
-        script(
-                "kube-apiserver",
-                "until [ -s '%s' ]; do sleep 0.1; done; echo unknown flag; exit 1".formatted(pid));
+        script("kube-apiserver", "until [ -s '%s' ]; do sleep 0.1; done; echo unknown flag; exit 1".formatted(pid));
         script("kubectl", "echo connection refused");
 
-        assertThatThrownBy(() -> new ControlPlane(programs))
-                .hasMessageContainingAll("did not start", "unknown flag");
+        assertThatThrownBy(() -> new ControlPlane(programs)).hasMessageContainingAll("did not start", "unknown flag");
 
         assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))).isEmpty();
     }

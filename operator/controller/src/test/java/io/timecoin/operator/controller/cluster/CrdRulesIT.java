@@ -18,7 +18,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Checks every CRD validation rule on a real API server: a rejected value, its message, and a similar accepted value. */
+/**
+ * Checks every CRD validation rule on a real API server: a rejected value, its message, and a similar accepted value.
+ */
 @ExtendWith(ApiServer.class)
 class CrdRulesIT {
     private static final String YAML =
@@ -76,8 +78,7 @@ class CrdRulesIT {
                     "name: rules, ~ `name: a-name-that-is-much-too-long-for-what-is-to-be-named-after-it,` ~ names a StatefulSet and may have 52 characters at most ~ `name: a-name-of-forty-four-characters-which-fits-i,`");
 
     private static final String JOIN =
-            "join: {genesisHash: %1$s, trusted: {height: 3, hash: %1$s}}"
-                    .formatted("ab".repeat(32));
+            "join: {genesisHash: %1$s, trusted: {height: 3, hash: %1$s}}".formatted("ab".repeat(32));
 
     private static final String JOINED =
             """
@@ -107,8 +108,7 @@ class CrdRulesIT {
     /** For updates of an existing network. Format: original text ~ rejected replacement ~ message. */
     private static final List<String> FIXED =
             List.of(
-                    "blockInterval: 2s ~ blockInterval: 2s, %s ~ the chain of a network cannot change"
-                            .formatted(JOIN),
+                    "blockInterval: 2s ~ blockInterval: 2s, %s ~ the chain of a network cannot change".formatted(JOIN),
                     "network: Testnet ~ network: Mainnet ~ network cannot change once the network exists",
                     "blockInterval: 2s ~ blockInterval: 3s ~ blockInterval cannot change once the network exists",
                     "blockInterval: 2s ~ `blockInterval: 2s, genesisTime: \"2026-11-01T00:00:00Z\"` ~ genesisTime cannot change once the network exists",
@@ -126,8 +126,7 @@ class CrdRulesIT {
     private static final String FREE_ADMISSION =
             "admission Free is for Testnet only: on Mainnet use Closed or Collateral";
 
-    private static final String RECOVERY_DROPPED =
-            "new nodes need recovery.accepted to follow the chain";
+    private static final String RECOVERY_DROPPED = "new nodes need recovery.accepted to follow the chain";
 
     private static final Path CRD = Path.of("../../crds/timenetworks.time-coin.io.yaml");
 
@@ -148,8 +147,7 @@ class CrdRulesIT {
         List<String> cells = cells(row);
         KubernetesClient client = server.admin();
         assertThat(create(client, JOINED)).isEmpty();
-        assertThat(create(client, JOINED.replace(cells.get(0), cells.get(1))))
-                .contains(cells.get(2));
+        assertThat(create(client, JOINED.replace(cells.get(0), cells.get(1)))).contains(cells.get(2));
     }
 
     @Test
@@ -162,8 +160,7 @@ class CrdRulesIT {
         assertThat(create(client, YAML.replace("Testnet", "Mainnet"))).isEmpty();
 
         String admitting = YAML.replace("blockInterval: 2s", "blockInterval: 2s, admission: Free");
-        assertThat(create(client, admitting.replace("Testnet", "Mainnet")))
-                .contains(FREE_ADMISSION);
+        assertThat(create(client, admitting.replace("Testnet", "Mainnet"))).contains(FREE_ADMISSION);
         assertThat(create(client, admitting)).isEmpty();
     }
 
@@ -195,8 +192,7 @@ class CrdRulesIT {
 
     @Test
     void everyValidationRuleHasATestCase() throws IOException {
-        List<String> proven =
-                new ArrayList<>(List.of(FREE_ON_MAINNET, FREE_ADMISSION, RECOVERY_DROPPED));
+        List<String> proven = new ArrayList<>(List.of(FREE_ON_MAINNET, FREE_ADMISSION, RECOVERY_DROPPED));
         Stream.of(REFUSED, REFUSED_BESIDE_JOIN, FIXED)
                 .flatMap(List::stream)
                 .map(row -> cells(row).get(2))
@@ -212,9 +208,7 @@ class CrdRulesIT {
     @Test
     void everyFieldBoundIsEnforcedAndReportsItsPath(ApiServer.Running server) throws IOException {
         JsonNode spec =
-                new YAMLMapper()
-                        .readTree(CRD.toFile())
-                        .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
+                new YAMLMapper().readTree(CRD.toFile()).at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
         List<OutOfBounds> wrong = OutOfBounds.of(spec);
         assertThat(wrong).hasSizeGreaterThan(60);
 

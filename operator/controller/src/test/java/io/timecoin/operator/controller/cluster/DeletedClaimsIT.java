@@ -24,8 +24,7 @@ class DeletedClaimsIT {
                     "marked",
                     () ->
                             cluster.all(StatefulSet.class).stream()
-                                    .allMatch(set ->
-                                            Labels.findAnnotation(set, Labels.VOLUME).isPresent()));
+                                    .allMatch(set -> Labels.findAnnotation(set, Labels.VOLUME).isPresent()));
             List<String> pods = cluster.podIds();
 
             cluster.all(PersistentVolumeClaim.class).forEach(cluster::remove);
@@ -65,21 +64,13 @@ class DeletedClaimsIT {
 
     /** A mark that was patched in afterwards shows as an Update. */
     private static List<String> writesOfMark(TestCluster cluster, String name) {
-        return cluster
-                .find(StatefulSet.class, name)
-                .orElseThrow()
-                .getMetadata()
-                .getManagedFields()
-                .stream()
+        return cluster.find(StatefulSet.class, name).orElseThrow().getMetadata().getManagedFields().stream()
                 .filter(fields -> fields.getFieldsV1().toString().contains(Labels.VOLUME))
                 .map(ManagedFieldsEntry::getOperation)
                 .toList();
     }
 
     private static int evictionsAllowed(TestCluster cluster) {
-        return cluster.find(PodDisruptionBudget.class, "testnet")
-                .orElseThrow()
-                .getStatus()
-                .getDisruptionsAllowed();
+        return cluster.find(PodDisruptionBudget.class, "testnet").orElseThrow().getStatus().getDisruptionsAllowed();
     }
 }

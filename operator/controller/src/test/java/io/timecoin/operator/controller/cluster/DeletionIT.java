@@ -28,8 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class DeletionIT {
     private static final String GOLD = "{name: gold, tier: Gold, replicas: 2}";
     private static final String RETAINED =
-            TestCluster.YAML.replace(
-                    GOLD, "{name: gold, tier: Gold, replicas: 2, storage: {reclaim: Retain}}");
+            TestCluster.YAML.replace(GOLD, "{name: gold, tier: Gold, replicas: 2, storage: {reclaim: Retain}}");
 
     @Nested
     @SharedSetUp
@@ -51,8 +50,7 @@ class DeletionIT {
             cluster.awaitTrue("kept", () -> identity(cluster).size() == 9);
 
             cluster.apply(
-                    TestCluster.YAML.replace(
-                            GOLD, GOLD.replace("2}", "2, storage: {reclaim: Delete}}")),
+                    TestCluster.YAML.replace(GOLD, GOLD.replace("2}", "2, storage: {reclaim: Delete}}")),
                     Behaviour.GOOD);
             cluster.awaitTrue("goes again", () -> identity(cluster).isEmpty());
             assertThat(cluster.status().history()).hasSize(1);
@@ -67,7 +65,10 @@ class DeletionIT {
         }
     }
 
-    /** Otherwise the old nodes would resolve their peers' names again and wait for each other. No kubelet is simulated here. */
+    /**
+     * Otherwise the old nodes would resolve their peers' names again and wait for each other. No kubelet is simulated
+     * here.
+     */
     @Test
     void recreatedNetworkWaitsForTheOldPodsToTerminate(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
@@ -83,8 +84,7 @@ class DeletionIT {
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 
-            assertThat(cluster.awaitCondition("Degraded", "PredecessorGoing").getMessage())
-                    .startsWith("Pod testnet-");
+            assertThat(cluster.awaitCondition("Degraded", "PredecessorGoing").getMessage()).startsWith("Pod testnet-");
             assertThat(cluster.all(Service.class)).isEmpty();
             cluster.all(Pod.class).forEach(cluster::remove);
             cluster.awaitTrue("its Services", () -> !cluster.all(Service.class).isEmpty());
@@ -98,11 +98,8 @@ class DeletionIT {
             cluster.stopControllers();
             cluster.all(Pod.class).forEach(pod -> cluster.client.resource(pod).delete());
             cluster.await(
-                    "without a ready one",
-                    status -> status.masternodes() != null && status.masternodes().ready() == 0);
-            assertThat(cluster.find(Service.class, "testnet-p2p"))
-                    .as("where Pods alone are deleted")
-                    .isPresent();
+                    "without a ready one", status -> status.masternodes() != null && status.masternodes().ready() == 0);
+            assertThat(cluster.find(Service.class, "testnet-p2p")).as("where Pods alone are deleted").isPresent();
 
             cluster.client.namespaces().withName(cluster.namespace()).delete();
 
@@ -129,8 +126,7 @@ class DeletionIT {
                             "Secret/testnet-silver-0-key");
 
             cluster.deleteNetwork();
-            cluster.awaitTrue(
-                    "only that left", () -> cluster.versions().keySet().equals(identity.keySet()));
+            cluster.awaitTrue("only that left", () -> cluster.versions().keySet().equals(identity.keySet()));
 
             cluster.bootstrap(RETAINED);
             assertThat(identity(cluster)).isEqualTo(identity);
@@ -140,8 +136,7 @@ class DeletionIT {
     /** The UIDs of the objects that outlive the network. */
     private static SortedMap<String, String> identity(TestCluster cluster) {
         SortedMap<String, String> kept = new TreeMap<>();
-        for (Class<? extends HasMetadata> kind :
-                List.of(ConfigMap.class, Secret.class, PersistentVolumeClaim.class)) {
+        for (Class<? extends HasMetadata> kind : List.of(ConfigMap.class, Secret.class, PersistentVolumeClaim.class)) {
             cluster.all(kind).stream()
                     .filter(object -> object.getMetadata().getOwnerReferences().isEmpty())
                     .forEach(object ->

@@ -27,29 +27,22 @@ final class DisruptionController {
         for (PodDisruptionBudget watched : watches.all(PodDisruptionBudget.class, namespace)) {
             if (recounted(watched, watches.all(Pod.class, namespace)).isPresent()) {
                 Optional.ofNullable(client.resource(watched).get())
-                        .flatMap(budget ->
-                                recounted(
-                                        budget,
-                                        client.pods().inNamespace(namespace).list().getItems()))
+                        .flatMap(budget -> recounted(budget, client.pods().inNamespace(namespace).list().getItems()))
                         .ifPresent(budget -> client.resource(budget).updateStatus());
             }
         }
     }
 
     /** The budget with its status computed from these Pods, or empty if the status is unchanged. */
-    private static Optional<PodDisruptionBudget> recounted(
-            PodDisruptionBudget budget, List<Pod> all) {
-        List<Pod> pods =
-                all.stream().filter(pod -> selects(budget.getSpec().getSelector(), pod)).toList();
+    private static Optional<PodDisruptionBudget> recounted(PodDisruptionBudget budget, List<Pod> all) {
+        List<Pod> pods = all.stream().filter(pod -> selects(budget.getSpec().getSelector(), pod)).toList();
         int healthy = (int) pods.stream().filter(DisruptionController::isHealthy).count();
         int wanted = budget.getSpec().getMinAvailable().getIntVal();
         int allowed = Math.max(0, healthy - wanted);
         PodDisruptionBudgetStatus known = budget.getStatus();
         boolean same =
                 known != null
-                        && budget.getMetadata()
-                                .getGeneration()
-                                .equals(known.getObservedGeneration())
+                        && budget.getMetadata().getGeneration().equals(known.getObservedGeneration())
                         && known.getCurrentHealthy() == healthy
                         && known.getDisruptionsAllowed() == allowed
                         && (known.getDisruptedPods() == null || known.getDisruptedPods().isEmpty());
@@ -79,7 +72,6 @@ final class DisruptionController {
     private static boolean isHealthy(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() == null
                 && pod.getStatus().getConditions().stream()
-                        .anyMatch(one ->
-                                one.getType().equals("Ready") && one.getStatus().equals("True"));
+                        .anyMatch(one -> one.getType().equals("Ready") && one.getStatus().equals("True"));
     }
 }

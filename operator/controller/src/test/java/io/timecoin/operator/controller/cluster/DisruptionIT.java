@@ -38,18 +38,14 @@ class DisruptionIT {
 
     @Test
     void rpcNodesHaveTheirOwnDisruptionBudget(ApiServer.Running server) {
-        String yaml =
-                TestCluster.YAML.replace(
-                        "tier: Free}", "tier: Free}\n  - {name: rpc, tier: None, replicas: 3}");
+        String yaml = TestCluster.YAML.replace("tier: Free}", "tier: Free}\n  - {name: rpc, tier: None, replicas: 3}");
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.bootstrap(yaml);
             cluster.stopControllers();
 
             assertThat(cluster.all(PodDisruptionBudget.class))
                     .extracting(budget ->
-                            budget.getMetadata().getName()
-                                    + " "
-                                    + budget.getSpec().getMinAvailable().getIntVal())
+                            budget.getMetadata().getName() + " " + budget.getSpec().getMinAvailable().getIntVal())
                     .containsExactlyInAnyOrder("testnet 3", "testnet-rpc-only 2");
             assertThat(evict(cluster, "testnet-rpc-1-0")).isTrue();
             assertThat(evict(cluster, "testnet-rpc-2-0")).isFalse();
@@ -73,8 +69,7 @@ class DisruptionIT {
                         cluster.find(PodDisruptionBudget.class, "testnet")
                                 .filter(budget ->
                                         budget.getStatus() != null
-                                                && budget.getStatus().getCurrentHealthy()
-                                                        == masternodes
+                                                && budget.getStatus().getCurrentHealthy() == masternodes
                                                 && budget.getStatus().getDisruptedPods().isEmpty())
                                 .isPresent());
     }

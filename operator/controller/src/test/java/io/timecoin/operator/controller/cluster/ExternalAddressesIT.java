@@ -20,17 +20,14 @@ class ExternalAddressesIT {
     @Test
     void loadBalancerAddressIsUpdatedWithoutARestart(ApiServer.Running server) {
         try (TestCluster cluster = TestCluster.installed(server)) {
-            cluster.bootstrap(
-                    TestCluster.YAML
-                            + "  p2p: {service: {type: LoadBalancer, perMasternode: true}}\n");
+            cluster.bootstrap(TestCluster.YAML + "  p2p: {service: {type: LoadBalancer, perMasternode: true}}\n");
             List<String> pods = cluster.podIds();
             Service service = cluster.find(Service.class, SERVICE).orElseThrow();
             assertThat(service.getSpec().getSelector()).containsEntry(Labels.MASTERNODE, "gold-0");
             assertThat(service.getSpec().getExternalTrafficPolicy()).isEqualTo("Local");
 
             assign(cluster, new LoadBalancerIngressBuilder().withIp("2001:db8::7").build());
-            cluster.awaitTrue(
-                    "advertised", () -> advertised(cluster).contains("[2001:db8::7]:24100"));
+            cluster.awaitTrue("advertised", () -> advertised(cluster).contains("[2001:db8::7]:24100"));
             assign(cluster, new LoadBalancerIngressBuilder().withHostname("gold.example").build());
             cluster.awaitTrue("moved", () -> advertised(cluster).contains("gold.example:24100"));
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);

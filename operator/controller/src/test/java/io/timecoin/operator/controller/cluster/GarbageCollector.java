@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Simulates Kubernetes garbage collection by owner references: deletes orphaned objects, and the volumes of StatefulSets that do not retain
- * them.
+ * Simulates Kubernetes garbage collection by owner references: deletes orphaned objects, and the volumes of
+ * StatefulSets that do not retain them.
  */
 final class GarbageCollector {
     private final KubernetesClient client;
@@ -54,13 +54,11 @@ final class GarbageCollector {
 
     private Set<String> owners() {
         return uids(
-                Stream.of(StoredNetwork.class, StatefulSet.class, Service.class)
-                        .flatMap(kind -> all(kind).stream()));
+                Stream.of(StoredNetwork.class, StatefulSet.class, Service.class).flatMap(kind -> all(kind).stream()));
     }
 
     private static Set<String> uids(Stream<? extends HasMetadata> objects) {
-        return objects.map(object -> object.getMetadata().getUid())
-                .collect(Collectors.toUnmodifiableSet());
+        return objects.map(object -> object.getMetadata().getUid()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Updates the claim's reference to its StatefulSet as that controller does when {@code whenDeleted} changes. */
@@ -72,8 +70,7 @@ final class GarbageCollector {
             return;
         }
         StatefulSet set = client.resource(watched).get();
-        PersistentVolumeClaim claim =
-                client.persistentVolumeClaims().inNamespace(namespace).withName(name).get();
+        PersistentVolumeClaim claim = client.persistentVolumeClaims().inNamespace(namespace).withName(name).get();
         if (set != null && claim != null && isMisowned(claim, set)) {
             List<OwnerReference> owners = new ArrayList<>(claim.getMetadata().getOwnerReferences());
             owners.removeIf(owner -> owner.getKind().equals("StatefulSet"));
@@ -89,8 +86,7 @@ final class GarbageCollector {
 
     /** The StatefulSet if {@code whenDeleted} is {@code Delete}, otherwise no owner. */
     static List<OwnerReference> ownersOfClaim(StatefulSet set) {
-        String whenDeleted =
-                set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted();
+        String whenDeleted = set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted();
         return "Delete".equals(whenDeleted) ? List.of(ownerReference(set)) : List.of();
     }
 

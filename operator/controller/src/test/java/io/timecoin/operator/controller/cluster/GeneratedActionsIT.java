@@ -31,7 +31,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random sequences of what owners do. {@code -Dsequences=N} runs more of them, and {@code -DfirstSequence=N} others. */
+/**
+ * Random sequences of what owners do. {@code -Dsequences=N} runs more of them, and {@code -DfirstSequence=N} others.
+ */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class GeneratedActionsIT {
@@ -39,13 +41,7 @@ class GeneratedActionsIT {
 
     /** With any of these, a rollout goes no further by itself. */
     private static final Set<String> RESTING =
-            Set.of(
-                    "AsExpected",
-                    "RolledBack",
-                    "Failed",
-                    "Paused",
-                    "Hibernated",
-                    "AwaitingPromotion");
+            Set.of("AsExpected", "RolledBack", "Failed", "Paused", "Hibernated", "AwaitingPromotion");
 
     /** A masternode that is stopped for its repair uses up the budget of a wave. */
     private static final String WAITS_FOR_REPAIR = "(hibernated)";
@@ -57,8 +53,8 @@ class GeneratedActionsIT {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void nothingRetainedIsLostTheQuorumHoldsAndTheStatusConverges(
-            int seed, ApiServer.Running server) throws IOException {
+    void nothingRetainedIsLostTheQuorumHoldsAndTheStatusConverges(int seed, ApiServer.Running server)
+            throws IOException {
         Random random = new Random(seed * 7_919L);
         List<RandomOwner.Action> done = new ArrayList<>();
         try (TestCluster cluster = TestCluster.installed(server, TestCluster.YAML)) {
@@ -85,9 +81,7 @@ class GeneratedActionsIT {
                 if (!done.contains(RandomOwner.Action.HIBERNATE)
                         && !done.contains(RandomOwner.Action.RECREATE)
                         && !owner.hasMeddled()) {
-                    assertThat(cluster.nodes.stepsWithoutQuorum())
-                            .as("after %s", done)
-                            .isEqualTo(withoutQuorum);
+                    assertThat(cluster.nodes.stepsWithoutQuorum()).as("after %s", done).isEqualTo(withoutQuorum);
                 }
             }
             owner.letItRun();
@@ -98,8 +92,7 @@ class GeneratedActionsIT {
     /** Every object is deleted and replaced in a phase, in an order that {@code -DfirstSequence=N} chooses. */
     @ParameterizedTest
     @MethodSource("phases")
-    void everyObjectReturnsOrTheStatusSaysWhatToDo(
-            List<RestingPhase> phases, ApiServer.Running server) {
+    void everyObjectReturnsOrTheStatusSaysWhatToDo(List<RestingPhase> phases, ApiServer.Running server) {
         Random random = new Random(Integer.getInteger("firstSequence", 1));
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.bootstrap(RestingPhase.YAML);
@@ -125,16 +118,14 @@ class GeneratedActionsIT {
         }
     }
 
-    /** The phases of one list share a network. {@code -Dphases=all}, as in {@code timenet test --all}, takes minutes. */
+    /**
+     * The phases of one list share a network. {@code -Dphases=all}, as in {@code timenet test --all}, takes minutes.
+     */
     static Stream<List<RestingPhase>> phases() {
         String wanted = System.getProperty("phases", RestingPhase.ROLLED_BACK.name());
         return wanted.equals("all")
                 ? Stream.of(
-                        List.of(
-                                RestingPhase.IDLE,
-                                RestingPhase.WAVE,
-                                RestingPhase.ROLLED_BACK,
-                                RestingPhase.FAILED),
+                        List.of(RestingPhase.IDLE, RestingPhase.WAVE, RestingPhase.ROLLED_BACK, RestingPhase.FAILED),
                         List.of(RestingPhase.HOLD, RestingPhase.PAUSED, RestingPhase.HIBERNATED))
                 : Stream.of(List.of(RestingPhase.valueOf(wanted)));
     }
@@ -146,8 +137,7 @@ class GeneratedActionsIT {
     }
 
     /** Chance rarely leads to a hold, so some sequences begin with one, and what matters in a hold is then likely. */
-    private static List<RandomOwner.Action> choices(
-            boolean beginsHold, boolean isHeld, Random random) {
+    private static List<RandomOwner.Action> choices(boolean beginsHold, boolean isHeld, Random random) {
         if (beginsHold) {
             return List.of(RandomOwner.Action.HOLD);
         }
@@ -161,16 +151,12 @@ class GeneratedActionsIT {
             TestCluster cluster, RandomOwner owner, long canaries, List<RandomOwner.Action> done) {
         if (done.getLast() == RandomOwner.Action.EDIT_A_POOL) {
             cluster.await("at rest after " + done, status -> isAtRest(status, owner));
-            assertThat(votersAhead(cluster))
-                    .as("after %s", done)
-                    .isLessThanOrEqualTo(Math.max(1, canaries));
+            assertThat(votersAhead(cluster)).as("after %s", done).isLessThanOrEqualTo(Math.max(1, canaries));
         } else if (done.getLast() == RandomOwner.Action.ABORT) {
             TimeNetworkStatus aborted =
                     cluster.await(
                             "aborted after " + done,
-                            status ->
-                                    !hasReason(status, "AwaitingPromotion")
-                                            && isAtRest(status, owner));
+                            status -> !hasReason(status, "AwaitingPromotion") && isAtRest(status, owner));
             if (hasReason(aborted, "RolledBack")) {
                 assertThat(votersAhead(cluster)).as("after %s", done).isZero();
             }
@@ -179,8 +165,7 @@ class GeneratedActionsIT {
 
     /** Counts the voters whose Pods do not run the stable image. */
     private static long votersAhead(TestCluster cluster) {
-        Optional<String> stable =
-                Optional.ofNullable(cluster.status().stable()).map(StableRevision::image);
+        Optional<String> stable = Optional.ofNullable(cluster.status().stable()).map(StableRevision::image);
         return cluster.all(Pod.class).stream()
                 .filter(pod -> !Labels.find(pod, Labels.POOL).equals(Optional.of("rpc")))
                 .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
@@ -215,9 +200,7 @@ class GeneratedActionsIT {
                                                 .allMatch(type -> isTrue(now, type)));
 
         assertThat(status.image()).as("after %s", done).isEqualTo(spec.image());
-        cluster.awaitTrue(
-                "without Pods of nodes that have left",
-                () -> cluster.all(Pod.class).size() == nodes);
+        cluster.awaitTrue("without Pods of nodes that have left", () -> cluster.all(Pod.class).size() == nodes);
         assertThat(cluster.all(Pod.class))
                 .as("after %s", done)
                 .extracting(pod -> pod.getSpec().getContainers().getFirst().getImage())
@@ -231,8 +214,7 @@ class GeneratedActionsIT {
 
     private static Set<String> keysAndVolumes(TestCluster cluster) {
         return Stream.<HasMetadata>concat(
-                        cluster.all(Secret.class).stream(),
-                        cluster.all(PersistentVolumeClaim.class).stream())
+                        cluster.all(Secret.class).stream(), cluster.all(PersistentVolumeClaim.class).stream())
                 .map(object -> object.getMetadata().getName() + " " + object.getMetadata().getUid())
                 .collect(Collectors.toSet());
     }

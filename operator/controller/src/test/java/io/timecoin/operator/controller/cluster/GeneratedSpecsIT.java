@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The operator reports a status without errors for any spec that the API server accepts. {@code -Dspecs=N} tries more seeds, as the nightly workflow does. */
+/**
+ * The operator reports a status without errors for any spec that the API server accepts. {@code -Dspecs=N} tries more
+ * seeds, as the nightly workflow does.
+ */
 @ExtendWith(ApiServer.class)
 @Order(1)
 class GeneratedSpecsIT {
@@ -46,17 +49,13 @@ class GeneratedSpecsIT {
             for (int seed : seeds) {
                 ObjectNode manifest = generate(seed, schema);
                 Resource<StoredNetwork> network =
-                        client.resource(
-                                        client.getKubernetesSerialization()
-                                                .convertValue(manifest, StoredNetwork.class))
+                        client.resource(client.getKubernetesSerialization().convertValue(manifest, StoredNetwork.class))
                                 .inNamespace(cluster.namespace());
                 if (create(network)) {
                     stored++;
                     long before = cluster.failures();
                     Polling.untilTrue(
-                            "reported on",
-                            () -> cluster.failures() > before || hasConditions(network),
-                            () -> manifest);
+                            "reported on", () -> cluster.failures() > before || hasConditions(network), () -> manifest);
                     if (cluster.failures() > before) {
                         failed.add(manifest.toString());
                     }
@@ -69,12 +68,9 @@ class GeneratedSpecsIT {
     }
 
     private static ObjectNode generate(int seed, JsonNode schema) throws IOException {
-        ObjectNode manifest =
-                (ObjectNode) YAML.readTree(TestCluster.YAML.replace("testnet", "seed-" + seed));
+        ObjectNode manifest = (ObjectNode) YAML.readTree(TestCluster.YAML.replace("testnet", "seed-" + seed));
         SchemaValues values = new SchemaValues(new Random(seed * 7_919L));
-        values.mutate(
-                manifest.withObject("/spec/masternodes/0"),
-                schema.at("/properties/masternodes/items"));
+        values.mutate(manifest.withObject("/spec/masternodes/0"), schema.at("/properties/masternodes/items"));
         values.mutate(manifest.withObject("/spec"), schema);
         return manifest;
     }
@@ -91,9 +87,6 @@ class GeneratedSpecsIT {
     }
 
     private static boolean hasConditions(Resource<StoredNetwork> network) {
-        return network.require()
-                .readStatus()
-                .filter(status -> !status.conditions().isEmpty())
-                .isPresent();
+        return network.require().readStatus().filter(status -> !status.conditions().isEmpty()).isPresent();
     }
 }

@@ -94,9 +94,7 @@ class HealingIT {
             cluster.remove(cluster.all(ControllerRevision.class).getFirst());
             cluster.awaitTrue(
                     "created again",
-                    () ->
-                            isIntact.getAsBoolean()
-                                    && cluster.all(ControllerRevision.class).size() == 1);
+                    () -> isIntact.getAsBoolean() && cluster.all(ControllerRevision.class).size() == 1);
 
             cluster.stopOperator();
             cluster.remove(settings);
@@ -112,12 +110,7 @@ class HealingIT {
                     .create();
             cluster.client
                     .resource(cluster.find(Secret.class, "testnet-gold-0-key").orElseThrow())
-                    .edit(secret ->
-                            secret.edit()
-                                    .editMetadata()
-                                    .withLabels(Map.of())
-                                    .endMetadata()
-                                    .build());
+                    .edit(secret -> secret.edit().editMetadata().withLabels(Map.of()).endMetadata().build());
             cluster.startOperator();
 
             cluster.awaitTrue("set back", isIntact);
@@ -130,19 +123,14 @@ class HealingIT {
         @Test
         @Order(3)
         void deletedServiceAndDisruptionBudgetAreRecreated() {
-            cluster.client
-                    .resource(cluster.find(Service.class, "testnet-rpc").orElseThrow())
-                    .delete();
-            cluster.client
-                    .resource(cluster.find(PodDisruptionBudget.class, "testnet").orElseThrow())
-                    .delete();
+            cluster.client.resource(cluster.find(Service.class, "testnet-rpc").orElseThrow()).delete();
+            cluster.client.resource(cluster.find(PodDisruptionBudget.class, "testnet").orElseThrow()).delete();
 
             cluster.awaitTrue(
                     "there again",
                     () ->
                             cluster.find(Service.class, "testnet-rpc").isPresent()
-                                    && cluster.find(PodDisruptionBudget.class, "testnet")
-                                            .isPresent());
+                                    && cluster.find(PodDisruptionBudget.class, "testnet").isPresent());
         }
 
         @Test
@@ -152,8 +140,7 @@ class HealingIT {
 
             cluster.apply(
                     TestCluster.YAML.replace(
-                            "{name: free, tier: Free}",
-                            "{name: free, tier: Free, keySecretRef: {name: other-keys}}"),
+                            "{name: free, tier: Free}", "{name: free, tier: Free, keySecretRef: {name: other-keys}}"),
                     Behaviour.GOOD);
 
             assertThat(cluster.awaitCondition("Degraded", "KeySourceChanged").getMessage())
@@ -179,10 +166,7 @@ class HealingIT {
                     "another Pod",
                     () ->
                             cluster.find(Pod.class, "testnet-gold-0-0")
-                                    .filter(now ->
-                                            !now.getMetadata()
-                                                    .getUid()
-                                                    .equals(pod.getMetadata().getUid()))
+                                    .filter(now -> !now.getMetadata().getUid().equals(pod.getMetadata().getUid()))
                                     .isPresent());
             cluster.await("running", status -> status.phase() == Phase.RUNNING);
         }
@@ -193,8 +177,7 @@ class HealingIT {
             List<String> pods = cluster.podIds();
 
             cluster.apply(
-                    TestCluster.YAML
-                            + "  inheritedMetadata: {labels: {team: pay}, annotations: {owner: ops}}\n",
+                    TestCluster.YAML + "  inheritedMetadata: {labels: {team: pay}, annotations: {owner: ops}}\n",
                     Behaviour.GOOD);
             cluster.awaitTrue("inherited", () -> inheritedValues().equals(Set.of("pay ops")));
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
@@ -227,14 +210,7 @@ class HealingIT {
                                     .endSpec()
                                     .build())
                     .update();
-            cluster.client
-                    .resource(
-                            new StatefulSetBuilder(set)
-                                    .editSpec()
-                                    .withReplicas(0)
-                                    .endSpec()
-                                    .build())
-                    .update();
+            cluster.client.resource(new StatefulSetBuilder(set).editSpec().withReplicas(0).endSpec().build()).update();
 
             cluster.awaitTrue(
                     "as before",
@@ -260,8 +236,7 @@ class HealingIT {
             Condition degraded = cluster.awaitCondition("Degraded", "KeySecretMissing");
             cluster.apply(TestCluster.YAML.replace(":1.0.0", ":1.1.0"), Behaviour.GOOD);
 
-            assertThat(degraded.getMessage())
-                    .contains("testnet-gold-0-key", "restore the Secret from a backup");
+            assertThat(degraded.getMessage()).contains("testnet-gold-0-key", "restore the Secret from a backup");
             assertThat(cluster.find(Secret.class, "testnet-gold-0-key")).isEmpty();
             assertThat(cluster.all(StatefulSet.class)).hasSize(4);
 
@@ -281,9 +256,7 @@ class HealingIT {
         @Order(9)
         void lostVolumesAndKeysAreReportedAndTheNetworkIsStillObserved() {
             cluster.remove(cluster.find(Secret.class, "testnet-funding").orElseThrow());
-            cluster.remove(
-                    cluster.find(PersistentVolumeClaim.class, "data-testnet-free-0-0")
-                            .orElseThrow());
+            cluster.remove(cluster.find(PersistentVolumeClaim.class, "data-testnet-free-0-0").orElseThrow());
             assertThat(cluster.awaitCondition("VolumesMatch", "VolumeLost").getMessage())
                     .contains("data-testnet-free-0-0");
             cluster.awaitCondition("FundingKeyAvailable", "FundingSecretMissing");
@@ -297,17 +270,14 @@ class HealingIT {
             cluster.nodes.breakHost("gold-0", true);
             cluster.nodes.breakHost("silver-0", true);
             cluster.awaitCondition("BlocksAdvancing", "QuorumLost");
-            cluster.awaitTrue(
-                    "in the metrics",
-                    () -> cluster.gauge("time.operator.masternodes", "state", "live") <= 2);
+            cluster.awaitTrue("in the metrics", () -> cluster.gauge("time.operator.masternodes", "state", "live") <= 2);
             cluster.awaitCondition("Degraded", "KeyMismatch");
             assertThat(cluster.eventReasons()).containsOnlyOnce("KeyMismatch", "VolumeLost");
         }
     }
 
     @Test
-    void aNetworkRestoredWithoutStatusOrOwnersAdoptsItsObjectsAndRollsBack(
-            ApiServer.Running server) {
+    void aNetworkRestoredWithoutStatusOrOwnersAdoptsItsObjectsAndRollsBack(ApiServer.Running server) {
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.bootstrap();
             cluster.stopOperator();
@@ -352,8 +322,7 @@ class HealingIT {
 
             assertThat(cluster.awaitCondition("Degraded", "NameTaken").getMessage())
                     .contains("ConfigMap testnet-peers");
-            assertThat(cluster.find(ConfigMap.class, "testnet-peers").orElseThrow().getData())
-                    .containsOnlyKeys("mine");
+            assertThat(cluster.find(ConfigMap.class, "testnet-peers").orElseThrow().getData()).containsOnlyKeys("mine");
         }
     }
 

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ApiServer.class)
 @SharedSetUp
 class HibernationIT {
-    private static final String ASLEEP =
-            TestCluster.YAML.replace("spec:\n", "spec:\n  hibernated: true\n");
+    private static final String ASLEEP = TestCluster.YAML.replace("spec:\n", "spec:\n  hibernated: true\n");
 
     @AutoClose private TestCluster cluster;
 
@@ -57,8 +56,7 @@ class HibernationIT {
 
         assertThat(cluster.nodes.height()).isGreaterThan(height);
         assertThat(cluster.status().history()).hasSize(1);
-        cluster.awaitTrue(
-                "told", () -> cluster.eventReasons().containsAll(List.of("Hibernated", "Awake")));
+        cluster.awaitTrue("told", () -> cluster.eventReasons().containsAll(List.of("Hibernated", "Awake")));
     }
 
     @Test
@@ -67,12 +65,9 @@ class HibernationIT {
         String hibernate = "spec:\n  hibernate: [gold-0]\n";
 
         cluster.apply(asking(TestCluster.YAML, "gold-0 verify"), Behaviour.GOOD);
-        assertThat(awaitRepair(cluster, RepairStep.WAITING))
-                .isEqualTo("gold-0 to hibernate: add it to spec.hibernate");
+        assertThat(awaitRepair(cluster, RepairStep.WAITING)).isEqualTo("gold-0 to hibernate: add it to spec.hibernate");
 
-        cluster.apply(
-                asking(TestCluster.YAML.replace("spec:\n", hibernate), "gold-0 verify"),
-                Behaviour.GOOD);
+        cluster.apply(asking(TestCluster.YAML.replace("spec:\n", hibernate), "gold-0 verify"), Behaviour.GOOD);
         awaitRepair(cluster, RepairStep.RUNNING);
         Job job = cluster.find(Job.class, "testnet-repair").orElseThrow();
         assertThat(cluster.find(Pod.class, "testnet-gold-0-0")).isEmpty();
@@ -93,8 +88,7 @@ class HibernationIT {
 
         InjectedPod.endedIn(cluster, job, 0, "").awaitStop();
         awaitRepair(cluster, RepairStep.SUCCEEDED);
-        cluster.awaitTrue(
-                "up again", () -> cluster.find(Pod.class, "testnet-gold-0-0").isPresent());
+        cluster.awaitTrue("up again", () -> cluster.find(Pod.class, "testnet-gold-0-0").isPresent());
 
         cluster.apply(TestCluster.YAML, Behaviour.GOOD);
         cluster.awaitTrue("taken away", () -> cluster.find(Job.class, "testnet-repair").isEmpty());
@@ -110,9 +104,7 @@ class HibernationIT {
 
         cluster.awaitTrue(
                 "scaled to nothing",
-                () ->
-                        cluster.all(StatefulSet.class).stream()
-                                .allMatch(set -> set.getSpec().getReplicas() == 0));
+                () -> cluster.all(StatefulSet.class).stream().allMatch(set -> set.getSpec().getReplicas() == 0));
         assertThat(cluster.all(Pod.class))
                 .hasSize(4)
                 .extracting(pod -> pod.getMetadata().getDeletionGracePeriodSeconds())
@@ -122,8 +114,7 @@ class HibernationIT {
 
     private static String asking(String yaml, String request) {
         return yaml.replace(
-                "{name: testnet}",
-                "{name: testnet, annotations: {time-coin.io/repair: %s}}".formatted(request));
+                "{name: testnet}", "{name: testnet, annotations: {time-coin.io/repair: %s}}".formatted(request));
     }
 
     /** Waits for a repair step and returns its message. */
@@ -131,9 +122,7 @@ class HibernationIT {
         return Optional.ofNullable(
                         cluster.await(
                                         "repair " + step,
-                                        status ->
-                                                status.repair() != null
-                                                        && status.repair().step() == step)
+                                        status -> status.repair() != null && status.repair().step() == step)
                                 .repair())
                 .map(RepairStatus::message)
                 .orElse("");

@@ -10,7 +10,10 @@ import io.timecoin.operator.controller.apply.PodDeletion;
 /** The Pod of a Job, with a container that a webhook has injected and that never ends. */
 record InjectedPod(TestCluster cluster, String name) {
 
-    /** Simulates the Job controller, the webhook and the kubelet: the Job's own container has ended, and the Pod runs on. */
+    /**
+     * Simulates the Job controller, the webhook and the kubelet: the Job's own container has ended, and the Pod runs
+     * on.
+     */
     static InjectedPod endedIn(TestCluster cluster, Job job, int exitCode, String log) {
         PodTemplateSpec template = job.getSpec().getTemplate();
         Container own = template.getSpec().getContainers().getFirst();
@@ -50,9 +53,7 @@ record InjectedPod(TestCluster cluster, String name) {
     /** Waits until the operator has set the Pod's deadline, and then ends it as the kubelet would. */
     void awaitStop() {
         cluster.awaitTrue(name + " stopped", () -> PodDeletion.isStopped(live()));
-        cluster.client
-                .resource(live().edit().editStatus().withPhase("Failed").endStatus().build())
-                .updateStatus();
+        cluster.client.resource(live().edit().editStatus().withPhase("Failed").endStatus().build()).updateStatus();
     }
 
     private Pod live() {

@@ -89,20 +89,11 @@ class InstallIT {
     void deploymentMeetsTheRestrictedPodSecurityStandard(ApiServer.Running server) {
         String printed =
                 server.kubectl(
-                        "apply",
-                        "--server-side",
-                        "--force-conflicts",
-                        "-k",
-                        MANIFESTS.resolve("operator").toString());
+                        "apply", "--server-side", "--force-conflicts", "-k", MANIFESTS.resolve("operator").toString());
 
         assertThat(printed).doesNotContain("Warning", "error");
         Deployment deployment =
-                server.admin()
-                        .apps()
-                        .deployments()
-                        .inNamespace("time-system")
-                        .withName("time-operator")
-                        .get();
+                server.admin().apps().deployments().inNamespace("time-system").withName("time-operator").get();
         assertThat(deployment.getSpec().getReplicas()).isEqualTo(2);
     }
 
@@ -125,8 +116,7 @@ class InstallIT {
                             return server.clientOf(namespace, "time-operator");
                         })) {
             cluster.limit(everyThing(cluster.namespace()));
-            try (KubernetesClient operator =
-                    server.clientOf(cluster.namespace(), "time-operator")) {
+            try (KubernetesClient operator = server.clientOf(cluster.namespace(), "time-operator")) {
                 assertThatThrownBy(() -> operator.nodes().list()).hasMessageContaining("forbidden");
             }
 
@@ -138,7 +128,10 @@ class InstallIT {
         }
     }
 
-    /** A quota on all commonly limited resources, because objects that omit one of them are rejected. Usage never decreases here. */
+    /**
+     * A quota on all commonly limited resources, because objects that omit one of them are rejected. Usage never
+     * decreases here.
+     */
     private static ResourceQuota everyThing(String namespace) {
         Map<String, Quantity> most =
                 Map.of(
@@ -191,24 +184,18 @@ class InstallIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"testnet", "mixed-tiers", "mainnet"})
-    void everyExampleNetworkAndItsObjectsAreAccepted(
-            String example, ApiServer.Running server, @TempDir Path folder) throws IOException {
-        String own =
-                Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
+    void everyExampleNetworkAndItsObjectsAreAccepted(String example, ApiServer.Running server, @TempDir Path folder)
+            throws IOException {
+        String own = Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
         String text = Files.readString(MANIFESTS.resolve("networks/" + example + ".yaml"));
-        Path edited =
-                Files.writeString(
-                        folder.resolve("network.yaml"),
-                        text.replaceAll("TIME1ChangeThis\\w+", own));
+        Path edited = Files.writeString(folder.resolve("network.yaml"), text.replaceAll("TIME1ChangeThis\\w+", own));
         try (TestCluster cluster = new TestCluster(server)) {
             // The examples have masternodes that the scripted nodes do not know.
             cluster.stopControllers();
-            String printed =
-                    server.kubectl("apply", "-n", cluster.namespace(), "-f", edited.toString());
+            String printed = server.kubectl("apply", "-n", cluster.namespace(), "-f", edited.toString());
 
             assertThat(printed).contains("created");
-            cluster.awaitTrue(
-                    "with a StatefulSet", () -> cluster.firstStatefulSetOf(example).isPresent());
+            cluster.awaitTrue("with a StatefulSet", () -> cluster.firstStatefulSetOf(example).isPresent());
             assertThat(cluster.find(TimeNetwork.class, example)).isPresent();
         }
     }

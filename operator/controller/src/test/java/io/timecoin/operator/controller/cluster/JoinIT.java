@@ -63,26 +63,18 @@ class JoinIT {
 
             assertThat(Optional.ofNullable(status.chain()).orElseThrow().members()).isEqualTo(4);
             cluster.awaitTrue("the genesis", () -> kept(cluster) != null);
-            assertThat(
-                            Genesis.parse(kept(cluster).getData().getOrDefault("genesis.json", ""))
-                                    .hash())
+            assertThat(Genesis.parse(kept(cluster).getData().getOrDefault("genesis.json", "")).hash())
                     .isEqualTo(genesis.hash());
             cluster.awaitCondition("Ready", "AsExpected");
             cluster.awaitCondition("Scaled", "AsExpected");
             assertThat(cluster.find(Secret.class, funding)).isEmpty();
 
-            cluster.apply(
-                    yaml.replace("tier: None}", "tier: None}\n  - {name: bronze, tier: Bronze}"),
-                    Behaviour.GOOD);
+            cluster.apply(yaml.replace("tier: None}", "tier: None}\n  - {name: bronze, tier: Bronze}"), Behaviour.GOOD);
 
-            cluster.awaitTrue(
-                    "a key to send coins to",
-                    () -> cluster.find(Secret.class, funding).isPresent());
+            cluster.awaitTrue("a key to send coins to", () -> cluster.find(Secret.class, funding).isPresent());
 
             String volume = names.claim("bronze-0");
-            cluster.awaitTrue(
-                    "its volume",
-                    () -> cluster.find(PersistentVolumeClaim.class, volume).isPresent());
+            cluster.awaitTrue("its volume", () -> cluster.find(PersistentVolumeClaim.class, volume).isPresent());
             cluster.deleteNetwork();
             cluster.awaitTrue(
                     "only what the chain may need",
@@ -120,13 +112,6 @@ class JoinIT {
                                     "gold-" + number);
                         })
                         .toList();
-        return new Genesis(
-                "others",
-                NetworkType.TESTNET,
-                1,
-                1_790_000_000L,
-                AdmissionRule.FREE,
-                members,
-                List.of());
+        return new Genesis("others", NetworkType.TESTNET, 1, 1_790_000_000L, AdmissionRule.FREE, members, List.of());
     }
 }

@@ -22,34 +22,28 @@ class LargeNetworkIT {
 
     private static final String YAML =
             TestCluster.YAML
-                    .replace(
-                            "{name: gold, tier: Gold, replicas: 2}",
-                            "{name: gold, tier: Gold, replicas: 23}")
+                    .replace("{name: gold, tier: Gold, replicas: 2}", "{name: gold, tier: Gold, replicas: 23}")
                     .replace("progressDeadline: 1m", "progressDeadline: 10m");
 
     @Test
     void twentyFiveMasternodesAreReconciledWithoutAFailure(ApiServer.Running server) {
         ScriptedNodes nodes =
                 new ScriptedNodes(
-                        Duration.ofSeconds(1),
-                        number -> new InetSocketAddress("127.86.0." + (number + 1), RPC_PORT));
+                        Duration.ofSeconds(1), number -> new InetSocketAddress("127.86.0." + (number + 1), RPC_PORT));
         try (TestCluster cluster = new TestCluster(server, YAML, _ -> server.client(), nodes)) {
             cluster.bootstrap(YAML);
             cluster.await("told to the nodes", TestCluster::isFinalized);
             cluster.stopOperator();
             long wanted = cluster.nodes.asked() + RECONCILES * MASTERNODES;
             try (OperatorProcess operator = new OperatorProcess(server, cluster.namespace())) {
-                cluster.awaitTrue(
-                        RECONCILES + " reconciles", () -> cluster.nodes.asked() >= wanted);
+                cluster.awaitTrue(RECONCILES + " reconciles", () -> cluster.nodes.asked() >= wanted);
 
                 String metrics = operator.get("/metrics");
                 assertThat(reconciles(metrics, "success")).isPositive();
                 assertThat(reconciles(metrics, "failure")).isZero();
             }
             assertThat(cluster.all(Pod.class)).hasSize(MASTERNODES);
-            assertThat(cluster.status().masternodes())
-                    .extracting(MasternodeCounts::summary)
-                    .isEqualTo("25/25");
+            assertThat(cluster.status().masternodes()).extracting(MasternodeCounts::summary).isEqualTo("25/25");
         }
     }
 

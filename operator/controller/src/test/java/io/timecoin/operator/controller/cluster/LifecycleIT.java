@@ -48,8 +48,7 @@ class LifecycleIT {
         assertThat(status.connections()).extracting(ConnectionCounts::summary).isEqualTo("6/6");
         assertThat(cluster.all(StatefulSet.class))
                 .extracting(set -> set.getMetadata().getName())
-                .containsExactlyInAnyOrder(
-                        "testnet-gold-0", "testnet-gold-1", "testnet-silver-0", "testnet-free-0");
+                .containsExactlyInAnyOrder("testnet-gold-0", "testnet-gold-1", "testnet-silver-0", "testnet-free-0");
         assertThat(cluster.all(Pod.class)).hasSize(4);
         cluster.awaitEvents("RolloutStarted", "RolloutComplete");
     }
@@ -61,8 +60,7 @@ class LifecycleIT {
         Genesis genesis = Genesis.parse(stored.getData().getOrDefault(ConfigMaps.GENESIS_FILE, ""));
         assertThat(genesis.members()).hasSize(4);
         assertThat(cluster.all(Secret.class)).hasSize(6);
-        MasternodeKey funding =
-                FundingSecret.key(cluster.find(Secret.class, "testnet-funding").orElseThrow());
+        MasternodeKey funding = FundingSecret.key(cluster.find(Secret.class, "testnet-funding").orElseThrow());
         assertThat(genesis.allocations())
                 .extracting(Genesis.Allocation::address)
                 .containsOnly(Address.of(funding.publicKey(), NetworkType.TESTNET).toString());

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Deletes or replaces an object of the operator, and then does only what the status asks for. The object must return, and
- * no other key or volume may be lost.
+ * Deletes or replaces an object of the operator, and then does only what the status asks for. The object must return,
+ * and no other key or volume may be lost.
  */
 record Mishaps(TestCluster cluster) {
     /** The objects, each with the reason that reports its loss if the operator cannot create it again. */
@@ -66,7 +66,10 @@ record Mishaps(TestCluster cluster) {
         find(target).ifPresent(object -> keepingData(object, () -> delete(target, object)));
     }
 
-    /** As {@code kubectl replace} does with a manifest of one's own: without the operator's labels, annotations and owner. */
+    /**
+     * As {@code kubectl replace} does with a manifest of one's own: without the operator's labels, annotations and
+     * owner.
+     */
     void replace(Target target) {
         find(target).ifPresent(object -> keepingData(object, () -> replace(target, object)));
     }
@@ -77,9 +80,7 @@ record Mishaps(TestCluster cluster) {
             awaitAnother(object);
             return;
         }
-        cluster.await(
-                "reporting the loss of " + target,
-                status -> reports(status, target.reason, target.name));
+        cluster.await("reporting the loss of " + target, status -> reports(status, target.reason, target.name));
         if (target == Target.CLAIM) {
             cluster.find(Pod.class, "testnet-silver-0-0")
                     .ifPresent(pod -> {
@@ -89,9 +90,7 @@ record Mishaps(TestCluster cluster) {
         } else {
             object.getMetadata().setResourceVersion(null);
             cluster.client.resource(object).create();
-            cluster.await(
-                    "with the restored " + target,
-                    status -> !reports(status, target.reason, target.name));
+            cluster.await("with the restored " + target, status -> !reports(status, target.reason, target.name));
         }
     }
 
@@ -110,11 +109,7 @@ record Mishaps(TestCluster cluster) {
         } else {
             cluster.await(
                     "asking to delete " + target,
-                    status ->
-                            reports(
-                                    status,
-                                    "NameTaken",
-                                    object.getKind() + " " + name + " is needed"));
+                    status -> reports(status, "NameTaken", object.getKind() + " " + name + " is needed"));
             cluster.remove(object);
             awaitAnother(object);
             cluster.await("unblocked", status -> !reports(status, "NameTaken", name));
@@ -131,8 +126,7 @@ record Mishaps(TestCluster cluster) {
                                     Optional.ofNullable(cluster.status().stable())
                                             .map(StableRevision::revision)
                                             .equals(Labels.find(object, Labels.REVISION));
-                            case SETTINGS ->
-                                    new Names("testnet").isSettings(object.getMetadata().getName());
+                            case SETTINGS -> new Names("testnet").isSettings(object.getMetadata().getName());
                             default -> object.getMetadata().getName().equals(target.name);
                         })
                 .findFirst();
@@ -142,10 +136,7 @@ record Mishaps(TestCluster cluster) {
         String uid = object.getMetadata().getUid();
         cluster.awaitTrue(
                 "with another %s %s".formatted(object.getKind(), object.getMetadata().getName()),
-                () ->
-                        managed(object)
-                                .filter(now -> !now.getMetadata().getUid().equals(uid))
-                                .isPresent());
+                () -> managed(object).filter(now -> !now.getMetadata().getUid().equals(uid)).isPresent());
     }
 
     private Optional<HasMetadata> managed(HasMetadata object) {
@@ -162,21 +153,16 @@ record Mishaps(TestCluster cluster) {
         Set<String> others = new TreeSet<>(keysAndVolumes());
         others.remove(object.getMetadata().getUid());
         mishap.run();
-        assertThat(keysAndVolumes())
-                .as("after %s", object.getMetadata().getName())
-                .containsAll(others);
+        assertThat(keysAndVolumes()).as("after %s", object.getMetadata().getName()).containsAll(others);
     }
 
     /** Returns the UIDs of those that no scale-down deletes. */
     private List<String> keysAndVolumes() {
         return Stream.<HasMetadata>concat(
-                        cluster.all(Secret.class).stream(),
-                        cluster.all(PersistentVolumeClaim.class).stream())
+                        cluster.all(Secret.class).stream(), cluster.all(PersistentVolumeClaim.class).stream())
                 .filter(object ->
                         !object.isMarkedForDeletion()
-                                && !object.getMetadata()
-                                        .getName()
-                                        .matches("data-testnet-(free|rpc)-[1-9].*"))
+                                && !object.getMetadata().getName().matches("data-testnet-(free|rpc)-[1-9].*"))
                 .map(object -> object.getMetadata().getUid())
                 .toList();
     }

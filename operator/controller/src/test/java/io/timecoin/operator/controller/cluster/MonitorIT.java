@@ -35,8 +35,7 @@ class MonitorIT {
     void serviceMonitorIsReportedMissingUntilItsCrdExists(ApiServer.Running server) {
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.apply(
-                    TestCluster.YAML
-                            + "  monitoring: {serviceMonitor: true, labels: {release: prometheus}}\n",
+                    TestCluster.YAML + "  monitoring: {serviceMonitor: true, labels: {release: prometheus}}\n",
                     Behaviour.GOOD);
             assertThat(cluster.awaitCondition("Monitored", "CrdMissing").getMessage())
                     .contains("install the Prometheus operator");
@@ -45,8 +44,7 @@ class MonitorIT {
             server.apply(DEFINITION);
 
             cluster.await("monitored", status -> ConditionType.MONITORED.findIn(status).isEmpty());
-            assertThat(monitor(cluster).orElseThrow().getMetadata().getLabels())
-                    .containsEntry("release", "prometheus");
+            assertThat(monitor(cluster).orElseThrow().getMetadata().getLabels()).containsEntry("release", "prometheus");
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 
@@ -57,8 +55,7 @@ class MonitorIT {
     private static Optional<GenericKubernetesResource> monitor(TestCluster cluster) {
         return Optional.ofNullable(
                 cluster.client
-                        .genericKubernetesResources(
-                                ServiceMonitors.API_VERSION, ServiceMonitors.KIND)
+                        .genericKubernetesResources(ServiceMonitors.API_VERSION, ServiceMonitors.KIND)
                         .inNamespace(cluster.namespace())
                         .withName("testnet")
                         .get());

@@ -45,10 +45,7 @@ class ObjectStoreJobsIT {
             awaitMessage(cluster, "BackedUp", "there is no Secret s3");
             applySecret(cluster, "s3", Map.of("AWS_ACCESS_KEY_ID", "id"));
             awaitMessage(cluster, "BackedUp", "Secret s3 has no AWS_SECRET_ACCESS_KEY");
-            applySecret(
-                    cluster,
-                    "s3",
-                    Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"));
+            applySecret(cluster, "s3", Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"));
             awaitMessage(cluster, "BackedUp", "there is no Secret ca");
             applySecret(cluster, "ca", Map.of("ca.crt", "certificate", "tls.key", "private"));
             awaitMessage(cluster, "BackedUp", "there is no Secret proxy");
@@ -57,15 +54,13 @@ class ObjectStoreJobsIT {
 
             PodSpec pod = backupTemplate(cluster).getSpec();
             assertThat(variables(pod.getContainers()))
-                    .contains(
-                            "AWS_SECRET_ACCESS_KEY", "AWS_EC2_METADATA_DISABLED", "PROXY_PASSWORD");
+                    .contains("AWS_SECRET_ACCESS_KEY", "AWS_EC2_METADATA_DISABLED", "PROXY_PASSWORD");
             assertThat(pod.getContainers().getFirst().getArgs())
                     .containsSequence("--force-path-style", "false", "--proxy", PROXY);
             assertThat(backupJob(cluster).getPodFailurePolicy().getRules())
                     .flatExtracting(rule -> rule.getOnExitCodes().getValues())
                     .containsExactly(ObjectStoreException.SHARED_PREFIX);
-            assertThat(variables(pod.getInitContainers()))
-                    .noneMatch(name -> name.startsWith("AWS_"));
+            assertThat(variables(pod.getInitContainers())).noneMatch(name -> name.startsWith("AWS_"));
             assertThat(pod.getVolumes()).extracting(Volume::getName).doesNotContain("key", "data");
             assertThat(secretItems(pod, "ca")).containsExactly("ca.crt");
 
@@ -85,8 +80,7 @@ class ObjectStoreJobsIT {
         String yaml =
                 TestCluster.YAML.replace(
                                 "blockInterval: 1s",
-                                "join: {genesisHash: %s, trusted: {height: 3, hash: %s}}"
-                                        .formatted(hash, hash))
+                                "join: {genesisHash: %s, trusted: {height: 3, hash: %s}}".formatted(hash, hash))
                         + "  peers: [{address: 'seed.example:24100'}]\n"
                         + "  restore: {objectStore: {%s, serviceAccountName: reader, proxy: {url: '%s'}}, rewind: false}\n"
                                 .formatted(STORE, PROXY);
@@ -95,9 +89,7 @@ class ObjectStoreJobsIT {
             cluster.apply(yaml, Behaviour.GOOD);
             awaitMessage(cluster, "Degraded", "there is no ServiceAccount reader");
 
-            cluster.client
-                    .resource(TestObjects.serviceAccount(cluster.namespace(), "reader"))
-                    .create();
+            cluster.client.resource(TestObjects.serviceAccount(cluster.namespace(), "reader")).create();
             cluster.awaitTrue("a Job for each", () -> cluster.all(Job.class).size() == 4);
 
             List<InjectedPod> leftovers = new ArrayList<>();
@@ -105,8 +97,7 @@ class ObjectStoreJobsIT {
                 PodSpec pod = job.getSpec().getTemplate().getSpec();
                 Container download = pod.getInitContainers().getLast();
                 assertThat(pod.getServiceAccountName()).isEqualTo("reader");
-                assertThat(download.getArgs())
-                        .contains("s3://backups/testnet", hash, "--force-path-style", PROXY);
+                assertThat(download.getArgs()).contains("s3://backups/testnet", hash, "--force-path-style", PROXY);
                 assertThat(variables(List.of(download))).noneMatch(name -> name.startsWith("AWS_"));
                 assertThat(pod.getVolumes())
                         .filteredOn(volume -> volume.getPersistentVolumeClaim() != null)
@@ -128,8 +119,7 @@ class ObjectStoreJobsIT {
                 status ->
                         status.conditions().stream()
                                 .anyMatch(condition ->
-                                        condition.getType().equals(type)
-                                                && condition.getMessage().contains(words)));
+                                        condition.getType().equals(type) && condition.getMessage().contains(words)));
     }
 
     private static void applySecret(TestCluster cluster, String name, Map<String, String> entries) {
@@ -155,16 +145,12 @@ class ObjectStoreJobsIT {
     }
 
     private static String keptOnClaim(TestCluster cluster) {
-        List<String> arguments =
-                backupTemplate(cluster).getSpec().getInitContainers().getLast().getArgs();
+        List<String> arguments = backupTemplate(cluster).getSpec().getInitContainers().getLast().getArgs();
         return arguments.get(arguments.indexOf("--keep") + 1);
     }
 
     private static List<String> variables(List<Container> containers) {
-        return containers.stream()
-                .flatMap(container -> container.getEnv().stream())
-                .map(EnvVar::getName)
-                .toList();
+        return containers.stream().flatMap(container -> container.getEnv().stream()).map(EnvVar::getName).toList();
     }
 
     private static List<String> secretItems(PodSpec pod, String secret) {

@@ -51,9 +51,7 @@ final class OperatorProcess implements AutoCloseable {
             Files.writeString(kubeconfig, server.kubeconfig());
             output = Files.createTempFile("operator", ".log");
             ProcessBuilder builder =
-                    new ProcessBuilder(command(settings))
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile());
+                    new ProcessBuilder(command(settings)).redirectErrorStream(true).redirectOutput(output.toFile());
             builder.environment().put("KUBECONFIG", kubeconfig.toString());
             process = builder.start();
         } catch (IOException e) {
@@ -65,16 +63,9 @@ final class OperatorProcess implements AutoCloseable {
     private static List<String> command(List<String> settings) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
-        Files.readAllLines(FLAGS).stream()
-                .filter(line -> line.startsWith("-"))
-                .forEach(command::add);
+        Files.readAllLines(FLAGS).stream().filter(line -> line.startsWith("-")).forEach(command::add);
         command.addAll(settings);
-        command.addAll(
-                List.of(
-                        "-Dquarkus.http.host=127.0.0.1",
-                        "-Dquarkus.http.port=0",
-                        "-jar",
-                        JAR.toString()));
+        command.addAll(List.of("-Dquarkus.http.host=127.0.0.1", "-Dquarkus.http.port=0", "-jar", JAR.toString()));
         return command;
     }
 
@@ -105,10 +96,7 @@ final class OperatorProcess implements AutoCloseable {
         }
         URI uri = URI.create("http://127.0.0.1:" + listening.group(1) + path);
         try {
-            return Optional.of(
-                    http.send(
-                            HttpRequest.newBuilder(uri).build(),
-                            HttpResponse.BodyHandlers.ofString()));
+            return Optional.of(http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString()));
         } catch (IOException notYet) {
             return Optional.empty();
         } catch (InterruptedException e) {

@@ -86,16 +86,13 @@ record OutOfBounds(String path, JsonNode value) {
         }
         List<String> rest = steps.subList(1, steps.size());
         if (item) {
-            ArrayNode items =
-                    parent.get(name) instanceof ArrayNode known ? known : parent.putArray(name);
+            ArrayNode items = parent.get(name) instanceof ArrayNode known ? known : parent.putArray(name);
             if (items.isEmpty()) {
                 items.addObject();
             }
             set((ObjectNode) items.get(0), rest);
         } else {
-            set(
-                    parent.get(name) instanceof ObjectNode known ? known : parent.putObject(name),
-                    rest);
+            set(parent.get(name) instanceof ObjectNode known ? known : parent.putObject(name), rest);
         }
     }
 }

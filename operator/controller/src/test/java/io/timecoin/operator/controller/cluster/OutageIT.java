@@ -67,8 +67,8 @@ class OutageIT {
         /** The API server rewrites {@code stringData} on every write, as a mutating webhook would. */
         @Test
         @Order(2)
-        void anObjectThatIsRewrittenOnAdmissionIsAppliedAgainOnlyAfterAnEdit(
-                ApiServer.Running server) throws IncidentException {
+        void anObjectThatIsRewrittenOnAdmissionIsAppliedAgainOnlyAfterAnEdit(ApiServer.Running server)
+                throws IncidentException {
             TimeNetwork network = cluster.find(TimeNetwork.class, "testnet").orElseThrow();
             Secret desired =
                     new SecretBuilder()
@@ -103,11 +103,9 @@ class OutageIT {
                     "a conflict",
                     () ->
                             requests.conflicts().stream()
-                                    .anyMatch(
-                                            path -> path.endsWith("/timenetworks/testnet/status")));
+                                    .anyMatch(path -> path.endsWith("/timenetworks/testnet/status")));
 
-            TimeNetworkStatus status =
-                    cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
+            TimeNetworkStatus status = cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
             assertThat(status.history().getFirst().waves()).isEqualTo(4);
             assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
             assertThat(cluster.failures()).isZero();
@@ -117,8 +115,7 @@ class OutageIT {
     @Test
     void rolloutResumesAfterAnApiServerOutage(ApiServer.Running server) {
         try (FaultyProxy proxy = new FaultyProxy(server.port());
-                TestCluster cluster =
-                        new TestCluster(server, TestCluster.YAML, _ -> server.client(proxy))) {
+                TestCluster cluster = new TestCluster(server, TestCluster.YAML, _ -> server.client(proxy))) {
             cluster.bootstrap();
             long missed = cluster.nodes.missedSlots();
             cluster.apply(NEXT, Behaviour.GOOD);
@@ -136,15 +133,13 @@ class OutageIT {
     @Test
     void slowApiServerOnlyDelaysARollout(ApiServer.Running server) {
         try (FaultyProxy proxy = new FaultyProxy(server.port());
-                TestCluster cluster =
-                        new TestCluster(server, TestCluster.YAML, _ -> server.client(proxy))) {
+                TestCluster cluster = new TestCluster(server, TestCluster.YAML, _ -> server.client(proxy))) {
             proxy.slowDown(Duration.ofMillis(30));
             cluster.bootstrap();
 
             cluster.apply(NEXT, Behaviour.GOOD);
 
-            TimeNetworkStatus status =
-                    cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
+            TimeNetworkStatus status = cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
             assertThat(status.history().getFirst().waves()).isEqualTo(4);
         }
     }
@@ -157,7 +152,6 @@ class OutageIT {
                 .withName("testnet")
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"metadata\":{\"annotations\":{\"touched\":\"%d\"}}}"
-                                .formatted(System.nanoTime()));
+                        "{\"metadata\":{\"annotations\":{\"touched\":\"%d\"}}}".formatted(System.nanoTime()));
     }
 }

@@ -44,11 +44,7 @@ class OverlayIT {
                         .serverSideApply();
             }
 
-            TimeNetwork merged =
-                    client.resources(TimeNetwork.class)
-                            .inNamespace("default")
-                            .withName("overlay")
-                            .get();
+            TimeNetwork merged = client.resources(TimeNetwork.class).inNamespace("default").withName("overlay").get();
             client.resource(merged).delete();
 
             assertMerged(merged);
@@ -56,12 +52,10 @@ class OverlayIT {
     }
 
     @Test
-    void kustomizePatchOfOnePoolKeepsTheOthers(ApiServer.Running server, @TempDir Path folder)
-            throws IOException {
+    void kustomizePatchOfOnePoolKeepsTheOthers(ApiServer.Running server, @TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("testnet.yaml"), TestCluster.YAML);
         Files.writeString(folder.resolve("patch.yaml"), ONE_POOL);
-        Files.copy(
-                Path.of("../../manifests/networks/openapi.json"), folder.resolve("openapi.json"));
+        Files.copy(Path.of("../../manifests/networks/openapi.json"), folder.resolve("openapi.json"));
         Files.writeString(
                 folder.resolve("kustomization.yaml"),
                 """
@@ -74,8 +68,8 @@ class OverlayIT {
     }
 
     @Test
-    void theComponentSetsTheImageAndFollowsGeneratedNames(
-            ApiServer.Running server, @TempDir Path folder) throws IOException {
+    void theComponentSetsTheImageAndFollowsGeneratedNames(ApiServer.Running server, @TempDir Path folder)
+            throws IOException {
         Files.writeString(
                 folder.resolve("testnet.yaml"),
                 TestCluster.YAML.replace(
@@ -91,42 +85,29 @@ class OverlayIT {
                 configMapGenerator: [{name: settings, literals: [TIME_LOG_LEVEL=warn]}]
                 secretGenerator: [{name: tls, literals: [a=b]}]
                 """
-                        .formatted(
-                                folder.relativize(
-                                        Path.of("../../manifests/kustomize").toRealPath())));
+                        .formatted(folder.relativize(Path.of("../../manifests/kustomize").toRealPath())));
 
         String built = server.kubectl("kustomize", folder.toString());
 
         assertThat(built.substring(built.indexOf("kind: TimeNetwork")))
-                .contains(
-                        "image: time-node:1.1.0",
-                        "name: settings-",
-                        " name: tls-",
-                        "secretName: tls-");
+                .contains("image: time-node:1.1.0", "name: settings-", " name: tls-", "secretName: tls-");
     }
 
     /** Uses a server-side diff, as Argo CD and Flux do. The operator must write nothing to the spec. */
     @Test
-    void runningNetworkHasNoDiffAgainstItsManifest(ApiServer.Running server, @TempDir Path folder)
-            throws IOException {
+    void runningNetworkHasNoDiffAgainstItsManifest(ApiServer.Running server, @TempDir Path folder) throws IOException {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
             // kubectl reads the network twice, and would show a status that was written in between.
             cluster.stopOperator();
 
             assertThat(differences(server, cluster, folder, TestCluster.YAML)).isEmpty();
-            assertThat(
-                            differences(
-                                    server,
-                                    cluster,
-                                    folder,
-                                    TestCluster.YAML.replace(":1.0.0", ":1.1.0")))
+            assertThat(differences(server, cluster, folder, TestCluster.YAML.replace(":1.0.0", ":1.1.0")))
                     .contains("+  image: time-node:1.1.0");
         }
     }
 
-    private static String differences(
-            ApiServer.Running server, TestCluster cluster, Path folder, String manifest)
+    private static String differences(ApiServer.Running server, TestCluster cluster, Path folder, String manifest)
             throws IOException {
         Path file = folder.resolve("testnet.yaml");
         Files.writeString(file, manifest);

@@ -49,26 +49,20 @@ class PlacementIT {
                         .createOr(known -> known.update());
             }
             cluster.bootstrap(SIX);
-            assertThat(cluster.awaitCondition("MasternodesSpread", "AsExpected").getMessage())
-                    .endsWith("host or zone");
+            assertThat(cluster.awaitCondition("MasternodesSpread", "AsExpected").getMessage()).endsWith("host or zone");
 
-            cluster.apply(
-                    SIX.replace(":1.0.0", ":1.1.0").replace("paused: false", "paused: true"),
-                    Behaviour.GOOD);
+            cluster.apply(SIX.replace(":1.0.0", ":1.1.0").replace("paused: false", "paused: true"), Behaviour.GOOD);
 
             TimeNetworkStatus status = cluster.await("planned", now -> !now.plan().isEmpty());
             assertThat(status.plan())
                     .extracting(PlannedWave::masternodes)
                     .containsExactly(
-                            List.of("gold-0", "gold-3"),
-                            List.of("gold-1", "gold-4"),
-                            List.of("gold-2", "gold-5"));
+                            List.of("gold-0", "gold-3"), List.of("gold-1", "gold-4"), List.of("gold-2", "gold-5"));
         }
     }
 
     @Test
-    void aClosedNetworkReportsThatItCannotScaleChangesNothingAndStillUpgrades(
-            ApiServer.Running server) {
+    void aClosedNetworkReportsThatItCannotScaleChangesNothingAndStillUpgrades(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
 

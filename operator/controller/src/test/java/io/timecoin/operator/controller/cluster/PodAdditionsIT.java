@@ -27,15 +27,12 @@ class PodAdditionsIT {
     void podAdditionsRollOutToTheirPoolOnly(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
-            cluster.client
-                    .resource(TestObjects.serviceAccount(cluster.namespace(), "reader"))
-                    .create();
+            cluster.client.resource(TestObjects.serviceAccount(cluster.namespace(), "reader")).create();
             List<String> before = cluster.podIds();
 
             cluster.apply(TestCluster.YAML.replace(POOL, wrong()), Behaviour.GOOD);
 
-            assertThat(cluster.awaitCondition("Degraded", "ObjectRefused").getMessage())
-                    .contains("volumeMount");
+            assertThat(cluster.awaitCondition("Degraded", "ObjectRefused").getMessage()).contains("volumeMount");
             assertThat(cluster.podIds()).isEqualTo(before);
 
             cluster.apply(TestCluster.YAML.replace(POOL, ADDITIONS), Behaviour.GOOD);

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Under a quota, a LimitRange, one masternode per host, taints and the restricted standard, whatever admits the masternodes admits every other Pod. */
+/**
+ * Under a quota, a LimitRange, one masternode per host, taints and the restricted standard, whatever admits the
+ * masternodes admits every other Pod.
+ */
 @ExtendWith(ApiServer.class)
 @SharedSetUp
 class PodPoliciesIT {
@@ -35,11 +38,9 @@ class PodPoliciesIT {
             """
                     .replace('\n', ' ');
 
-    private static final String MASTERNODES =
-            TestCluster.YAML.replaceAll("(tier: [^}]*)}", "$1, " + POOL + "}");
+    private static final String MASTERNODES = TestCluster.YAML.replaceAll("(tier: [^}]*)}", "$1, " + POOL + "}");
     private static final String YAML =
-            MASTERNODES
-                    + "  console: {enabled: true}\n  backup: {schedule: '@daily', claimName: backups}\n";
+            MASTERNODES + "  console: {enabled: true}\n  backup: {schedule: '@daily', claimName: backups}\n";
 
     @AutoClose private TestCluster cluster;
 
@@ -59,8 +60,7 @@ class PodPoliciesIT {
         assertThat(small.getSpec().getContainers().getFirst().getResources().getLimits())
                 .containsEntry("cpu", new Quantity("1"));
         assertThat(small.getMetadata().getAnnotations())
-                .containsEntry(
-                        "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", "tmp");
+                .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", "tmp");
         String refusal =
                 catchThrowableOfType(KubernetesClientException.class, () -> admit(cluster, small))
                         .getStatus()
@@ -87,8 +87,7 @@ class PodPoliciesIT {
     @Test
     @Order(2)
     void aBackupRunsAndARefusedOneSaysSo() {
-        cluster.awaitTrue(
-                "scheduled", () -> cluster.find(CronJob.class, "testnet-backup").isPresent());
+        cluster.awaitTrue("scheduled", () -> cluster.find(CronJob.class, "testnet-backup").isPresent());
         CronJob backups = cluster.find(CronJob.class, "testnet-backup").orElseThrow();
         assertRunsBesideAMasternode(backups.getSpec().getJobTemplate().getSpec().getTemplate());
 
@@ -105,8 +104,7 @@ class PodPoliciesIT {
         cluster.apply(
                 YAML.replace(
                         "tier: Free,",
-                        "tier: Free, env: [{name: TIME_LOG_LEVEL, value: %s}],"
-                                .formatted(PreflightController.TYPO)),
+                        "tier: Free, env: [{name: TIME_LOG_LEVEL, value: %s}],".formatted(PreflightController.TYPO)),
                 Behaviour.GOOD);
 
         assertThat(cluster.awaitCondition("Stalled", "RolledBack").getMessage())
@@ -134,10 +132,7 @@ class PodPoliciesIT {
 
         cluster.await(
                 "told",
-                status ->
-                        status.repair() != null
-                                && String.valueOf(status.repair().message())
-                                        .contains("gets no Pod"));
+                status -> status.repair() != null && String.valueOf(status.repair().message()).contains("gets no Pod"));
     }
 
     @Test
@@ -150,13 +145,11 @@ class PodPoliciesIT {
             restored.apply(
                     MASTERNODES.replace(
                                     "blockInterval: 1s",
-                                    "join: {genesisHash: %s, trusted: {height: 3, hash: %s}}"
-                                            .formatted(hash, hash))
+                                    "join: {genesisHash: %s, trusted: {height: 3, hash: %s}}".formatted(hash, hash))
                             + "  peers: [{address: 'seed.example:24100'}]\n  restore: {claimName: backups, rewind: false}\n",
                     Behaviour.GOOD);
 
-            assertRunsOnThePoolsHosts(
-                    restored, BackupIT.awaitJob(restored, "gold-0").getSpec().getTemplate());
+            assertRunsOnThePoolsHosts(restored, BackupIT.awaitJob(restored, "gold-0").getSpec().getTemplate());
         }
     }
 

@@ -9,7 +9,10 @@ import java.util.function.Supplier;
 
 /** Waits for a condition. */
 final class Polling {
-    /** Many times longer than a rollout on a busy machine, but shorter than JUnit's timeout, whose message is less helpful. */
+    /**
+     * Many times longer than a rollout on a busy machine, but shorter than JUnit's timeout, whose message is less
+     * helpful.
+     */
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private static final Duration INTERVAL = Duration.ofMillis(200);

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Simulates the Job controller and the kubelet for preflight Jobs. A check passes at once, unless a variable has the value {@link #TYPO}, its
- * pull secret is {@link #REVOKED}, or its image has "missing" in its name and may not be pulled. No Job ever ends, as if a sidecar had been injected.
+ * Simulates the Job controller and the kubelet for preflight Jobs. A check passes at once, unless a variable has the
+ * value {@link #TYPO}, its pull secret is {@link #REVOKED}, or its image has "missing" in its name and may not be
+ * pulled. No Job ever ends, as if a sidecar had been injected.
  */
 final class PreflightController {
     /** A value that the node refuses for any setting. */
@@ -38,11 +39,8 @@ final class PreflightController {
     /** Each Pod has its Job's name. */
     void step() {
         List<Job> jobs =
-                watches.all(Job.class, namespace).stream()
-                        .filter(job -> isCheck(job.getMetadata().getName()))
-                        .toList();
-        Set<String> names =
-                jobs.stream().map(job -> job.getMetadata().getName()).collect(Collectors.toSet());
+                watches.all(Job.class, namespace).stream().filter(job -> isCheck(job.getMetadata().getName())).toList();
+        Set<String> names = jobs.stream().map(job -> job.getMetadata().getName()).collect(Collectors.toSet());
         for (Job job : jobs) {
             if (watches.find(Pod.class, namespace, job.getMetadata().getName()).isEmpty()) {
                 StatefulSetController.make(client, job, pod(job));
@@ -91,15 +89,10 @@ final class PreflightController {
     private static ContainerState state(Pod pod) {
         Container check = pod.getSpec().getContainers().getFirst();
         if (check.getImage().contains("missing") && "Never".equals(check.getImagePullPolicy())) {
-            return new ContainerStateBuilder()
-                    .withNewWaiting("it is not present", "ErrImageNeverPull")
-                    .build();
+            return new ContainerStateBuilder().withNewWaiting("it is not present", "ErrImageNeverPull").build();
         }
-        if (pod.getSpec().getImagePullSecrets().stream()
-                .anyMatch(secret -> REVOKED.equals(secret.getName()))) {
-            return new ContainerStateBuilder()
-                    .withNewWaiting("pull access denied", "ErrImagePull")
-                    .build();
+        if (pod.getSpec().getImagePullSecrets().stream().anyMatch(secret -> REVOKED.equals(secret.getName()))) {
+            return new ContainerStateBuilder().withNewWaiting("pull access denied", "ErrImagePull").build();
         }
         String place =
                 check.getEnv().stream()

@@ -45,8 +45,7 @@ class PreflightIT {
     @Order(2)
     void anImageThatIsNotFoundIsRefusedAndRestartsNoPod() {
         assertRefused(
-                TestCluster.YAML.replace(
-                        "time-node:1.0.0", "missing:1.1.0\n  imagePullPolicy: Never"),
+                TestCluster.YAML.replace("time-node:1.0.0", "missing:1.1.0\n  imagePullPolicy: Never"),
                 "image missing:1.1.0 is not found");
     }
 
@@ -67,13 +66,9 @@ class PreflightIT {
                 "waiting for the pull",
                 status ->
                         status.rollout() != null
-                                && String.valueOf(status.rollout().waitingFor())
-                                        .contains("pull access denied"));
+                                && String.valueOf(status.rollout().waitingFor()).contains("pull access denied"));
 
-        assertRefused(
-                before,
-                yaml,
-                "the pull of time-node:1.1.0 failed: ErrImagePull: pull access denied");
+        assertRefused(before, yaml, "the pull of time-node:1.1.0 failed: ErrImagePull: pull access denied");
     }
 
     private void assertRefused(String yaml, String... message) {
@@ -87,9 +82,7 @@ class PreflightIT {
         cluster.apply(TestCluster.YAML, Behaviour.GOOD);
         cluster.await(
                 "complete again",
-                status ->
-                        TestCluster.isComplete(status)
-                                && ConditionType.ROLLOUT_COMPLETE.isTrueIn(status));
+                status -> TestCluster.isComplete(status) && ConditionType.ROLLOUT_COMPLETE.isTrueIn(status));
         assertThat(cluster.podIds()).isEqualTo(before);
     }
 
@@ -118,11 +111,8 @@ class PreflightIT {
     /** Applies the manifest, and waits until its preflight has ended and left no Job. */
     private PreflightStatus preflightOf(String yaml) {
         cluster.apply(yaml, Behaviour.GOOD);
-        String revision =
-                Revision.of(cluster.find(TimeNetwork.class, "testnet").orElseThrow().getSpec())
-                        .id();
-        TimeNetworkStatus status =
-                cluster.await("checked", now -> ended(now, revision).isPresent());
+        String revision = Revision.of(cluster.find(TimeNetwork.class, "testnet").orElseThrow().getSpec()).id();
+        TimeNetworkStatus status = cluster.await("checked", now -> ended(now, revision).isPresent());
         cluster.awaitTrue("without Jobs", () -> cluster.all(Job.class).isEmpty());
         return ended(status, revision).orElseThrow();
     }
@@ -136,7 +126,6 @@ class PreflightIT {
 
     private static String withVariable(String value) {
         return TestCluster.YAML.replace(
-                "tier: Free}",
-                "tier: Free, env: [{name: TIME_LOG_LEVEL, value: %s}]}".formatted(value));
+                "tier: Free}", "tier: Free, env: [{name: TIME_LOG_LEVEL, value: %s}]}".formatted(value));
     }
 }

@@ -20,8 +20,7 @@ final class RandomOwner {
     static final String YAML =
             TestCluster.YAML
                     .replace("blockInterval: 1s", "blockInterval: 1s, admission: Free")
-                    .replace(
-                            "tier: Free}", "tier: Free}\n  - {name: rpc, tier: None, replicas: 1}");
+                    .replace("tier: Free}", "tier: Free}\n  - {name: rpc, tier: None, replicas: 1}");
 
     enum Action {
         UPGRADE,
@@ -78,17 +77,13 @@ final class RandomOwner {
             case EDIT_A_POOL -> spec.withObject("/masternodes/1/labels").put("edit", "e" + ++edits);
             case PROMOTE ->
                     Optional.ofNullable(cluster.status().rollout())
-                            .ifPresent(current ->
-                                    annotate(Promotions.ANNOTATION, Promotions.valueFor(current)));
-            case SCALE_VOTERS ->
-                    spec.withObject("/masternodes/2").put("replicas", random.nextInt(1, 3));
-            case SCALE_RPC_NODES ->
-                    spec.withObject("/masternodes/3").put("replicas", random.nextInt(1, 4));
+                            .ifPresent(current -> annotate(Promotions.ANNOTATION, Promotions.valueFor(current)));
+            case SCALE_VOTERS -> spec.withObject("/masternodes/2").put("replicas", random.nextInt(1, 3));
+            case SCALE_RPC_NODES -> spec.withObject("/masternodes/3").put("replicas", random.nextInt(1, 4));
             case HIBERNATE -> spec.put("hibernated", !isHibernated());
             case RECLAIM -> retain(!retains);
             case REPAIR -> repair(!spec.has("hibernate"));
-            case BACK_UP ->
-                    spec.putObject("backup").put("schedule", "@daily").put("claimName", "backups");
+            case BACK_UP -> spec.putObject("backup").put("schedule", "@daily").put("claimName", "backups");
             case DELETE_AN_OBJECT -> meddle(new Mishaps(cluster)::delete);
             case REPLACE_AN_OBJECT -> meddle(new Mishaps(cluster)::replace);
             case KILL_THE_OPERATOR -> {
@@ -179,11 +174,7 @@ final class RandomOwner {
 
     private void apply() {
         cluster.apply(manifest.toString(), image);
-        Long generation =
-                cluster.find(TimeNetwork.class, "testnet")
-                        .orElseThrow()
-                        .getMetadata()
-                        .getGeneration();
+        Long generation = cluster.find(TimeNetwork.class, "testnet").orElseThrow().getMetadata().getGeneration();
         cluster.await("observed", status -> generation.equals(status.observedGeneration()));
         if (!spec.has("hibernate")) {
             endRepair();
@@ -193,8 +184,7 @@ final class RandomOwner {
     /** No controller runs Jobs here, and the masternode stays down until its Job ends. */
     private void endRepair() {
         cluster.find(Job.class, "testnet-repair").ifPresent(cluster::succeed);
-        cluster.awaitTrue(
-                "without a repair", () -> cluster.find(Job.class, "testnet-repair").isEmpty());
+        cluster.awaitTrue("without a repair", () -> cluster.find(Job.class, "testnet-repair").isEmpty());
     }
 
     private <T> T any(List<T> choices) {

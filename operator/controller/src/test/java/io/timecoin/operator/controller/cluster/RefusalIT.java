@@ -11,16 +11,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A quota rejection is reported once, with the API server's message. The operator continues when the quota allows it. */
+/**
+ * A quota rejection is reported once, with the API server's message. The operator continues when the quota allows it.
+ */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class RefusalIT {
     @Test
     void objectRejectedByAQuotaIsReportedUntilAllowed(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            ResourceQuota quota =
-                    cluster.limit(
-                            TestObjects.quota(cluster.namespace(), "count/statefulsets.apps", "3"));
+            ResourceQuota quota = cluster.limit(TestObjects.quota(cluster.namespace(), "count/statefulsets.apps", "3"));
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 
@@ -35,8 +35,7 @@ class RefusalIT {
     @Test
     void podRejectedByAQuotaIsReported(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            ResourceQuota quota =
-                    cluster.limit(TestObjects.quota(cluster.namespace(), "pods", "3"));
+            ResourceQuota quota = cluster.limit(TestObjects.quota(cluster.namespace(), "pods", "3"));
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 

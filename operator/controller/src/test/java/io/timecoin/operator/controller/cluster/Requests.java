@@ -17,10 +17,8 @@ final class Requests implements Interceptor {
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final List<String> reads = new CopyOnWriteArrayList<>();
     private final List<String> conflicts = new CopyOnWriteArrayList<>();
-    private final AtomicReference<Optional<String>> failing =
-            new AtomicReference<>(Optional.empty());
-    private final AtomicReference<Optional<Runnable>> beforeStatusWrite =
-            new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Optional<String>> failing = new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Optional<Runnable>> beforeStatusWrite = new AtomicReference<>(Optional.empty());
 
     /** Runs this once, after the client has decided on its next status and before it sends it. */
     void beforeNextStatusWrite(Runnable action) {
@@ -49,10 +47,7 @@ final class Requests implements Interceptor {
     }
 
     @Override
-    public void after(
-            HttpRequest request,
-            HttpResponse<?> response,
-            AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+    public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         String path = request.uri().getPath();
         String query = String.valueOf(request.uri().getQuery());
         if (!request.method().equals("GET")) {

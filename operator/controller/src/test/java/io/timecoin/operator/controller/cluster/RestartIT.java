@@ -41,8 +41,7 @@ class RestartIT {
 
         cluster.apply(
                 TestCluster.YAML.replace(
-                        "{name: free, tier: Free}",
-                        "{name: free, tier: Free, resources: {limits: {memory: 1Gi}}}"),
+                        "{name: free, tier: Free}", "{name: free, tier: Free, resources: {limits: {memory: 1Gi}}}"),
                 Behaviour.GOOD);
         TimeNetworkStatus status = awaitNext(cluster, first);
 
@@ -58,9 +57,7 @@ class RestartIT {
         Instant first = startedAt(cluster.status());
 
         cluster.apply(
-                TestCluster.YAML.replace(
-                        "image: time-node:1.0.0",
-                        "image: time-node:1.0.0\n  imagePullPolicy: Always"),
+                TestCluster.YAML.replace("image: time-node:1.0.0", "image: time-node:1.0.0\n  imagePullPolicy: Always"),
                 Behaviour.GOOD);
         awaitNext(cluster, first);
 
@@ -122,12 +119,8 @@ class RestartIT {
 
         cluster.apply(
                 TestCluster.YAML
-                        .replace(
-                                "image: time-node:1.0.0",
-                                "image: time-node:1.0.0\n  imagePullPolicy: Always")
-                        .replace(
-                                "tier: Free}",
-                                "tier: Free, envFrom: [{configMapRef: {name: pruned}}]}"),
+                        .replace("image: time-node:1.0.0", "image: time-node:1.0.0\n  imagePullPolicy: Always")
+                        .replace("tier: Free}", "tier: Free, envFrom: [{configMapRef: {name: pruned}}]}"),
                 Behaviour.GOOD);
 
         assertThat(cluster.awaitCondition("RolloutComplete", "ObjectMissing").getMessage())
@@ -141,19 +134,13 @@ class RestartIT {
     @Order(6)
     void aRestartAfterARollbackRetriesAndThenRestartsTheStableRevision(ApiServer.Running server) {
         cluster.apply(
-                TestCluster.YAML.replace(
-                        "time-node:1.0.0", "time-node:missing\n  imagePullPolicy: Never"),
+                TestCluster.YAML.replace("time-node:1.0.0", "time-node:missing\n  imagePullPolicy: Never"),
                 Behaviour.GOOD);
         cluster.awaitCondition("RolloutComplete", "RolledBack");
         Map<String, String> before = pods(cluster);
         Instant first = startedAt(cluster.status());
 
-        server.kubectl(
-                "rollout",
-                "restart",
-                "statefulset/testnet-free-0",
-                "--namespace",
-                cluster.namespace());
+        server.kubectl("rollout", "restart", "statefulset/testnet-free-0", "--namespace", cluster.namespace());
 
         assertThat(awaitNext(cluster, first).rollout())
                 .extracting(RolloutStatus::step)
@@ -168,15 +155,11 @@ class RestartIT {
 
     /** Waits for the completion of a rollout that started after {@code first}. */
     private static TimeNetworkStatus awaitNext(TestCluster cluster, Instant first) {
-        return cluster.await(
-                "restarted",
-                status -> startedAt(status).isAfter(first) && TestCluster.isComplete(status));
+        return cluster.await("restarted", status -> startedAt(status).isAfter(first) && TestCluster.isComplete(status));
     }
 
     private static Instant startedAt(TimeNetworkStatus status) {
-        return Optional.ofNullable(status.rollout())
-                .map(RolloutStatus::startedAt)
-                .orElse(Instant.EPOCH);
+        return Optional.ofNullable(status.rollout()).map(RolloutStatus::startedAt).orElse(Instant.EPOCH);
     }
 
     private static Map<String, String> pods(TestCluster cluster) {

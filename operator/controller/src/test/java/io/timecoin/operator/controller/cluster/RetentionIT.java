@@ -20,7 +20,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Who owns the volumes, also those that have no Pod. Kubernetes leaves those alone, so the scripted controllers are stopped.
+ * Who owns the volumes, also those that have no Pod. Kubernetes leaves those alone, so the scripted controllers are
+ * stopped.
  */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -72,31 +73,22 @@ class RetentionIT {
             assertThat(policies(cluster)).containsOnly("Delete");
 
             cluster.stopControllers();
-            server.kubectl(
-                    "delete",
-                    "validatingadmissionpolicy,validatingadmissionpolicybinding",
-                    cluster.namespace());
+            server.kubectl("delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", cluster.namespace());
             cluster.awaitTrue(
                     "owned by the network alone",
                     () -> {
                         boolean hasLetGo = !policies(cluster).contains("Delete");
-                        List<PersistentVolumeClaim> claims =
-                                cluster.all(PersistentVolumeClaim.class);
+                        List<PersistentVolumeClaim> claims = cluster.all(PersistentVolumeClaim.class);
                         assertThat(unowned(cluster, PersistentVolumeClaim.class)).isEmpty();
                         return hasLetGo
                                 && claims.stream()
-                                                .filter(claim ->
-                                                        claim.getMetadata()
-                                                                        .getOwnerReferences()
-                                                                        .size()
-                                                                == 1)
+                                                .filter(claim -> claim.getMetadata().getOwnerReferences().size() == 1)
                                                 .count()
                                         == 1;
                     });
 
             TimeNetwork network = cluster.find(TimeNetwork.class, "testnet").orElseThrow();
-            assertThat(cluster.all(PersistentVolumeClaim.class))
-                    .allMatch(claim -> claim.hasOwnerReferenceFor(network));
+            assertThat(cluster.all(PersistentVolumeClaim.class)).allMatch(claim -> claim.hasOwnerReferenceFor(network));
             assertThat(cluster.podIds()).isEqualTo(pods);
             cluster.awaitCondition("VolumesMatch", "AsExpected");
         }
@@ -104,8 +96,7 @@ class RetentionIT {
 
     /** Any later change of a claim's owners would conflict with the writes that bind it. */
     @Test
-    void newClaimsAreCreatedWithTheirFinalOwnerAndGoWithTheNetworkEvenIfTheyNeverBind(
-            ApiServer.Running server) {
+    void newClaimsAreCreatedWithTheirFinalOwnerAndGoWithTheNetworkEvenIfTheyNeverBind(ApiServer.Running server) {
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.stopControllers();
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
@@ -115,12 +106,10 @@ class RetentionIT {
             assertThat(cluster.all(PersistentVolumeClaim.class)).hasSize(4);
             assertNothingIsRetained(cluster);
             assertThat(policies(cluster)).containsOnly("Retain");
-            assertThat(cluster.all(StatefulSet.class))
-                    .allMatch(set -> set.getMetadata().getGeneration() == 1);
+            assertThat(cluster.all(StatefulSet.class)).allMatch(set -> set.getMetadata().getGeneration() == 1);
 
             cluster.deleteNetwork();
-            GarbageCollector collector =
-                    new GarbageCollector(cluster.client, server.watches(), cluster.namespace());
+            GarbageCollector collector = new GarbageCollector(cluster.client, server.watches(), cluster.namespace());
             cluster.awaitTrue(
                     "no claim left",
                     () -> {
@@ -138,27 +127,23 @@ class RetentionIT {
             cluster.awaitTrue("created", () -> cluster.all(StatefulSet.class).size() == 4);
 
             change(cluster, "Retain", "hibernated: false");
-            cluster.awaitTrue(
-                    "released", () -> unowned(cluster, PersistentVolumeClaim.class).size() == 4);
+            cluster.awaitTrue("released", () -> unowned(cluster, PersistentVolumeClaim.class).size() == 4);
             assertEverythingIsRetained(cluster);
 
             change(cluster, "Delete", "hibernated: false");
-            cluster.awaitTrue(
-                    "owned", () -> unowned(cluster, PersistentVolumeClaim.class).isEmpty());
+            cluster.awaitTrue("owned", () -> unowned(cluster, PersistentVolumeClaim.class).isEmpty());
         }
     }
 
     @Test
     void aClaimThatIsLeftWithoutItsStatefulSetIsUsedByTheNextOperator(ApiServer.Running server) {
         Requests requests = new Requests();
-        try (TestCluster cluster =
-                new TestCluster(server, TestCluster.YAML, _ -> server.client(requests))) {
+        try (TestCluster cluster = new TestCluster(server, TestCluster.YAML, _ -> server.client(requests))) {
             requests.failWritesOf("statefulsets");
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
             cluster.awaitTrue("a claim", () -> !cluster.all(PersistentVolumeClaim.class).isEmpty());
             cluster.stopOperator();
-            String left =
-                    cluster.all(PersistentVolumeClaim.class).getFirst().getMetadata().getUid();
+            String left = cluster.all(PersistentVolumeClaim.class).getFirst().getMetadata().getUid();
             assertThat(cluster.all(StatefulSet.class)).isEmpty();
             assertThat(cluster.ownersOf(PersistentVolumeClaim.class)).containsOnly("TimeNetwork");
 
@@ -199,19 +184,15 @@ class RetentionIT {
                         .formatted(cluster.namespace()));
         PersistentVolumeClaim trial = TestObjects.claim(cluster.namespace(), "trial");
         trial.addOwnerReference(
-                new OwnerReference(
-                        "time-coin.io/v1alpha1", null, null, "TimeNetwork", "testnet", "1f1e"));
+                new OwnerReference("time-coin.io/v1alpha1", null, null, "TimeNetwork", "testnet", "1f1e"));
         cluster.awaitTrue(
                 "with the policy in force",
-                () ->
-                        catchThrowable(() -> cluster.client.resource(trial).dryRun().create())
-                                != null);
+                () -> catchThrowable(() -> cluster.client.resource(trial).dryRun().create()) != null);
     }
 
     private static List<String> policies(TestCluster cluster) {
         return cluster.all(StatefulSet.class).stream()
-                .map(set ->
-                        set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted())
+                .map(set -> set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted())
                 .toList();
     }
 
@@ -223,17 +204,12 @@ class RetentionIT {
                         .replace("rollout:\n", "rollout:\n    paused: true\n")
                         .replace("spec:\n", "spec:\n  %s\n".formatted(field)),
                 Behaviour.GOOD);
-        Long generation =
-                cluster.find(TimeNetwork.class, "testnet")
-                        .orElseThrow()
-                        .getMetadata()
-                        .getGeneration();
+        Long generation = cluster.find(TimeNetwork.class, "testnet").orElseThrow().getMetadata().getGeneration();
         cluster.await("observed", status -> generation.equals(status.observedGeneration()));
     }
 
     private static boolean isScaledToZero(TestCluster cluster) {
-        return cluster.all(StatefulSet.class).stream()
-                .allMatch(set -> set.getSpec().getReplicas() == 0);
+        return cluster.all(StatefulSet.class).stream().allMatch(set -> set.getSpec().getReplicas() == 0);
     }
 
     private static void assertEverythingIsRetained(TestCluster cluster) {

@@ -78,8 +78,7 @@ class RolloutIT {
             long missed = cluster.nodes.missedSlots();
 
             cluster.apply(NEXT, Behaviour.GOOD);
-            TimeNetworkStatus status =
-                    cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
+            TimeNetworkStatus status = cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
 
             assertThat(status.phase()).isEqualTo(Phase.RUNNING);
             assertThat(status.history().getFirst().outcome()).isEqualTo(RolloutOutcome.COMPLETE);
@@ -106,9 +105,7 @@ class RolloutIT {
 
             cluster.apply(MISSING, Behaviour.GOOD);
             TimeNetworkStatus status =
-                    cluster.await(
-                            "rolled back",
-                            now -> now.failedRevision() != null && now.phase() == Phase.RUNNING);
+                    cluster.await("rolled back", now -> now.failedRevision() != null && now.phase() == Phase.RUNNING);
 
             assertThat(status.version()).isEqualTo("1.0.0");
             assertThat(images(cluster)).containsOnly("time-node:1.0.0");
@@ -127,8 +124,7 @@ class RolloutIT {
             cluster.stopOperator();
             cluster.startOperator();
 
-            TimeNetworkStatus status =
-                    cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
+            TimeNetworkStatus status = cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
             assertThat(status.history().getFirst().waves()).isEqualTo(4);
             assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
         }
@@ -149,8 +145,7 @@ class RolloutIT {
                 leader.close();
 
                 cluster.awaitTrue("b leads", () -> cluster.leader().equals(Optional.of("b")));
-                TimeNetworkStatus status =
-                        cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
+                TimeNetworkStatus status = cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
                 assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
                 assertThat(status.history().getFirst().waves())
                         .as(() -> "waves, after the events " + cluster.eventMessages())
@@ -166,9 +161,7 @@ class RolloutIT {
 
             cluster.apply(NEXT, Behaviour.CRASHES);
             TimeNetworkStatus status =
-                    cluster.await(
-                            "rolled back",
-                            now -> now.failedRevision() != null && now.phase() == Phase.RUNNING);
+                    cluster.await("rolled back", now -> now.failedRevision() != null && now.phase() == Phase.RUNNING);
 
             assertThat(status.history().getFirst().reason())
                     .startsWith("version: free-0 is in a crash loop: 3 restarts");
@@ -182,23 +175,19 @@ class RolloutIT {
             cluster.bootstrap();
 
             cluster.apply(
-                    NEXT.replace("progressDeadline: 1m", "progressDeadline: 20s"),
-                    Behaviour.ANSWERS_SOMETHING_ELSE);
+                    NEXT.replace("progressDeadline: 1m", "progressDeadline: 20s"), Behaviour.ANSWERS_SOMETHING_ELSE);
 
             assertThat(cluster.awaitCondition("RolloutComplete", "NotAMasternode").getMessage())
                     .contains(
                             "free-0 runs time-node:1.1.0, which does not answer as a masternode does: GET /status answers HTTP 404",
                             "is that the image of a masternode?");
-            cluster.await(
-                    "rolled back",
-                    now -> now.failedRevision() != null && now.phase() == Phase.RUNNING);
+            cluster.await("rolled back", now -> now.failedRevision() != null && now.phase() == Phase.RUNNING);
             cluster.awaitEvents("NotAMasternode", "RolledBack");
         }
     }
 
     @Test
-    void upgradesFollowAStatusThatChangedWithoutTheOperatorAndDeleteUnreferencedRevisions(
-            ApiServer.Running server) {
+    void upgradesFollowAStatusThatChangedWithoutTheOperatorAndDeleteUnreferencedRevisions(ApiServer.Running server) {
         String limited = TestCluster.YAML.replace("rollout:", "rollout:\n    historyLimit: 1");
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap(limited);
@@ -212,8 +201,7 @@ class RolloutIT {
                 cluster.await("at " + version, now -> version.equals(now.version()));
             }
 
-            cluster.awaitTrue(
-                    "one revision", () -> cluster.all(ControllerRevision.class).size() == 1);
+            cluster.awaitTrue("one revision", () -> cluster.all(ControllerRevision.class).size() == 1);
 
             assertThat(cluster.status().history()).hasSize(1);
         }

@@ -22,9 +22,7 @@ class RpcIT {
     private static final String YAML =
             TestCluster.YAML
                             .replace("blockInterval: 1s", "blockInterval: 1s, admission: Closed")
-                            .replace(
-                                    "tier: Free}",
-                                    "tier: Free}\n  - {name: rpc, tier: None, replicas: 1}")
+                            .replace("tier: Free}", "tier: Free}\n  - {name: rpc, tier: None, replicas: 1}")
                     + "  rpc: {tls: {secretName: rpc-cert}}\n";
 
     @Test
@@ -53,18 +51,10 @@ class RpcIT {
                                     .filteredOn(volume -> volume.getSecret() != null)
                                     .extracting(volume -> volume.getSecret().getSecretName())
                                     .contains(CLIENT_SECRET, "rpc-cert"));
-            assertThat(
-                            cluster.find(ConfigMap.class, "testnet-genesis")
-                                    .orElseThrow()
-                                    .getData()
-                                    .toString())
+            assertThat(cluster.find(ConfigMap.class, "testnet-genesis").orElseThrow().getData().toString())
                     .contains("gold-0")
                     .doesNotContain("rpc-0");
-            assertThat(
-                            cluster.find(Service.class, "testnet-rpc-only")
-                                    .orElseThrow()
-                                    .getSpec()
-                                    .getSelector())
+            assertThat(cluster.find(Service.class, "testnet-rpc-only").orElseThrow().getSpec().getSelector())
                     .containsEntry(Labels.TIER, "None");
             List<String> pods = cluster.podIds();
 
@@ -74,9 +64,7 @@ class RpcIT {
             assertThat(token(cluster)).isNotEqualTo(first);
 
             cluster.apply(YAML.replace("None, replicas: 1", "None, replicas: 2"), Behaviour.GOOD);
-            cluster.await(
-                    "six ready",
-                    status -> status.masternodes() != null && status.masternodes().ready() == 6);
+            cluster.await("six ready", status -> status.masternodes() != null && status.masternodes().ready() == 6);
             cluster.apply(YAML, Behaviour.GOOD);
             cluster.awaitTrue("five again, none restarted", () -> cluster.podIds().equals(pods));
             assertThat(cluster.nodes.members()).isEqualTo(4);
@@ -84,7 +72,6 @@ class RpcIT {
     }
 
     private static Optional<String> token(TestCluster cluster) {
-        return cluster.find(Secret.class, CLIENT_SECRET)
-                .flatMap(secret -> SecretEntries.find(secret, "token"));
+        return cluster.find(Secret.class, CLIENT_SECRET).flatMap(secret -> SecretEntries.find(secret, "token"));
     }
 }

@@ -40,8 +40,7 @@ class ScalingIT {
     private static final String GOLD = "{name: gold, tier: Gold, replicas: 2}";
 
     /** Four masternodes on a chain that others may join. */
-    static final String FOUR =
-            TestCluster.YAML.replace("blockInterval: 1s}", "blockInterval: 1s, admission: Free}");
+    static final String FOUR = TestCluster.YAML.replace("blockInterval: 1s}", "blockInterval: 1s, admission: Free}");
 
     @Nested
     @SharedSetUp
@@ -78,9 +77,7 @@ class ScalingIT {
             scaleGold(cluster, 3);
             awaitMembers(cluster, 5);
 
-            cluster.client
-                    .resource(cluster.find(Secret.class, "testnet-gold-2-key").orElseThrow())
-                    .delete();
+            cluster.client.resource(cluster.find(Secret.class, "testnet-gold-2-key").orElseThrow()).delete();
 
             assertThat(cluster.awaitCondition("Degraded", "KeySecretMissing").getMessage())
                     .contains("testnet-gold-2-key", "restore the Secret from a backup");
@@ -97,16 +94,10 @@ class ScalingIT {
             awaitMembers(cluster, 6);
             cluster.awaitCondition("Scaled", "AsExpected");
 
-            assertThat(names(cluster, StatefulSet.class))
-                    .hasSize(6)
-                    .contains("testnet-gold-2", "testnet-gold-3");
+            assertThat(names(cluster, StatefulSet.class)).hasSize(6).contains("testnet-gold-2", "testnet-gold-3");
             cluster.awaitTrue("a budget for the quorum of 6", () -> leastPods(cluster) == 4);
             assertThat(peers(cluster)).contains("gold-2", "gold-3");
-            assertThat(
-                            cluster.find(Pod.class, "testnet-gold-0-0")
-                                    .orElseThrow()
-                                    .getMetadata()
-                                    .getAnnotations())
+            assertThat(cluster.find(Pod.class, "testnet-gold-0-0").orElseThrow().getMetadata().getAnnotations())
                     .as("a change of the Pod, which makes the kubelet mount the new endorsements")
                     .containsKey(Labels.CONSENTS);
             List<String> keys = names(cluster, Secret.class);
@@ -114,13 +105,10 @@ class ScalingIT {
             scaleGold(cluster, 2);
             awaitMembers(cluster, 4);
             cluster.awaitTrue(
-                    "volumes of those who are there",
-                    () -> names(cluster, PersistentVolumeClaim.class).size() == 4);
+                    "volumes of those who are there", () -> names(cluster, PersistentVolumeClaim.class).size() == 4);
             cluster.awaitCondition("Scaled", "AsExpected");
 
-            assertThat(names(cluster, StatefulSet.class))
-                    .hasSize(4)
-                    .doesNotContain("testnet-gold-2", "testnet-gold-3");
+            assertThat(names(cluster, StatefulSet.class)).hasSize(4).doesNotContain("testnet-gold-2", "testnet-gold-3");
             cluster.awaitTrue("a budget for the quorum of 4", () -> leastPods(cluster) == 3);
             cluster.awaitTrue("peers of 4", () -> !peers(cluster).contains("gold-2"));
             assertThat(names(cluster, Secret.class)).isEqualTo(keys);
@@ -144,17 +132,9 @@ class ScalingIT {
 
             awaitMembers(cluster, 4);
             awaitCollateral(cluster, CollateralState.RELEASED);
-            assertThat(
-                            cluster.find(ConfigMap.class, "testnet-rollouts")
-                                    .orElseThrow()
-                                    .getData()
-                                    .toString())
+            assertThat(cluster.find(ConfigMap.class, "testnet-rollouts").orElseThrow().getData().toString())
                     .contains(address);
-            assertThat(
-                            cluster.find(ConfigMap.class, "testnet-rollouts")
-                                    .orElseThrow()
-                                    .getMetadata()
-                                    .getAnnotations())
+            assertThat(cluster.find(ConfigMap.class, "testnet-rollouts").orElseThrow().getMetadata().getAnnotations())
                     .containsEntry("reloader.stakater.com/ignore", "true");
         }
     }
@@ -162,11 +142,7 @@ class ScalingIT {
     private static void awaitCollateral(TestCluster cluster, CollateralState state) {
         cluster.await(
                 state + " collateral",
-                status ->
-                        status.collateral().stream()
-                                .map(CollateralStatus::state)
-                                .toList()
-                                .equals(List.of(state)));
+                status -> status.collateral().stream().map(CollateralStatus::state).toList().equals(List.of(state)));
     }
 
     @Test
@@ -182,10 +158,7 @@ class ScalingIT {
                     .contains("gold-2 joins", "coins at TIME0", "100000 TIME");
             assertThat(cluster.nodes.members()).isEqualTo(4);
 
-            cluster.client
-                    .secrets()
-                    .resource(withKey(funding, FundingSecret.key(funding)))
-                    .update();
+            cluster.client.secrets().resource(withKey(funding, FundingSecret.key(funding))).update();
             awaitMembers(cluster, 5);
         }
     }
@@ -204,32 +177,28 @@ class ScalingIT {
     @Test
     void removedPoolIsDeregisteredAndKeepsItsRetainedVolume(ApiServer.Running server) {
         String silver = "  - {name: silver, tier: Silver}\n";
-        String kept =
-                FOUR.replace(
-                        silver, "  - {name: silver, tier: Silver, storage: {reclaim: Retain}}\n");
+        String kept = FOUR.replace(silver, "  - {name: silver, tier: Silver, storage: {reclaim: Retain}}\n");
         try (TestCluster cluster = new TestCluster(server, kept)) {
             cluster.bootstrap(kept);
 
             cluster.apply(FOUR.replace(silver, ""), Behaviour.GOOD);
             awaitMembers(cluster, 3);
-            cluster.awaitTrue(
-                    "no StatefulSet",
-                    () -> cluster.find(StatefulSet.class, "testnet-silver-0").isEmpty());
+            cluster.awaitTrue("no StatefulSet", () -> cluster.find(StatefulSet.class, "testnet-silver-0").isEmpty());
 
-            assertThat(cluster.find(PersistentVolumeClaim.class, "data-testnet-silver-0-0"))
-                    .isPresent();
+            assertThat(cluster.find(PersistentVolumeClaim.class, "data-testnet-silver-0-0")).isPresent();
             assertThat(cluster.find(Secret.class, "testnet-silver-0-key")).isPresent();
         }
     }
 
-    /** The removal of two voters is unconfirmed, so the masternode of the dropped pool stays and is part of the rollout. */
+    /**
+     * The removal of two voters is unconfirmed, so the masternode of the dropped pool stays and is part of the rollout.
+     */
     @Test
     void aSpecReturnsToARevisionFromBeforeAPoolThatStillRuns(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server, FOUR)) {
             cluster.bootstrap(FOUR);
             Optional<String> first = revision(cluster.status());
-            cluster.apply(
-                    FOUR.replace(GOLD, GOLD + "\n  - {name: extra, tier: Free}"), Behaviour.GOOD);
+            cluster.apply(FOUR.replace(GOLD, GOLD + "\n  - {name: extra, tier: Free}"), Behaviour.GOOD);
             awaitMembers(cluster, 5);
             cluster.awaitCondition("Scaled", "AsExpected");
             List<String> pods = cluster.podIds();
@@ -264,11 +233,7 @@ class ScalingIT {
     }
 
     private static int leastPods(TestCluster cluster) {
-        return cluster.find(PodDisruptionBudget.class, "testnet")
-                .orElseThrow()
-                .getSpec()
-                .getMinAvailable()
-                .getIntVal();
+        return cluster.find(PodDisruptionBudget.class, "testnet").orElseThrow().getSpec().getMinAvailable().getIntVal();
     }
 
     private static String peers(TestCluster cluster) {

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 
-/** Extreme values for an OpenAPI schema, and arbitrary ones where the schema is open. They may still violate a CEL rule. */
+/**
+ * Extreme values for an OpenAPI schema, and arbitrary ones where the schema is open. They may still violate a CEL rule.
+ */
 record SchemaValues(Random random) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -55,24 +57,15 @@ record SchemaValues(Random random) {
                     "a@sha256:" + "0".repeat(64));
 
     private static final List<Long> NUMBERS =
-            List.of(
-                    0L,
-                    1L,
-                    -1L,
-                    3_000_000_000L,
-                    (long) Integer.MAX_VALUE,
-                    Long.MAX_VALUE,
-                    Long.MIN_VALUE);
+            List.of(0L, 1L, -1L, 3_000_000_000L, (long) Integer.MAX_VALUE, Long.MAX_VALUE, Long.MIN_VALUE);
 
     /** Sets one field at any depth of an object. */
     void mutate(ObjectNode object, JsonNode schema) {
-        Map.Entry<String, JsonNode> field =
-                any(List.copyOf(schema.path("properties").properties()));
+        Map.Entry<String, JsonNode> field = any(List.copyOf(schema.path("properties").properties()));
         JsonNode known = object.path(field.getKey());
         if (known instanceof ObjectNode block && field.getValue().has("properties")) {
             mutate(block, field.getValue());
-        } else if (known.path(0) instanceof ObjectNode first
-                && field.getValue().at("/items").has("properties")) {
+        } else if (known.path(0) instanceof ObjectNode first && field.getValue().at("/items").has("properties")) {
             mutate(first, field.getValue().path("items"));
         } else {
             object.set(field.getKey(), of(field.getValue()));
@@ -95,8 +88,7 @@ record SchemaValues(Random random) {
 
     private ObjectNode object(JsonNode schema) {
         ObjectNode object = JSON.objectNode();
-        List<String> required =
-                schema.path("required").valueStream().map(JsonNode::asText).toList();
+        List<String> required = schema.path("required").valueStream().map(JsonNode::asText).toList();
         schema.path("properties")
                 .forEachEntry((name, field) -> {
                     if (required.contains(name) || random.nextInt(3) == 0) {
@@ -104,22 +96,11 @@ record SchemaValues(Random random) {
                     }
                 });
         if (schema.path("additionalProperties").isObject()) {
-            object.set(
-                    any(List.of("memory", "cpu", any(TEXTS))),
-                    of(schema.path("additionalProperties")));
+            object.set(any(List.of("memory", "cpu", any(TEXTS))), of(schema.path("additionalProperties")));
         }
         if (schema.path("x-kubernetes-preserve-unknown-fields").asBoolean()) {
             object.set(
-                    any(
-                            List.of(
-                                    "command",
-                                    "env",
-                                    "ports",
-                                    "resources",
-                                    "secret",
-                                    "emptyDir",
-                                    "unknown")),
-                    anything(2));
+                    any(List.of("command", "env", "ports", "resources", "secret", "emptyDir", "unknown")), anything(2));
         }
         return object;
     }
@@ -137,8 +118,7 @@ record SchemaValues(Random random) {
         List<String> fitting =
                 TEXTS.stream()
                         .filter(text -> pattern.matcher(text).find())
-                        .filter(text ->
-                                text.length() <= schema.path("maxLength").asInt(Integer.MAX_VALUE))
+                        .filter(text -> text.length() <= schema.path("maxLength").asInt(Integer.MAX_VALUE))
                         .toList();
         return JSON.textNode(any(fitting.isEmpty() ? TEXTS : fitting));
     }
@@ -158,9 +138,7 @@ record SchemaValues(Random random) {
             case 2 -> JSON.booleanNode(true);
             case 3 -> JSON.nullNode();
             case 4 -> JSON.arrayNode().add(anything(depth - 1));
-            default ->
-                    JSON.objectNode()
-                            .set(any(List.of("name", "limits", "sizeLimit")), anything(depth - 1));
+            default -> JSON.objectNode().set(any(List.of("name", "limits", "sizeLimit")), anything(depth - 1));
         };
     }
 

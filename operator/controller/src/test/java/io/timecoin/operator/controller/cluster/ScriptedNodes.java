@@ -141,10 +141,7 @@ final class ScriptedNodes implements AutoCloseable {
         }
         return Labels.find(pod, Labels.MASTERNODE)
                 .map(this::address)
-                .map(address ->
-                        URI.create(
-                                "http://%s:%d"
-                                        .formatted(address.getHostString(), address.getPort())));
+                .map(address -> URI.create("http://%s:%d".formatted(address.getHostString(), address.getPort())));
     }
 
     InetSocketAddress address(String name) {
@@ -221,10 +218,7 @@ final class ScriptedNodes implements AutoCloseable {
         tick();
         switch (masternode(name).health()) {
             case Health.Answered answer -> {
-                byte[] body =
-                        StatusCodec.toTree(answer.status())
-                                .toString()
-                                .getBytes(StandardCharsets.UTF_8);
+                byte[] body = StatusCodec.toTree(answer.status()).toString().getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             }

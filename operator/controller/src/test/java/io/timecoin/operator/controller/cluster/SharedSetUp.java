@@ -9,8 +9,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The tests of this class share what its {@code @BeforeAll} method starts, and run one at a time by their {@code @Order}.
- * A test that leaves the network damaged comes last. Each must also pass alone, because a rerun skips the others.
+ * The tests of this class share what its {@code @BeforeAll} method starts, and run one at a time by their
+ * {@code @Order}. A test that leaves the network damaged comes last. Each must also pass alone, because a rerun skips
+ * the others.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -36,13 +36,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the StatefulSet controller and the kubelet for one replica. Creates the Pod, replaces it when the template changes (unless the
- * update strategy leaves that to the operator), and reports its status.
+ * Simulates the StatefulSet controller and the kubelet for one replica. Creates the Pod, replaces it when the template
+ * changes (unless the update strategy leaves that to the operator), and reports its status.
  */
 final class StatefulSetController implements AutoCloseable {
     /**
-     * The restart count at which the operator reports a crash loop. A real kubelet has a long back-off by then, but scripted nodes restart
-     * every two seconds, so without a cap the operator would report a higher count on a busy machine.
+     * The restart count at which the operator reports a crash loop. A real kubelet has a long back-off by then, but
+     * scripted nodes restart every two seconds, so without a cap the operator would report a higher count on a busy
+     * machine.
      */
     private static final int MOST_RESTARTS = 3;
 
@@ -56,11 +57,7 @@ final class StatefulSetController implements AutoCloseable {
 
     /** Runs the other simulated controllers before each of its own steps. */
     StatefulSetController(
-            KubernetesClient client,
-            Watches watches,
-            String namespace,
-            ScriptedNodes nodes,
-            List<Runnable> others) {
+            KubernetesClient client, Watches watches, String namespace, ScriptedNodes nodes, List<Runnable> others) {
         this.others = others;
         this.client = client;
         this.namespace = namespace;
@@ -83,8 +80,7 @@ final class StatefulSetController implements AutoCloseable {
             others.forEach(Runnable::run);
             List<StatefulSet> sets =
                     watches.all(StatefulSet.class, namespace).stream()
-                            .filter(set ->
-                                    Labels.find(set, Labels.NETWORK).equals(Optional.of("testnet")))
+                            .filter(set -> Labels.find(set, Labels.NETWORK).equals(Optional.of("testnet")))
                             .sorted(Comparator.comparing(this::masternode))
                             .toList();
             sets.stream()
@@ -101,8 +97,7 @@ final class StatefulSetController implements AutoCloseable {
     /** Stops the masternodes whose StatefulSet was deleted. */
     private void stopOthers(List<StatefulSet> sets) {
         Set<String> there = sets.stream().map(this::masternode).collect(Collectors.toSet());
-        List<String> gone =
-                startedAt.keySet().stream().filter(name -> !there.contains(name)).toList();
+        List<String> gone = startedAt.keySet().stream().filter(name -> !there.contains(name)).toList();
         gone.forEach(name -> {
             startedAt.remove(name);
             nodes.stop(name);
@@ -115,8 +110,7 @@ final class StatefulSetController implements AutoCloseable {
 
     /** Uses the informer caches, which costs no request. They may lag, so callers read again before they act. */
     private boolean isSettled(StatefulSet set) {
-        Pod pod =
-                watches.find(Pod.class, namespace, set.getMetadata().getName() + "-0").orElse(null);
+        Pod pod = watches.find(Pod.class, namespace, set.getMetadata().getName() + "-0").orElse(null);
         return pod != null
                 && pod.getMetadata().getDeletionTimestamp() == null
                 && set.getSpec().getReplicas() > 0
@@ -126,11 +120,7 @@ final class StatefulSetController implements AutoCloseable {
 
     private void follow(StatefulSet set) {
         String name = masternode(set);
-        Pod pod =
-                client.pods()
-                        .inNamespace(namespace)
-                        .withName(set.getMetadata().getName() + "-0")
-                        .get();
+        Pod pod = client.pods().inNamespace(namespace).withName(set.getMetadata().getName() + "-0").get();
         if (pod == null && set.getSpec().getReplicas() == 0) {
             nodes.stop(name);
         } else if (pod == null) {
@@ -152,12 +142,13 @@ final class StatefulSetController implements AutoCloseable {
         }
     }
 
-    /** Creates the template's claim, unless an earlier StatefulSet left one. Returns false while that is being deleted. */
+    /**
+     * Creates the template's claim, unless an earlier StatefulSet left one. Returns false while that is being deleted.
+     */
     private boolean claim(StatefulSet set) {
         PersistentVolumeClaim template = set.getSpec().getVolumeClaimTemplates().getFirst();
         String claim = "data-" + set.getMetadata().getName() + "-0";
-        PersistentVolumeClaim live =
-                client.persistentVolumeClaims().inNamespace(namespace).withName(claim).get();
+        PersistentVolumeClaim live = client.persistentVolumeClaims().inNamespace(namespace).withName(claim).get();
         if (live != null) {
             return !live.isMarkedForDeletion();
         }
@@ -207,8 +198,7 @@ final class StatefulSetController implements AutoCloseable {
         Pod created = made.get();
         startedAt.put(name, Instant.now());
         begin();
-        Labels.findAnnotation(set, Labels.PUBLIC_KEY)
-                .ifPresent(key -> nodes.identify(name, PublicKey.fromHex(key)));
+        Labels.findAnnotation(set, Labels.PUBLIC_KEY).ifPresent(key -> nodes.identify(name, PublicKey.fromHex(key)));
         nodes.start(name, revision(created));
         tell(created, name);
     }
@@ -245,8 +235,7 @@ final class StatefulSetController implements AutoCloseable {
 
     /** Starts the scripted chain from the genesis ConfigMap. A network that joins an existing chain has none. */
     private void begin() {
-        ConfigMap genesis =
-                client.configMaps().inNamespace(namespace).withName("testnet-genesis").get();
+        ConfigMap genesis = client.configMaps().inNamespace(namespace).withName("testnet-genesis").get();
         if (genesis != null) {
             nodes.begin(Genesis.parse(genesis.getData().getOrDefault(ConfigMaps.GENESIS_FILE, "")));
         }
@@ -283,12 +272,7 @@ final class StatefulSetController implements AutoCloseable {
                         .endLastState()
                         .withReady(masternode.ready())
                         .withRestartCount(
-                                Math.min(
-                                        MOST_RESTARTS,
-                                        masternode
-                                                .instance()
-                                                .map(one -> one.restarts())
-                                                .orElse(0)));
+                                Math.min(MOST_RESTARTS, masternode.instance().map(one -> one.restarts()).orElse(0)));
         return switch (masternode.container()) {
             case ContainerState.Running() ->
                     status.withState(
@@ -306,12 +290,7 @@ final class StatefulSetController implements AutoCloseable {
     }
 
     private static ContainerStatus waiting(ContainerStatusBuilder status, String reason) {
-        return status.withState(
-                        new ContainerStateBuilder()
-                                .withNewWaiting()
-                                .withReason(reason)
-                                .endWaiting()
-                                .build())
+        return status.withState(new ContainerStateBuilder().withNewWaiting().withReason(reason).endWaiting().build())
                 .build();
     }
 
@@ -326,8 +305,7 @@ final class StatefulSetController implements AutoCloseable {
     }
 
     static boolean isReady(Pod pod) {
-        return pod.getStatus().getConditions().stream()
-                .anyMatch(condition -> condition.getStatus().equals("True"));
+        return pod.getStatus().getConditions().stream().anyMatch(condition -> condition.getStatus().equals("True"));
     }
 
     private static String revision(Pod pod) {

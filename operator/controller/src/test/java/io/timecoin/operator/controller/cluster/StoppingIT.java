@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What a running reconcile leaves behind. An operator whose informers have stopped writes nothing, because its caches are empty and its
- * requests are interrupted, and a network that is deleted meanwhile keeps no metrics.
+ * What a running reconcile leaves behind. An operator whose informers have stopped writes nothing, because its caches
+ * are empty and its requests are interrupted, and a network that is deleted meanwhile keeps no metrics.
  */
 @ExtendWith(ApiServer.class)
 class StoppingIT {
@@ -80,18 +80,12 @@ class StoppingIT {
     }
 
     private List<Meter.Id> seriesOfTheNetwork() {
-        return Search.in(registry).tag("network", "testnet").meters().stream()
-                .map(Meter::getId)
-                .toList();
+        return Search.in(registry).tag("network", "testnet").meters().stream().map(Meter::getId).toList();
     }
 
     private RunningOperator start(ApiServer.Running server) {
         return new RunningOperator(
-                server.client(requests),
-                cluster.namespace(),
-                this::interruptedPoll,
-                registry,
-                Optional.empty());
+                server.client(requests), cluster.namespace(), this::interruptedPoll, registry, Optional.empty());
     }
 
     /** Holds the poll until the test has intervened, and then lets it fail. */

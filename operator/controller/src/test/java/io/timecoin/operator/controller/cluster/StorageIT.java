@@ -90,20 +90,13 @@ class StorageIT {
             cluster.apply(withStorage("{size: 2Gi, storageClassName: growing}"), Behaviour.GOOD);
             cluster.nodes.reportDisk("gold-0", almostFull(2 * GIB));
             cluster.nodes.reportDisk("gold-1", almostFull(9 * GIB));
-            assertThat(cluster.awaitCondition("DiskSpaceAvailable", "DiskAlmostFull").getStatus())
-                    .isEqualTo("False");
+            assertThat(cluster.awaitCondition("DiskSpaceAvailable", "DiskAlmostFull").getStatus()).isEqualTo("False");
 
-            cluster.apply(
-                    withStorage("{size: 2Gi, maxSize: 3Gi, storageClassName: growing}"),
-                    Behaviour.GOOD);
+            cluster.apply(withStorage("{size: 2Gi, maxSize: 3Gi, storageClassName: growing}"), Behaviour.GOOD);
 
             cluster.awaitTrue("3Gi", () -> size(cluster, "data-testnet-gold-0-0").equals("3Gi"));
             // The claim can have grown before the status is about this spec.
-            Long generation =
-                    cluster.find(TimeNetwork.class, "testnet")
-                            .orElseThrow()
-                            .getMetadata()
-                            .getGeneration();
+            Long generation = cluster.find(TimeNetwork.class, "testnet").orElseThrow().getMetadata().getGeneration();
             cluster.await("observed", status -> generation.equals(status.observedGeneration()));
             assertThat(cluster.awaitCondition("VolumesMatch", "AsExpected").getMessage())
                     .contains("data-testnet-gold-1-0 does not grow, because its file system");
@@ -153,12 +146,9 @@ class StorageIT {
 
     @Test
     void aVolumeThatIsBeingRestoredExpands(ApiServer.Running server) {
-        String join =
-                "join: {genesisHash: %1$s, trusted: {height: 3, hash: %1$s}}"
-                        .formatted("ab".repeat(32));
+        String join = "join: {genesisHash: %1$s, trusted: {height: 3, hash: %1$s}}".formatted("ab".repeat(32));
         String restoring =
-                withStorage("{size: 1Gi, storageClassName: growing}")
-                                .replace("blockInterval: 1s", join)
+                withStorage("{size: 1Gi, storageClassName: growing}").replace("blockInterval: 1s", join)
                         + "  peers: [{address: 'seed.example:24100'}]\n"
                         + "  restore: {claimName: backups, rewind: false}\n";
         try (TestCluster cluster = TestCluster.installed(server)) {

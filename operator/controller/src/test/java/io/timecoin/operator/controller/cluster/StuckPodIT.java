@@ -28,8 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1)
 class StuckPodIT {
     private static final String NEXT = TestCluster.YAML.replace(":1.0.0", ":1.1.0");
-    private static final String MISSING =
-            TestCluster.YAML.replace("time-node:1.0.0", "missing:1.0.1");
+    private static final String MISSING = TestCluster.YAML.replace("time-node:1.0.0", "missing:1.0.1");
 
     @Nested
     @SharedSetUp
@@ -51,8 +50,7 @@ class StuckPodIT {
 
             cluster.apply(NEXT, Behaviour.GOOD);
             cluster.awaitTrue(
-                    "another Pod",
-                    () -> find(cluster, "gold-0").filter(now -> !isSame(now, stuck)).isPresent());
+                    "another Pod", () -> find(cluster, "gold-0").filter(now -> !isSame(now, stuck)).isPresent());
             cluster.nodes.breakHost("gold-0", false);
 
             awaitRunning(cluster, "1.1.0");
@@ -93,9 +91,7 @@ class StuckPodIT {
     @Test
     void firstRolloutWithAnUnpullableImageIsSuperseded(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            cluster.apply(
-                    MISSING.replace("progressDeadline: 1m", "progressDeadline: 3s"),
-                    Behaviour.GOOD);
+            cluster.apply(MISSING.replace("progressDeadline: 1m", "progressDeadline: 3s"), Behaviour.GOOD);
             cluster.await("failed", status -> isAt(status, RolloutStep.FAILED));
             assertThat(cluster.status().phase()).isEqualTo(Phase.DEGRADED);
 
@@ -108,8 +104,7 @@ class StuckPodIT {
     private static void awaitRunning(TestCluster cluster, String version) {
         TimeNetworkStatus status =
                 cluster.await(
-                        "running " + version,
-                        now -> version.equals(now.version()) && now.phase() == Phase.RUNNING);
+                        "running " + version, now -> version.equals(now.version()) && now.phase() == Phase.RUNNING);
         assertThat(status.masternodes()).extracting(counts -> counts.summary()).isEqualTo("4/4");
         List<String> revisions =
                 cluster.all(Pod.class).stream()
@@ -127,15 +122,11 @@ class StuckPodIT {
     }
 
     private static boolean isAt(TimeNetworkStatus status, RolloutStep step) {
-        return Optional.ofNullable(status.rollout())
-                .filter(rollout -> rollout.step() == step)
-                .isPresent();
+        return Optional.ofNullable(status.rollout()).filter(rollout -> rollout.step() == step).isPresent();
     }
 
     private static boolean isLive(TimeNetworkStatus status, int masternodes) {
-        return Optional.ofNullable(status.masternodes())
-                .filter(counts -> counts.live() == masternodes)
-                .isPresent();
+        return Optional.ofNullable(status.masternodes()).filter(counts -> counts.live() == masternodes).isPresent();
     }
 
     private static Pod pod(TestCluster cluster, String masternode) {

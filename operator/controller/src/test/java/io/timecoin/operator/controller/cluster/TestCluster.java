@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 /** A namespace with one network, its scripted nodes, and the operator. */
 final class TestCluster implements AutoCloseable {
     /**
-     * Four masternodes with one-second blocks, and gates that complete within seconds. A rollout reconciles once per gate interval, so a
-     * shorter interval costs more CPU and saves little time.
+     * Four masternodes with one-second blocks, and gates that complete within seconds. A rollout reconciles once per
+     * gate interval, so a shorter interval costs more CPU and saves little time.
      */
     static final String YAML =
             """
@@ -86,10 +86,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** {@code operatorClients} creates the operator's clients for a namespace. */
-    TestCluster(
-            ApiServer.Running server,
-            String yaml,
-            Function<String, KubernetesClient> operatorClients) {
+    TestCluster(ApiServer.Running server, String yaml, Function<String, KubernetesClient> operatorClients) {
         this(server, yaml, operatorClients, new ScriptedNodes(Duration.ofSeconds(1)));
     }
 
@@ -144,10 +141,8 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Starts another operator for this cluster. The caller closes it. */
-    RunningOperator newOperator(
-            KubernetesClient with, Optional<LeaderElectionConfiguration> election) {
-        return new RunningOperator(
-                with, namespace, (pod, _) -> nodes.addressOf(pod), registry, election);
+    RunningOperator newOperator(KubernetesClient with, Optional<LeaderElectionConfiguration> election) {
+        return new RunningOperator(with, namespace, (pod, _) -> nodes.addressOf(pod), registry, election);
     }
 
     void stopOperator() {
@@ -182,13 +177,11 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits until the condition of this type has this reason, and returns it. */
     Condition awaitCondition(String type, String reason) {
-        TimeNetworkStatus told =
-                await(type + " " + reason, now -> condition(now, type, reason).isPresent());
+        TimeNetworkStatus told = await(type + " " + reason, now -> condition(now, type, reason).isPresent());
         return condition(told, type, reason).orElseThrow();
     }
 
-    private static Optional<Condition> condition(
-            TimeNetworkStatus status, String type, String reason) {
+    private static Optional<Condition> condition(TimeNetworkStatus status, String type, String reason) {
         return status.conditions().stream()
                 .filter(one -> one.getType().equals(type) && one.getReason().equals(reason))
                 .findFirst();
@@ -249,9 +242,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     static boolean isComplete(TimeNetworkStatus status) {
-        return status.stable() != null
-                && status.rollout() != null
-                && status.rollout().completedAt() != null;
+        return status.stable() != null && status.rollout() != null && status.rollout().completedAt() != null;
     }
 
     /** Whether the nodes were notified that the rollout is complete. */
@@ -260,11 +251,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     TimeNetworkStatus status() {
-        return Optional.ofNullable(
-                        client.resources(TimeNetwork.class)
-                                .inNamespace(namespace)
-                                .withName("testnet")
-                                .get())
+        return Optional.ofNullable(client.resources(TimeNetwork.class).inNamespace(namespace).withName("testnet").get())
                 .map(TimeNetwork::getStatus)
                 .orElseGet(() -> TimeNetworkStatus.builder().build());
     }
@@ -273,11 +260,7 @@ final class TestCluster implements AutoCloseable {
     TimeNetworkStatus await(String what, Predicate<TimeNetworkStatus> condition) {
         return Polling.until(
                 what,
-                () ->
-                        Optional.of(watchedStatus())
-                                .filter(condition)
-                                .map(_ -> status())
-                                .filter(condition),
+                () -> Optional.of(watchedStatus()).filter(condition).map(_ -> status()).filter(condition),
                 this::status);
     }
 
@@ -286,13 +269,13 @@ final class TestCluster implements AutoCloseable {
                 .filter(network -> network.getMetadata().getName().equals("testnet"))
                 .findFirst()
                 .map(network -> network.getAdditionalProperties().get("status"))
-                .map(status ->
-                        client.getKubernetesSerialization()
-                                .convertValue(status, TimeNetworkStatus.class))
+                .map(status -> client.getKubernetesSerialization().convertValue(status, TimeNetworkStatus.class))
                 .orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
-    /** Waits until the reconcile that finalized the rollout has ended, which shows when the next one polls the nodes. */
+    /**
+     * Waits until the reconcile that finalized the rollout has ended, which shows when the next one polls the nodes.
+     */
     void awaitIdle() {
         await("finalized", TestCluster::isFinalized);
         long asked = nodes.asked();
@@ -309,16 +292,11 @@ final class TestCluster implements AutoCloseable {
     }
 
     <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
-        return Optional.ofNullable(
-                client.resources(kind).inNamespace(namespace).withName(name).get());
+        return Optional.ofNullable(client.resources(kind).inNamespace(namespace).withName(name).get());
     }
 
     <T extends HasMetadata> List<T> all(Class<T> kind) {
-        return client.resources(kind)
-                .inNamespace(namespace)
-                .withLabel(Labels.NETWORK, "testnet")
-                .list()
-                .getItems();
+        return client.resources(kind).inNamespace(namespace).withLabel(Labels.NETWORK, "testnet").list().getItems();
     }
 
     /** Deletes an object without a grace period, as a controller or the kubelet finally does. */
@@ -385,15 +363,11 @@ final class TestCluster implements AutoCloseable {
     }
 
     List<String> eventMessages() {
-        return client.v1().events().inNamespace(namespace).list().getItems().stream()
-                .map(Event::getMessage)
-                .toList();
+        return client.v1().events().inNamespace(namespace).list().getItems().stream().map(Event::getMessage).toList();
     }
 
     List<String> eventReasons() {
-        return client.v1().events().inNamespace(namespace).list().getItems().stream()
-                .map(Event::getReason)
-                .toList();
+        return client.v1().events().inNamespace(namespace).list().getItems().stream().map(Event::getReason).toList();
     }
 
     @Override

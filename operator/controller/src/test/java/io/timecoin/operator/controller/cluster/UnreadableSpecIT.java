@@ -62,15 +62,10 @@ class UnreadableSpecIT {
         }
     }
 
-    private static void anOperatorStartsAndServesOthers(
-            TestCluster cluster, KubernetesClient client) {
+    private static void anOperatorStartsAndServesOthers(TestCluster cluster, KubernetesClient client) {
         cluster.stopOperator();
         Resource<StoredNetwork> overflowing = create(cluster, client, "overflowing");
-        patch(
-                overflowing,
-                add(
-                        "/spec/backup",
-                        "{\"schedule\":\"@daily\",\"claimName\":\"b\",\"keep\":3000000000}"));
+        patch(overflowing, add("/spec/backup", "{\"schedule\":\"@daily\",\"claimName\":\"b\",\"keep\":3000000000}"));
         Resource<StoredNetwork> other = create(cluster, client, "other");
 
         cluster.startOperator();
@@ -82,10 +77,7 @@ class UnreadableSpecIT {
     }
 
     private static void retainTakesEffect(TestCluster cluster, Resource<StoredNetwork> network) {
-        patch(
-                network,
-                add(CONTAINERS, MISTYPED),
-                add("/spec/masternodes/0/storage/reclaim", "\"Retain\""));
+        patch(network, add(CONTAINERS, MISTYPED), add("/spec/masternodes/0/storage/reclaim", "\"Retain\""));
         awaitProblem(network, "initContainers");
 
         network.delete();
@@ -96,15 +88,11 @@ class UnreadableSpecIT {
         assertThat(cluster.find(ConfigMap.class, "testnet-genesis")).isPresent();
     }
 
-    private static Resource<StoredNetwork> resource(
-            KubernetesClient client, TestCluster cluster, String name) {
-        return client.resources(StoredNetwork.class)
-                .inNamespace(cluster.namespace())
-                .withName(name);
+    private static Resource<StoredNetwork> resource(KubernetesClient client, TestCluster cluster, String name) {
+        return client.resources(StoredNetwork.class).inNamespace(cluster.namespace()).withName(name);
     }
 
-    private static Resource<StoredNetwork> create(
-            TestCluster cluster, KubernetesClient client, String name) {
+    private static Resource<StoredNetwork> create(TestCluster cluster, KubernetesClient client, String name) {
         StoredNetwork network =
                 client.getKubernetesSerialization()
                         .unmarshal(TestCluster.YAML.replace("testnet", name), StoredNetwork.class);

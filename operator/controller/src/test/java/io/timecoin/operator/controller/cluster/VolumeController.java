@@ -7,7 +7,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
-/** Simulates a provisioner: gives each claim its requested volume, expands it on request, and lets a deleted one go after its Pod. */
+/**
+ * Simulates a provisioner: gives each claim its requested volume, expands it on request, and lets a deleted one go
+ * after its Pod.
+ */
 final class VolumeController {
     private final KubernetesClient client;
     private final Watches watches;
@@ -28,9 +31,7 @@ final class VolumeController {
                 .filter(claim -> claim.isMarkedForDeletion() && !isMounted(claim))
                 .forEach(claim ->
                         client.resource(claim)
-                                .patch(
-                                        PatchContext.of(PatchType.JSON_MERGE),
-                                        "{\"metadata\":{\"finalizers\":null}}"));
+                                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}"));
     }
 
     private boolean isMounted(PersistentVolumeClaim claim) {
@@ -50,8 +51,7 @@ final class VolumeController {
                         : client.resource(
                                         new PersistentVolumeClaimBuilder(claim)
                                                 .editSpec()
-                                                .withVolumeName(
-                                                        "pvc-" + claim.getMetadata().getUid())
+                                                .withVolumeName("pvc-" + claim.getMetadata().getUid())
                                                 .endSpec()
                                                 .build())
                                 .update();

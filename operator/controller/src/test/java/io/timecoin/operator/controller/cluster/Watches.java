@@ -19,8 +19,7 @@ import java.util.Optional;
  * and their objects are shared: use them to decide when to read from the API server, and never modify them.
  */
 final class Watches implements AutoCloseable {
-    private final Map<Class<?>, SharedIndexInformer<? extends HasMetadata>> informers =
-            new HashMap<>();
+    private final Map<Class<?>, SharedIndexInformer<? extends HasMetadata>> informers = new HashMap<>();
 
     /** Untyped, because one network that cannot be parsed would stop a typed informer for every test. */
     private final SharedIndexInformer<GenericKubernetesResource> networks;
@@ -31,22 +30,18 @@ final class Watches implements AutoCloseable {
         }
         informers.put(Job.class, client.resources(Job.class).inAnyNamespace().inform());
         networks =
-                client.genericKubernetesResources(
-                                ResourceDefinitionContext.fromResourceType(TimeNetwork.class))
+                client.genericKubernetesResources(ResourceDefinitionContext.fromResourceType(TimeNetwork.class))
                         .inAnyNamespace()
                         .inform();
     }
 
     /** The Jobs, or the objects of one of {@link ClusterView#KINDS}. */
     <T extends HasMetadata> List<T> all(Class<T> kind, String namespace) {
-        return informer(kind).getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace).stream()
-                .map(kind::cast)
-                .toList();
+        return informer(kind).getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace).stream().map(kind::cast).toList();
     }
 
     <T extends HasMetadata> Optional<T> find(Class<T> kind, String namespace, String name) {
-        return Optional.ofNullable(informer(kind).getStore().getByKey(namespace + "/" + name))
-                .map(kind::cast);
+        return Optional.ofNullable(informer(kind).getStore().getByKey(namespace + "/" + name)).map(kind::cast);
     }
 
     List<GenericKubernetesResource> networks(String namespace) {

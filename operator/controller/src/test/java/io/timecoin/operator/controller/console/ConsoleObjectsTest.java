@@ -25,8 +25,7 @@ class ConsoleObjectsTest {
     @AutoClose private final StubApi api = new StubApi();
     private final Applier applier = api.applier("console: {enabled: true}");
     private final TimeNetwork network = applier.network();
-    private final ConsoleObjects objects =
-            new ConsoleObjects(network, ConsoleObjects.service(network));
+    private final ConsoleObjects objects = new ConsoleObjects(network, ConsoleObjects.service(network));
 
     ConsoleObjectsTest() throws IOException {}
 
@@ -42,19 +41,15 @@ class ConsoleObjectsTest {
                         .getSpec()
                         .getContainers()
                         .getFirst();
-        KubernetesConsoleBackend backend =
-                new KubernetesConsoleBackend(applier.client(), "chain", Names.of(network));
+        KubernetesConsoleBackend backend = new KubernetesConsoleBackend(applier.client(), "chain", Names.of(network));
 
         try (Console console = Console.start(backend, 0, Console.newKey(), Clock.systemUTC());
                 HttpClient kubelet = HttpClient.newHttpClient()) {
             for (Probe probe : List.of(container.getStartupProbe(), container.getLivenessProbe())) {
                 HttpRequest request =
-                        HttpRequest.newBuilder(
-                                        console.address().resolve(probe.getHttpGet().getPath()))
-                                .build();
+                        HttpRequest.newBuilder(console.address().resolve(probe.getHttpGet().getPath())).build();
 
-                assertThat(kubelet.send(request, BodyHandlers.discarding()).statusCode())
-                        .isEqualTo(200);
+                assertThat(kubelet.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
             }
         }
     }
@@ -62,8 +57,7 @@ class ConsoleObjectsTest {
     @Test
     void reloaderIgnoresWhatTheOperatorRewrites() {
         assertThat(List.<HasMetadata>of(objects.credentials(Map.of()), objects.requests()))
-                .map(object ->
-                        object.getMetadata().getAnnotations().get("reloader.stakater.com/ignore"))
+                .map(object -> object.getMetadata().getAnnotations().get("reloader.stakater.com/ignore"))
                 .containsOnly("true");
     }
 }

@@ -55,8 +55,8 @@ class ConsoleRequestsTest {
 
     @ParameterizedTest
     @CsvSource({"time-node:0.9.0, true", "time-node:1.0.0, false"})
-    void aRollbackAbortsAndRevertsOnlyAChangeOfTheImageInOnePatch(
-            String stableImage, boolean isOnlyChange) throws IOException {
+    void aRollbackAbortsAndRevertsOnlyAChangeOfTheImageInOnePatch(String stableImage, boolean isOnlyChange)
+            throws IOException {
         TimeNetwork network = network();
         String revision = Revision.of(network.getSpec()).id();
         String stable = isOnlyChange ? Revision.of(network.getSpec(), stableImage).id() : "other";
@@ -64,20 +64,13 @@ class ConsoleRequestsTest {
                 TimeNetworkStatus.builder()
                         .stable(new StableRevision(stable, stableImage, Map.of()))
                         .rollout(
-                                RolloutStatus.builder(
-                                                revision,
-                                                "time-node:1.0.0",
-                                                RolloutStep.UPGRADING,
-                                                Instant.EPOCH)
+                                RolloutStatus.builder(revision, "time-node:1.0.0", RolloutStep.UPGRADING, Instant.EPOCH)
                                         .build())
                         .build());
 
         reconcileThrice(network, request("roll-back", true));
 
-        assertThat(patches)
-                .singleElement()
-                .asString()
-                .contains(AbortAnnotation.ANNOTATION, revision);
+        assertThat(patches).singleElement().asString().contains(AbortAnnotation.ANNOTATION, revision);
         assertThat(patches.getFirst().contains("/spec/image")).isEqualTo(isOnlyChange);
     }
 
@@ -118,8 +111,7 @@ class ConsoleRequestsTest {
 
     /** Starts an API server that accepts only changes to the network, and records every write. */
     private HttpServer apiServer() throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
                 "/",
                 exchange -> {

@@ -18,12 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class IdentitiesTest {
     @ParameterizedTest
-    @CsvSource({
-        "team, holds no genesis",
-        "app.kubernetes.io/managed-by, belongs to something else"
-    })
-    void aConfigMapThatIsRefusedAsTheGenesisIsNotAdopted(String label, String refusal)
-            throws IOException {
+    @CsvSource({"team, holds no genesis", "app.kubernetes.io/managed-by, belongs to something else"})
+    void aConfigMapThatIsRefusedAsTheGenesisIsNotAdopted(String label, String refusal) throws IOException {
         try (StubApi api = new StubApi()) {
             Applier applier = api.applier("");
             TimeNetwork network = applier.network();
@@ -40,8 +36,7 @@ class IdentitiesTest {
                             .formatted(label));
             ClusterView cluster = new ClusterView(network, _ -> Stream.empty());
             KeySecrets keys = new KeySecrets(network, cluster, applier, new VersionCache<>());
-            Identities identities =
-                    new Identities(network, cluster, applier, keys, new VersionCache<>());
+            Identities identities = new Identities(network, cluster, applier, keys, new VersionCache<>());
 
             assertThatThrownBy(identities::ensure).hasMessageContaining(refusal);
             assertThat(api.writes("")).isEmpty();

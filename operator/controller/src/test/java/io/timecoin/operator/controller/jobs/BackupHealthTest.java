@@ -36,10 +36,7 @@ class BackupHealthTest {
     }
 
     private static String reason(CronJob backups, String now) {
-        return BackupHealth.of(backups, NO_PODS, false, Instant.parse(now))
-                .result()
-                .reason()
-                .text();
+        return BackupHealth.of(backups, NO_PODS, false, Instant.parse(now)).result().reason().text();
     }
 
     @ParameterizedTest
@@ -81,12 +78,7 @@ class BackupHealthTest {
     @Test
     void noBackupIsDueWhileTheNetworkHibernates() {
         CronJob suspended =
-                backups("@daily", "2026-11-01T00:00:00Z", 0)
-                        .edit()
-                        .editSpec()
-                        .withSuspend(true)
-                        .endSpec()
-                        .build();
+                backups("@daily", "2026-11-01T00:00:00Z", 0).edit().editSpec().withSuspend(true).endSpec().build();
 
         assertThat(reason(suspended, "2026-12-01T00:00:00Z")).isEqualTo("AsExpected");
     }
@@ -96,8 +88,7 @@ class BackupHealthTest {
         CronJob resumed = backups("@daily", "2026-11-02T00:00:00Z", 0);
         assertThat(reason(resumed, "2026-12-01T12:00:05Z")).isEqualTo("BackupFailed");
 
-        resumed.getMetadata()
-                .setAnnotations(Map.of(BackupHealth.RESUMED_AT, "2026-12-01T12:00:00Z"));
+        resumed.getMetadata().setAnnotations(Map.of(BackupHealth.RESUMED_AT, "2026-12-01T12:00:00Z"));
 
         assertThat(reason(resumed, "2026-12-01T12:00:05Z")).isEqualTo("AsExpected");
         assertThat(reason(resumed, "2026-12-02T01:00:01Z")).isEqualTo("BackupOverdue");

@@ -79,8 +79,7 @@ class BackupTransferTest {
         Files.createFile(source.resolve("LOCK"));
         serve();
 
-        assertThatThrownBy(() -> BackupTransfer.fetch(address, target, "other"))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> BackupTransfer.fetch(address, target, "other")).isInstanceOf(IOException.class);
         assertThat(target).isEmptyDirectory();
     }
 
@@ -96,7 +95,6 @@ class BackupTransferTest {
     void nothingIsWrittenOutsideTheDirectory() {
         answerWith("../escaped", 0);
 
-        assertThatThrownBy(() -> BackupTransfer.fetch(address, target, "token"))
-                .hasMessageContaining("outside");
+        assertThatThrownBy(() -> BackupTransfer.fetch(address, target, "token")).hasMessageContaining("outside");
     }
 }

@@ -50,8 +50,7 @@ class JobCleanupTest {
 
     @ParameterizedTest
     @CsvSource({"true, resumed-at", "false, last-backup"})
-    void aRefusedAnnotationOfTheCronJobIsReportedAndBlocksNothing(
-            boolean wasSuspended, String annotation) {
+    void aRefusedAnnotationOfTheCronJobIsReportedAndBlocksNothing(boolean wasSuspended, String annotation) {
         Applier applier = api.applier(BACKUP);
         addCronJob(wasSuspended);
         addPod("first", SUCCEEDED);
@@ -97,8 +96,7 @@ class JobCleanupTest {
         RepairStatus refused = Repair.status(applier, "gold-0 verify", job);
 
         assertThat(refused.step()).isEqualTo(RepairStep.SUCCEEDED);
-        assertThat(refused.message())
-                .contains("holds the volume", StubApi.REFUSAL, "remove the annotation");
+        assertThat(refused.message()).contains("holds the volume", StubApi.REFUSAL, "remove the annotation");
 
         api.refuseNothing();
 
@@ -113,9 +111,7 @@ class JobCleanupTest {
         Applier applier = api.applier("restore: {claimName: backups, rewind: true}");
         BackupRestore restore =
                 new BackupRestore(
-                        applier.network(),
-                        Objects.requireNonNull(applier.network().getSpec().restore()),
-                        applier);
+                        applier.network(), Objects.requireNonNull(applier.network().getSpec().restore()), applier);
         api.add(
                 PersistentVolumeClaim.class,
                 "metadata: {name: data-testnet-gold-0-0, annotations: {time-coin.io/restored: 'true'}}");
@@ -138,16 +134,13 @@ class JobCleanupTest {
         Applier applier = api.applier("restore: {claimName: backups, rewind: true}");
         TimeNetwork network = applier.network();
         BackupRestore restore =
-                new BackupRestore(
-                        network, Objects.requireNonNull(network.getSpec().restore()), applier);
+                new BackupRestore(network, Objects.requireNonNull(network.getSpec().restore()), applier);
         StatefulSet set =
                 MasternodeStatefulSet.of(
                         network,
-                        new MasternodeIdentity(
-                                "gold-0", "gold", Tier.GOLD, PublicKey.fromHex("ab".repeat(32))),
+                        new MasternodeIdentity("gold-0", "gold", Tier.GOLD, PublicKey.fromHex("ab".repeat(32))),
                         RevisionContent.of(network),
-                        new VolumeClaim(
-                                "1Gi", null, VolumeClaim.READ_WRITE_ONCE, ReclaimPolicy.DELETE),
+                        new VolumeClaim("1Gi", null, VolumeClaim.READ_WRITE_ONCE, ReclaimPolicy.DELETE),
                         "00ff",
                         false);
         api.add(PersistentVolumeClaim.class, "metadata: {name: backups}\nspec: {}");
@@ -189,9 +182,7 @@ class JobCleanupTest {
 
     private Job addJob(String name, String ownerUid) {
         return api.add(
-                Job.class,
-                "metadata: {name: %s, uid: job, ownerReferences: [{uid: %s}]}"
-                        .formatted(name, ownerUid));
+                Job.class, "metadata: {name: %s, uid: job, ownerReferences: [{uid: %s}]}".formatted(name, ownerUid));
     }
 
     /** Adds a running Pod with an injected container, and this status of its own. */

@@ -41,12 +41,10 @@ class JobOutcomeTest {
                     Running | running: {} | terminated: {exitCode: 3} | FAILED | true
                     Failed | terminated: {exitCode: 137} | terminated: {exitCode: 0} | SUCCEEDED | false
                     """)
-    void anInjectedContainerDoesNotCount(
-            String phase, String proxy, String node, RepairStep step, boolean isLeftOver) {
+    void anInjectedContainerDoesNotCount(String phase, String proxy, String node, RepairStep step, boolean isLeftOver) {
         Pod pod = pod(phase, proxy, node);
 
-        assertThat(JobOutcome.step(phase.equals("Failed") ? FAILED : RUNNING, List.of(pod)))
-                .isEqualTo(step);
+        assertThat(JobOutcome.step(phase.equals("Failed") ? FAILED : RUNNING, List.of(pod))).isEqualTo(step);
         assertThat(JobOutcome.isLeftOver(pod)).isEqualTo(isLeftOver);
         assertThat(JobOutcome.startFailure(List.of(pod))).isEmpty();
     }
@@ -72,8 +70,7 @@ class JobOutcomeTest {
 
     @Test
     void aJobWhosePodWasDeletedIsReported() {
-        assertThat(JobOutcome.failure(FAILED, List.of()))
-                .isEqualTo("its Pod is gone (BackoffLimitExceeded)");
+        assertThat(JobOutcome.failure(FAILED, List.of())).isEqualTo("its Pod is gone (BackoffLimitExceeded)");
     }
 
     @Test
@@ -86,8 +83,7 @@ class JobOutcomeTest {
                           phase: Running
                           containerStatuses: [{name: transfer, state: {terminated: {exitCode: 0, finishedAt: "2026-11-01T03:00:09Z"}}}]
                         """);
-        CompletedBackup backup =
-                new CompletedBackup(Instant.parse("2026-11-01T03:00:09Z"), Optional.of("s3://b/p"));
+        CompletedBackup backup = new CompletedBackup(Instant.parse("2026-11-01T03:00:09Z"), Optional.of("s3://b/p"));
         CronJob recorded =
                 new CronJobBuilder()
                         .withNewMetadata()

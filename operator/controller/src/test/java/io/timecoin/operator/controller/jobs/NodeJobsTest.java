@@ -29,8 +29,7 @@ class NodeJobsTest {
                         """);
         PodTemplateSpec pool = RevisionContent.of(network).pools().sequencedValues().getFirst();
 
-        CronJob backups =
-                new BackupJobs(network, new BackupSpec("@daily", "backups", 7, null)).toClaim(pool);
+        CronJob backups = new BackupJobs(network, new BackupSpec("@daily", "backups", 7, null)).toClaim(pool);
 
         ObjectMeta pod = backups.getSpec().getJobTemplate().getSpec().getTemplate().getMetadata();
         assertThat(pod.getLabels()).isEqualTo(Map.of("team", "pay", Labels.MASTERNODE, "backup"));

@@ -86,9 +86,7 @@ class PreflightChecksTest {
     private void addFailedJob(String reason) {
         Job job =
                 PreflightJob.of(
-                        applier.network(),
-                        requireNonNull(revision.pools().get("gold")),
-                        "new@" + Instant.EPOCH);
+                        applier.network(), requireNonNull(revision.pools().get("gold")), "new@" + Instant.EPOCH);
         api.add(
                 Job.class,
                 """
@@ -103,14 +101,9 @@ class PreflightChecksTest {
     private Map<String, PreflightResult> run(boolean awaitsPull) {
         PreflightStatus running =
                 new PreflightStatus(
-                        PreflightStep.RUNNING,
-                        List.of("gold"),
-                        Instant.EPOCH,
-                        awaitsPull ? "denied" : null,
-                        null);
+                        PreflightStep.RUNNING, List.of("gold"), Instant.EPOCH, awaitsPull ? "denied" : null, null);
         RolloutStatus rollout =
-                RolloutStatus.builder(
-                                "new", "time-node:1.1.0", RolloutStep.UPGRADING, Instant.EPOCH)
+                RolloutStatus.builder("new", "time-node:1.1.0", RolloutStep.UPGRADING, Instant.EPOCH)
                         .preflight(running)
                         .build();
         return new PreflightChecks(applier.network(), applier, _ -> Optional.of(revision))

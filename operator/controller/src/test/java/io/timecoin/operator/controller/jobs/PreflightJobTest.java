@@ -56,9 +56,7 @@ class PreflightJobTest {
         assertThat(check.getArgs()).isEqualTo(ConfigCheck.arguments("/etc/time/node.yaml"));
         assertThat(check.getEnv()).extracting(EnvVar::getName).contains("TIME_LOG_LEVEL");
         assertThat(gold.getVolumes()).extracting(Volume::getName).containsOnly("settings", "tmp");
-        assertThat(check.getVolumeMounts())
-                .extracting(VolumeMount::getName)
-                .containsOnly("settings", "tmp");
+        assertThat(check.getVolumeMounts()).extracting(VolumeMount::getName).containsOnly("settings", "tmp");
         assertThat(gold.getInitContainers()).isEmpty();
         assertThat(gold.getAutomountServiceAccountToken()).isFalse();
     }
@@ -91,8 +89,7 @@ class PreflightJobTest {
     @Test
     void itOutlastsAPullThatTakesTheWholeDeadline() {
         assertThat(job("gold", "first").getSpec().getActiveDeadlineSeconds())
-                .isGreaterThan(
-                        network.getSpec().rollout().progressDeadline().duration().toSeconds());
+                .isGreaterThan(network.getSpec().rollout().progressDeadline().duration().toSeconds());
     }
 
     @Test
@@ -101,7 +98,6 @@ class PreflightJobTest {
     }
 
     private Job job(String pool, String attempt) {
-        return PreflightJob.of(
-                network, requireNonNull(RevisionContent.of(network).pools().get(pool)), attempt);
+        return PreflightJob.of(network, requireNonNull(RevisionContent.of(network).pools().get(pool)), attempt);
     }
 }

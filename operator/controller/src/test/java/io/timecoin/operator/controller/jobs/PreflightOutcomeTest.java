@@ -72,8 +72,6 @@ class PreflightOutcomeTest {
                 status: {%s}
                 """
                         .formatted(status);
-        return PreflightOutcome.of(KUBERNETES.unmarshal(pod, Pod.class))
-                .map(String::valueOf)
-                .orElse("none");
+        return PreflightOutcome.of(KUBERNETES.unmarshal(pod, Pod.class)).map(String::valueOf).orElse("none");
     }
 }

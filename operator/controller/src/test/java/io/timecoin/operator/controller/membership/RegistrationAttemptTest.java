@@ -14,8 +14,7 @@ class RegistrationAttemptTest {
 
     @Test
     void missingCollateralIsRetriedAfterADelay() {
-        RegistrationAttempt attempt =
-                new RegistrationAttempt(Optional.of(new RegistrationBlocker(true, "coins")), AT);
+        RegistrationAttempt attempt = new RegistrationAttempt(Optional.of(new RegistrationBlocker(true, "coins")), AT);
 
         assertThat(attempt.isAwaitingFunds(NEXT_PASS)).isTrue();
         assertThat(attempt.isAwaitingFunds(AT.plus(Duration.ofMinutes(1)))).isFalse();
@@ -23,8 +22,7 @@ class RegistrationAttemptTest {
 
     @Test
     void pendingOrTransientAttemptIsRetriedAtTheNextReconcile() {
-        RegistrationAttempt busy =
-                new RegistrationAttempt(Optional.of(new RegistrationBlocker(false, "a node")), AT);
+        RegistrationAttempt busy = new RegistrationAttempt(Optional.of(new RegistrationBlocker(false, "a node")), AT);
         RegistrationAttempt sent = new RegistrationAttempt(Optional.empty(), AT);
 
         assertThat(busy.isAwaitingFunds(NEXT_PASS)).isFalse();

@@ -26,13 +26,7 @@ class ConditionMetricsTest {
                 .satisfies(gauge -> {
                     assertThat(gauge.getId().getTags())
                             .containsExactlyInAnyOrderElementsOf(
-                                    NETWORK.and(
-                                            "type",
-                                            "Degraded",
-                                            "status",
-                                            "False",
-                                            "reason",
-                                            "AsExpected"));
+                                    NETWORK.and("type", "Degraded", "status", "False", "reason", "AsExpected"));
                     assertThat(gauge.value()).isEqualTo(1);
                 });
 
@@ -41,10 +35,6 @@ class ConditionMetricsTest {
     }
 
     private static Condition degraded(String status, String reason) {
-        return new ConditionBuilder()
-                .withType("Degraded")
-                .withStatus(status)
-                .withReason(reason)
-                .build();
+        return new ConditionBuilder().withType("Degraded").withStatus(status).withReason(reason).build();
     }
 }

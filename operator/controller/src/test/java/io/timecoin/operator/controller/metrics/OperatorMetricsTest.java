@@ -33,8 +33,7 @@ class OperatorMetricsTest {
 
     private void export(String namespace, String name) {
         TimeNetwork network = new TimeNetwork();
-        network.setMetadata(
-                new ObjectMetaBuilder().withNamespace(namespace).withName(name).build());
+        network.setMetadata(new ObjectMetaBuilder().withNamespace(namespace).withName(name).build());
         metrics.export(network, TimeNetworkStatus.builder().build());
         metrics.exportLastBackup(network, Optional.of(Instant.EPOCH));
     }

@@ -36,13 +36,7 @@ class BackupRetentionTest {
     @Test
     void damagedBackupsNeitherCountNorAreDeleted() {
         BackupRetention retention =
-                plan(
-                        "abcd",
-                        2,
-                        damaged("abc"),
-                        backup("ab"),
-                        damaged("a"),
-                        new Unreadable("u", "is damaged", false));
+                plan("abcd", 2, damaged("abc"), backup("ab"), damaged("a"), new Unreadable("u", "is damaged", false));
 
         assertThat(retention).isEqualTo(new BackupRetention(List.of(), List.of(), List.of()));
     }
@@ -110,7 +104,6 @@ class BackupRetentionTest {
     }
 
     private static Finished finished(String name, boolean dropped, Optional<String> damage) {
-        return new Finished(
-                name, blocks(name).length() - 1L, hash(blocks(name)), NOW, dropped, damage);
+        return new Finished(name, blocks(name).length() - 1L, hash(blocks(name)), NOW, dropped, damage);
     }
 }

@@ -10,13 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs the real upload and download on a {@link FakeStore}. A backup is known by its blocks, as in {@link TestArchive}. */
+/**
+ * Runs the real upload and download on a {@link FakeStore}. A backup is known by its blocks, as in {@link TestArchive}.
+ */
 record FakeBackups(FakeStore store, ChainFolder folder, TestArchive archive) {
     static FakeBackups in(Path directory, Duration lock) {
         FakeStore store = new FakeStore(lock);
         TestArchive archive = TestArchive.of(directory, "testnet");
-        return new FakeBackups(
-                store, new ChainFolder(store.bucket(), archive.genesis().hash()), archive);
+        return new FakeBackups(store, new ChainFolder(store.bucket(), archive.genesis().hash()), archive);
     }
 
     /** Uploads a day after the last upload, and returns the result. */
@@ -51,10 +52,7 @@ record FakeBackups(FakeStore store, ChainFolder folder, TestArchive archive) {
     }
 
     String nameOf(String blocks) {
-        return names().stream()
-                .filter(name -> blocksOf(name).equals(blocks))
-                .findFirst()
-                .orElseThrow();
+        return names().stream().filter(name -> blocksOf(name).equals(blocks)).findFirst().orElseThrow();
     }
 
     private List<String> names() {

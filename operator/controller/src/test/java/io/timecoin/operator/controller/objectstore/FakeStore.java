@@ -35,8 +35,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * One bucket in memory, with its own clock, that obeys the {@link BucketContract}. Like Google Cloud Storage it refuses to
- * delete a missing key, and can lock objects for a period.
+ * One bucket in memory, with its own clock, that obeys the {@link BucketContract}. Like Google Cloud Storage it refuses
+ * to delete a missing key, and can lock objects for a period.
  */
 final class FakeStore implements S3Client {
     private final NavigableMap<String, byte[]> contents = new TreeMap<>();
@@ -59,16 +59,13 @@ final class FakeStore implements S3Client {
     Bucket bucket() {
         return new Bucket(
                 Location.parse(
-                        "s3://backups",
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        false,
-                        Optional.empty()),
+                        "s3://backups", Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty()),
                 this);
     }
 
-    /** Reports each request as "PUT key" and so on, and a write again as "DONE key". What the observer throws fails it. */
+    /**
+     * Reports each request as "PUT key" and so on, and a write again as "DONE key". What the observer throws fails it.
+     */
     void observe(Consumer<String> requests) {
         observer = requests;
     }
@@ -123,8 +120,7 @@ final class FakeStore implements S3Client {
     }
 
     @Override
-    public <T> T getObject(
-            GetObjectRequest request, ResponseTransformer<GetObjectResponse, T> transformer) {
+    public <T> T getObject(GetObjectRequest request, ResponseTransformer<GetObjectResponse, T> transformer) {
         observer.accept("GET " + request.key());
         byte[] content = content(request.key());
         if (request.range() != null) {

@@ -72,10 +72,7 @@ class GeneratedUploadsTest {
         String chain = grow("");
         for (int step = 0; step < STEPS; step++) {
             boolean rewinds = random.nextInt(4) == 0;
-            chain =
-                    rewinds
-                            ? grow(chain.substring(0, 1 + random.nextInt(chain.length())))
-                            : growOrHalt(chain);
+            chain = rewinds ? grow(chain.substring(0, 1 + random.nextInt(chain.length()))) : growOrHalt(chain);
 
             Outcome outcome = uploadWithFault(chain, this::fail);
 
@@ -99,10 +96,7 @@ class GeneratedUploadsTest {
             List<String> before = backups.stored();
             boolean overlaps = random.nextInt(3) == 0;
 
-            Outcome outcome =
-                    uploadWithFault(
-                            chains[writer],
-                            overlaps ? () -> upload(chains[1 - writer]) : this::fail);
+            Outcome outcome = uploadWithFault(chains[writer], overlaps ? () -> upload(chains[1 - writer]) : this::fail);
 
             if (isReported) {
                 assertThat(outcome).isNotEqualTo(Outcome.SUCCEEDED);
@@ -127,9 +121,7 @@ class GeneratedUploadsTest {
         assertThat(upload(real)).isEqualTo(Outcome.SUCCEEDED);
 
         assertThat(backups.restore()).isEqualTo(real);
-        assertThat(backups.folder().backups())
-                .hasSizeLessThanOrEqualTo(keep + 1)
-                .allMatch(Finished.class::isInstance);
+        assertThat(backups.folder().backups()).hasSizeLessThanOrEqualTo(keep + 1).allMatch(Finished.class::isInstance);
     }
 
     private String grow(String chain) {
@@ -162,8 +154,7 @@ class GeneratedUploadsTest {
         backups.store().observe(_ -> {});
         assertThat(backups.folder().backups())
                 .allMatch(backup ->
-                        backup instanceof Unfinished
-                                || (backup instanceof Finished whole && whole.damage().isEmpty()));
+                        backup instanceof Unfinished || (backup instanceof Finished whole && whole.damage().isEmpty()));
         return outcome;
     }
 
@@ -174,10 +165,7 @@ class GeneratedUploadsTest {
         } catch (Killed _) {
             outcome = Outcome.FAILED;
         } catch (ObjectStoreException e) {
-            outcome =
-                    e.exitCode() == ObjectStoreException.SHARED_PREFIX
-                            ? Outcome.SHARED
-                            : Outcome.FAILED;
+            outcome = e.exitCode() == ObjectStoreException.SHARED_PREFIX ? Outcome.SHARED : Outcome.FAILED;
         }
         List<String> stored = backups.stored();
         assertThat(everStored)

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A proxy that demands a login. Whatever host a client names, a tunnel leads to one port on loopback, and a plain request
- * gets a prepared answer.
+ * A proxy that demands a login. Whatever host a client names, a tunnel leads to one port on loopback, and a plain
+ * request gets a prepared answer.
  */
 final class LoopbackProxy implements AutoCloseable {
     static final String USER = "proxy-user";

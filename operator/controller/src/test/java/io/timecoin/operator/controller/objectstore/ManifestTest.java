@@ -27,11 +27,7 @@ class ManifestTest {
     @Test
     void format1IsWrittenAndRead() {
         Manifest manifest =
-                new Manifest(
-                        GENESIS,
-                        2,
-                        HEAD,
-                        List.of(HASHES, new Manifest.Entry("chain/CURRENT", 16, Hash.ZERO)));
+                new Manifest(GENESIS, 2, HEAD, List.of(HASHES, new Manifest.Entry("chain/CURRENT", 16, Hash.ZERO)));
 
         assertThat(new String(manifest.toJson(), UTF_8)).isEqualTo(FORMAT_1);
         assertThat(Manifest.parse(FORMAT_1.getBytes(UTF_8), GENESIS)).isEqualTo(manifest);
@@ -63,13 +59,10 @@ class ManifestTest {
 
     @Test
     void theLargestManifestThatIsWrittenCanBeRead() {
-        Manifest.Entry longest =
-                new Manifest.Entry("chain/" + "x".repeat(64), Manifest.MAX_FILE_BYTES, HEAD);
-        List<Manifest.Entry> files =
-                new ArrayList<>(Collections.nCopies(Manifest.MAX_FILES, longest));
+        Manifest.Entry longest = new Manifest.Entry("chain/" + "x".repeat(64), Manifest.MAX_FILE_BYTES, HEAD);
+        List<Manifest.Entry> files = new ArrayList<>(Collections.nCopies(Manifest.MAX_FILES, longest));
         files.add(HASHES);
 
-        assertThat(new Manifest(GENESIS, 2, HEAD, files).toJson().length)
-                .isLessThan(Manifest.MAX_BYTES);
+        assertThat(new Manifest(GENESIS, 2, HEAD, files).toJson().length).isLessThan(Manifest.MAX_BYTES);
     }
 }

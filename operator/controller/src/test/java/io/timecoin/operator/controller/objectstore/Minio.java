@@ -30,19 +30,14 @@ record Minio(Process process, String endpoint, Path home) {
     static final String USER = "test-access-key";
     static final String PASSWORD = "test-secret-key";
 
-    private static final Path TLS =
-            Path.of("../../node-image/node/src/test/resources/tls").toAbsolutePath();
+    private static final Path TLS = Path.of("../../node-image/node/src/test/resources/tls").toAbsolutePath();
     static final Path CA = TLS.resolve("ca.crt");
 
     static boolean isInstalled() {
         return Stream.of("minio", "rclone")
                 .allMatch(program ->
-                        Stream.of(
-                                        System.getenv()
-                                                .getOrDefault("PATH", "")
-                                                .split(File.pathSeparator))
-                                .anyMatch(directory ->
-                                        Files.isExecutable(Path.of(directory, program))));
+                        Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program))));
     }
 
     static Minio start(Path home) throws IOException {
@@ -96,8 +91,7 @@ record Minio(Process process, String endpoint, Path home) {
 
     /** Runs rclone, to which the server is {@code store:}, and returns its output. */
     String rclone(String... arguments) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of("rclone", "--quiet", "--ca-cert", CA.toString()));
+        List<String> command = new ArrayList<>(List.of("rclone", "--quiet", "--ca-cert", CA.toString()));
         command.addAll(List.of(arguments));
         Process rclone =
                 isolated(
@@ -128,11 +122,7 @@ record Minio(Process process, String endpoint, Path home) {
         SdkHttpRequest request =
                 SdkHttpRequest.builder()
                         .method(SdkHttpMethod.PUT)
-                        .uri(
-                                URI.create(
-                                        endpoint
-                                                + "/minio/admin/v3/set-bucket-quota?bucket="
-                                                + bucket))
+                        .uri(URI.create(endpoint + "/minio/admin/v3/set-bucket-quota?bucket=" + bucket))
                         .build();
         ContentStreamProvider body = ContentStreamProvider.fromUtf8String(quota);
         SignedRequest signed =
@@ -144,14 +134,9 @@ record Minio(Process process, String endpoint, Path home) {
                                         .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
                                         .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1"));
         try (SdkHttpClient http =
-                UrlConnectionHttpClient.builder()
-                        .tlsTrustManagersProvider(() -> S3Clients.trust(CA))
-                        .build()) {
+                UrlConnectionHttpClient.builder().tlsTrustManagersProvider(() -> S3Clients.trust(CA)).build()) {
             HttpExecuteRequest call =
-                    HttpExecuteRequest.builder()
-                            .request(signed.request())
-                            .contentStreamProvider(body)
-                            .build();
+                    HttpExecuteRequest.builder().request(signed.request()).contentStreamProvider(body).build();
             assertThat(http.prepareRequest(call).call().httpResponse().statusCode()).isEqualTo(200);
         }
     }

@@ -76,13 +76,11 @@ class ObjectStoreIT implements BucketContract {
 
     @Override
     public Bucket openBucket() {
-        return Bucket.open(
-                Arguments.parse(command("upload-backup", directory), List.of()).location());
+        return Bucket.open(Arguments.parse(command("upload-backup", directory), List.of()).location());
     }
 
     @Test
-    void aBackupLargerThanTheHeapIsUploadedThroughAProxyAndDownloadedWithOneLineOfOutput()
-            throws Exception {
+    void aBackupLargerThanTheHeapIsUploadedThroughAProxyAndDownloadedWithOneLineOfOutput() throws Exception {
         Path large = archive.write("abc").backup().resolve("chain/000007.sst");
         try (RandomAccessFile file = new RandomAccessFile(large.toFile(), "rw")) {
             file.setLength(48 << 20);
@@ -96,13 +94,7 @@ class ObjectStoreIT implements BucketContract {
                     main(
                             0,
                             behindProxy(credentials(Minio.PASSWORD)),
-                            command(
-                                    "upload-backup",
-                                    archive.directory(),
-                                    "--keep",
-                                    "1",
-                                    "--proxy",
-                                    proxy.url()));
+                            command("upload-backup", archive.directory(), "--keep", "1", "--proxy", proxy.url()));
             assertThat(proxy.requests()).isNotEmpty().allMatch(line -> line.startsWith("CONNECT"));
         }
         Files.writeString(genesis, minio().rclone("cat", remote("genesis.json")));
@@ -117,12 +109,7 @@ class ObjectStoreIT implements BucketContract {
         assertThat(target.toFile().list()).containsExactly("chain");
         assertThat(Files.mismatch(target.resolve("chain/000007.sst"), large)).isEqualTo(-1);
         String backup = remote(folders().getFirst());
-        minio().rclone(
-                        "check",
-                        "--download",
-                        "--exclude=manifest.json",
-                        archive.backup().toString(),
-                        backup);
+        minio().rclone("check", "--download", "--exclude=manifest.json", archive.backup().toString(), backup);
         assertThat(minio().rclone("cat", backup + "/manifest.json"))
                 .contains(
                         "\"format\":1",
@@ -159,8 +146,7 @@ class ObjectStoreIT implements BucketContract {
             assertThat(main(1, behindProxy(identity), command)).contains("has no complete backup");
 
             assertThat(proxy.requests().getFirst()).startsWith("POST http://sts.test");
-            assertThat(proxy.requests().getLast())
-                    .matches("GET http://backups\\.store\\.test/?\\?.*");
+            assertThat(proxy.requests().getLast()).matches("GET http://backups\\.store\\.test/?\\?.*");
         }
     }
 
@@ -168,13 +154,7 @@ class ObjectStoreIT implements BucketContract {
     void aProxyThatRefusesTheTunnelIsNamed() throws Exception {
         try (LoopbackProxy proxy = proxy()) {
             List<String> command =
-                    command(
-                            "upload-backup",
-                            archive.write("a").directory(),
-                            "--keep",
-                            "1",
-                            "--proxy",
-                            proxy.url());
+                    command("upload-backup", archive.write("a").directory(), "--keep", "1", "--proxy", proxy.url());
 
             assertThat(main(1, credentials(Minio.PASSWORD), command))
                     .hasLineCount(1)
@@ -184,16 +164,13 @@ class ObjectStoreIT implements BucketContract {
 
     @Test
     void wrongOrMissingCredentialsEndInOneLineWithoutThem() throws Exception {
-        List<String> command =
-                command("upload-backup", archive.write("a").directory(), "--keep", "1");
+        List<String> command = command("upload-backup", archive.write("a").directory(), "--keep", "1");
 
         assertThat(main(1, credentials("wrong-secret"), command))
                 .hasLineCount(1)
                 .contains("rejected the credentials")
                 .doesNotContain("wrong-secret", Minio.USER);
-        assertThat(main(1, credentials(""), command))
-                .hasLineCount(1)
-                .contains("found no credentials");
+        assertThat(main(1, credentials(""), command)).hasLineCount(1).contains("found no credentials");
     }
 
     @Test
@@ -202,15 +179,11 @@ class ObjectStoreIT implements BucketContract {
         List<String> untrusting = command("upload-backup", archive.directory(), "--keep", "1");
         untrusting.removeAll(List.of("--ca", Minio.CA.toString()));
         List<String> unreachable = new ArrayList<>(untrusting);
-        unreachable.set(
-                unreachable.indexOf(minio().endpoint()), "https://127.0.0.1:" + Minio.freePort());
+        unreachable.set(unreachable.indexOf(minio().endpoint()), "https://127.0.0.1:" + Minio.freePort());
 
-        assertThatThrownBy(() -> upload("a", 1))
-                .hasMessageContainingAll("s3://missing/", "no such bucket");
-        assertThatThrownBy(() -> ObjectStoreCommand.run(untrusting))
-                .hasMessageContaining("untrusted certificate");
-        assertThatThrownBy(() -> ObjectStoreCommand.run(unreachable))
-                .hasMessageContaining("is unreachable");
+        assertThatThrownBy(() -> upload("a", 1)).hasMessageContainingAll("s3://missing/", "no such bucket");
+        assertThatThrownBy(() -> ObjectStoreCommand.run(untrusting)).hasMessageContaining("untrusted certificate");
+        assertThatThrownBy(() -> ObjectStoreCommand.run(unreachable)).hasMessageContaining("is unreachable");
     }
 
     @Test
@@ -221,11 +194,9 @@ class ObjectStoreIT implements BucketContract {
         minio().setQuota("small", 1 << 20);
         Files.write(archive.backup().resolve("chain/large"), new byte[16 << 20]);
 
-        assertThatThrownBy(() -> upload("abc", 1))
-                .hasMessageContainingAll("chain/large", "is full or over its quota");
+        assertThatThrownBy(() -> upload("abc", 1)).hasMessageContainingAll("chain/large", "is full or over its quota");
         minio().setQuota("small", 1);
-        assertThatThrownBy(() -> upload("abc", 1))
-                .hasMessageContaining("is full (XMinioAdminBucketQuotaExceeded)");
+        assertThatThrownBy(() -> upload("abc", 1)).hasMessageContaining("is full (XMinioAdminBucketQuotaExceeded)");
 
         assertThat(folders()).containsExactly(first);
         assertThat(download()).isEqualTo("ab");
@@ -253,8 +224,7 @@ class ObjectStoreIT implements BucketContract {
         assertThat(download("--folder", highest)).isEqualTo("abcde");
 
         minio().rclone("deletefile", remote(highest + "/dropped"));
-        assertThatThrownBy(this::download)
-                .hasMessageContainingAll(highest, current, "on different branches");
+        assertThatThrownBy(this::download).hasMessageContainingAll(highest, current, "on different branches");
     }
 
     @Test
@@ -263,8 +233,7 @@ class ObjectStoreIT implements BucketContract {
         String killed = upload("abcd", 2);
         minio().rclone("deletefile", remote(killed + "/manifest.json"));
         assertThat(download()).isEqualTo("a");
-        assertThatThrownBy(() -> download("--folder", killed))
-                .hasMessageContaining(killed + " (no manifest)");
+        assertThatThrownBy(() -> download("--folder", killed)).hasMessageContaining(killed + " (no manifest)");
 
         String next = upload("ab", 1);
         assertThat(folders()).containsExactlyInAnyOrder(killed, next);
@@ -299,17 +268,13 @@ class ObjectStoreIT implements BucketContract {
         String damaged = upload("ab", 2);
 
         overwrite(damaged + "/chain/blocks", "xx");
-        assertThatThrownBy(this::download)
-                .hasMessageContainingAll(damaged, "chain/blocks has the wrong SHA-256");
+        assertThatThrownBy(this::download).hasMessageContainingAll(damaged, "chain/blocks has the wrong SHA-256");
         minio().rclone("deletefile", remote(damaged + "/chain/blocks"));
-        assertThatThrownBy(this::download)
-                .hasMessageContainingAll(damaged, "chain/blocks is missing");
+        assertThatThrownBy(this::download).hasMessageContainingAll(damaged, "chain/blocks is missing");
         overwrite(damaged + "/manifest.json", "");
-        assertThatThrownBy(this::download)
-                .hasMessageContainingAll(damaged, "manifest", "is damaged");
+        assertThatThrownBy(this::download).hasMessageContainingAll(damaged, "manifest", "is damaged");
         overwrite(damaged + "/manifest.json", "{\"format\":2}");
-        assertThatThrownBy(this::download)
-                .hasMessageContainingAll(damaged, "needs a newer operator");
+        assertThatThrownBy(this::download).hasMessageContainingAll(damaged, "needs a newer operator");
         assertThat(download("--folder", older)).isEqualTo("a");
 
         String next = upload("abc", 1, Instant.now(), Duration.ZERO);
@@ -334,24 +299,19 @@ class ObjectStoreIT implements BucketContract {
     @Test
     void aResponseThatBreaksOffIsRetriedAndALocalFailureIsNot() throws IOException {
         AtomicInteger requests = new AtomicInteger();
-        HttpServer flaky =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer flaky = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         flaky.createContext(
                 "/",
                 exchange -> {
                     exchange.sendResponseHeaders(200, 4);
                     try (OutputStream body = exchange.getResponseBody()) {
-                        body.write(
-                                "data".getBytes(StandardCharsets.UTF_8),
-                                0,
-                                requests.incrementAndGet() == 1 ? 2 : 4);
+                        body.write("data".getBytes(StandardCharsets.UTF_8), 0, requests.incrementAndGet() == 1 ? 2 : 4);
                         body.flush();
                     }
                 });
         flaky.start();
         String endpoint = "http://127.0.0.1:" + flaky.getAddress().getPort();
-        List<String> words =
-                List.of("download-backup", ".", "--url", "s3://bucket", "--endpoint", endpoint);
+        List<String> words = List.of("download-backup", ".", "--url", "s3://bucket", "--endpoint", endpoint);
         try (Bucket bucket = Bucket.open(Arguments.parse(words, List.of()).location())) {
             bucket.download("object", directory.resolve("file"));
 
@@ -373,9 +333,7 @@ class ObjectStoreIT implements BucketContract {
     }
 
     private List<String> folders() throws Exception {
-        return minio().rclone("lsf", "--dirs-only", "--dir-slash=false", remote(""))
-                .lines()
-                .toList();
+        return minio().rclone("lsf", "--dirs-only", "--dir-slash=false", remote("")).lines().toList();
     }
 
     private void overwrite(String name, String content) throws Exception {
@@ -404,14 +362,10 @@ class ObjectStoreIT implements BucketContract {
     }
 
     /** Returns the name of the new backup. */
-    private String upload(String blocks, int keep, Instant now, Duration abandonedAfter)
-            throws IOException {
+    private String upload(String blocks, int keep, Instant now, Duration abandonedAfter) throws IOException {
         LocalBackup backup = LocalBackup.latest(archive.write(blocks).directory());
         try (Bucket bucket = openBucket()) {
-            return new Upload(
-                            new ChainFolder(bucket, archive.genesis().hash()),
-                            backup,
-                            abandonedAfter)
+            return new Upload(new ChainFolder(bucket, archive.genesis().hash()), backup, abandonedAfter)
                     .run(now, keep)
                     .replaceAll(".*/(.*): uploaded.*", "$1");
         }
@@ -447,8 +401,7 @@ class ObjectStoreIT implements BucketContract {
     }
 
     /** Runs the image's entry point with a small heap and without DNS, and returns all its output. */
-    private String main(int exitCode, Map<String, String> environment, List<String> words)
-            throws Exception {
+    private String main(int exitCode, Map<String, String> environment, List<String> words) throws Exception {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
         List<String> command =
                 new ArrayList<>(

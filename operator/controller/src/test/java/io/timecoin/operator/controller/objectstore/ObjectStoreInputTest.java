@@ -67,40 +67,34 @@ class ObjectStoreInputTest {
 
     @Test
     void aSessionTokenOfTwoLinesIsRefusedWithoutQuotingIt() {
-        assertThatThrownBy(() ->
-                        S3Clients.checked(() ->
-                                AwsSessionCredentials.create("id", "key", "hunter2\nhunter2")))
+        assertThatThrownBy(() -> S3Clients.checked(() -> AwsSessionCredentials.create("id", "key", "hunter2\nhunter2")))
                 .hasMessageContaining("AWS_SESSION_TOKEN is not one line")
                 .hasMessageNotContaining("hunter2");
     }
 
     @Test
     void keepingNoBackupIsRefused() {
-        assertThatThrownBy(() -> parse("--keep 0").keep())
-                .hasMessageContaining("keep 1 backup or more");
+        assertThatThrownBy(() -> parse("--keep 0").keep()).hasMessageContaining("keep 1 backup or more");
     }
 
     @Test
     void anEmptyCaBundleIsRefused() throws IOException {
         Path bundle = Files.createFile(directory.resolve("ca.crt"));
 
-        assertThatThrownBy(() -> S3Clients.trust(bundle))
-                .hasMessageContaining("cannot read the CA bundle");
+        assertThatThrownBy(() -> S3Clients.trust(bundle)).hasMessageContaining("cannot read the CA bundle");
     }
 
     @Test
     void theArchiveOfAnOlderNodeIsRefused() throws IOException {
         Files.createDirectories(directory.resolve("2026-11-01T030000Z/chain"));
 
-        assertThatThrownBy(() -> LocalBackup.latest(directory))
-                .hasMessageContaining("node image is too old");
+        assertThatThrownBy(() -> LocalBackup.latest(directory)).hasMessageContaining("node image is too old");
     }
 
     @Test
     void aFileTooLargeForOnePutIsRefused() throws IOException {
         Path backup = TestArchive.of(directory, "testnet").write("a").backup();
-        try (RandomAccessFile sparse =
-                new RandomAccessFile(backup.resolve("chain/1.sst").toFile(), "rw")) {
+        try (RandomAccessFile sparse = new RandomAccessFile(backup.resolve("chain/1.sst").toFile(), "rw")) {
             sparse.setLength(Manifest.MAX_FILE_BYTES + 1);
         }
 
@@ -109,7 +103,6 @@ class ObjectStoreInputTest {
     }
 
     private static Arguments parse(String options) {
-        return Arguments.parse(
-                List.of(("upload-backup archive " + options).split(" ", -1)), List.of("--keep"));
+        return Arguments.parse(List.of(("upload-backup archive " + options).split(" ", -1)), List.of("--keep"));
     }
 }

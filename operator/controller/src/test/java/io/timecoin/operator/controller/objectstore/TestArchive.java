@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/** An archive with the files that {@code time-node archive} writes. A chain is a string with one letter for each block. */
+/**
+ * An archive with the files that {@code time-node archive} writes. A chain is a string with one letter for each block.
+ */
 record TestArchive(Path directory, Genesis genesis) {
     static TestArchive of(Path directory, String network) {
         Genesis base = TestGenesis.ofFour();

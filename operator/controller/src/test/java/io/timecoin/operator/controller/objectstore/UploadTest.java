@@ -219,9 +219,7 @@ class UploadTest implements BucketContract {
                 })
                 .isInstanceOfSatisfying(
                         ObjectStoreException.class,
-                        e ->
-                                assertThat(e.exitCode())
-                                        .isEqualTo(ObjectStoreException.SHARED_PREFIX));
+                        e -> assertThat(e.exitCode()).isEqualTo(ObjectStoreException.SHARED_PREFIX));
     }
 
     private void refuse(String requests, String code) {

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlacementTest {
-    /** @param sites each as host/zone, or - for a Pod that is not scheduled */
+    /**
+     * @param sites each as host/zone, or - for a Pod that is not scheduled
+     */
     @ParameterizedTest
     @CsvSource({
         "a/1 b/2 c/3 d/4, 4, AsExpected, any one host or zone",
@@ -26,8 +28,7 @@ class PlacementTest {
         "a/1 b/2 c/3 -, 4, PodsUnscheduled, 3 of 4",
         "a/1 a/1 c/3 -, 4, HostHoldsTooMany, host a holds 2 of 4"
     })
-    void noHostOrZoneMayExceedTheFaultTolerance(
-            String sites, int members, String reason, String message) {
+    void noHostOrZoneMayExceedTheFaultTolerance(String sites, int members, String reason, String message) {
         Placement placement =
                 new Placement(
                         Stream.of(sites.split(" "))
@@ -35,8 +36,7 @@ class PlacementTest {
                                 .map(site ->
                                         site.map(text ->
                                                 new Placement.Site(
-                                                        text.substring(0, 1),
-                                                        Optional.of(text.substring(2)))))
+                                                        text.substring(0, 1), Optional.of(text.substring(2)))))
                                 .toList());
 
         ConditionResult result = placement.evaluate(new Quorum(members)).orElseThrow();
@@ -52,8 +52,7 @@ class PlacementTest {
                         new StandbyStatus("0a", "gold-4", true, true, true, false),
                         new StandbyStatus("1b", "gold-0", false, true, false, false));
         ChainStatus chain =
-                ChainStatus.ofHead(7, null, null, null, 4, 3, null, 0)
-                        .withSeats(5, new SeatsStatus(4, 2, 1, standbys));
+                ChainStatus.ofHead(7, null, null, null, 4, 3, null, 0).withSeats(5, new SeatsStatus(4, 2, 1, standbys));
 
         assertThat(Placement.isStandby(chain, "gold-4")).isTrue();
         assertThat(Placement.isStandby(chain, "gold-0")).isFalse();

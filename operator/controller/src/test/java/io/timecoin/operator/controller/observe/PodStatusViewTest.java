@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The reason why a masternode is not running is reported, even if it lies in an init container. */
 class PodStatusViewTest {
-    private static final String NODE_WAITS =
-            "{name: node, state: {waiting: {reason: PodInitializing}}}";
+    private static final String NODE_WAITS = "{name: node, state: {waiting: {reason: PodInitializing}}}";
 
     @ParameterizedTest
     @CsvSource(
@@ -36,9 +35,7 @@ class PodStatusViewTest {
                 "{name: proxy, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 3, reason: Error}}}";
 
         assertThat(pod(crashing, NODE_WAITS).state())
-                .isEqualTo(
-                        new Waiting(
-                                "CrashLoopBackOff: container proxy: it ended last with exit code 3 (Error)"));
+                .isEqualTo(new Waiting("CrashLoopBackOff: container proxy: it ended last with exit code 3 (Error)"));
     }
 
     @ParameterizedTest

@@ -34,15 +34,10 @@ class RestartRequestTest {
                         .endSpec()
                         .build();
         if (asked != null) {
-            set.getSpec()
-                    .getTemplate()
-                    .getMetadata()
-                    .getAnnotations()
-                    .put(RestartRequest.RESTARTED_AT, asked);
+            set.getSpec().getTemplate().getMetadata().getAnnotations().put(RestartRequest.RESTARTED_AT, asked);
         }
 
-        assertThat(RestartRequest.isPending(pod, Optional.of(set), Optional.empty(), NOW))
-                .isEqualTo(wanted);
+        assertThat(RestartRequest.isPending(pod, Optional.of(set), Optional.empty(), NOW)).isEqualTo(wanted);
     }
 
     @ParameterizedTest
@@ -52,8 +47,7 @@ class RestartRequestTest {
         "08:00, 11:58, True, false",
         "11:45, 11:30, True, false"
     })
-    void offlineVolumeExpansionRequestsOneRestart(
-            String podMade, String pendingSince, String pending, boolean wanted) {
+    void offlineVolumeExpansionRequestsOneRestart(String podMade, String pendingSince, String pending, boolean wanted) {
         PersistentVolumeClaim claim =
                 new PersistentVolumeClaimBuilder()
                         .withNewStatus()
@@ -65,10 +59,7 @@ class RestartRequestTest {
                         .endStatus()
                         .build();
 
-        assertThat(
-                        RestartRequest.isPending(
-                                pod(podMade), Optional.empty(), Optional.of(claim), NOW))
-                .isEqualTo(wanted);
+        assertThat(RestartRequest.isPending(pod(podMade), Optional.empty(), Optional.of(claim), NOW)).isEqualTo(wanted);
     }
 
     @Test
@@ -86,16 +77,11 @@ class RestartRequestTest {
                         .endSpec()
                         .build();
 
-        assertThat(RestartRequest.isPending(pod, Optional.of(set), Optional.empty(), NOW))
-                .isFalse();
+        assertThat(RestartRequest.isPending(pod, Optional.of(set), Optional.empty(), NOW)).isFalse();
     }
 
     private static Pod pod(String made) {
-        return new PodBuilder()
-                .withNewMetadata()
-                .withCreationTimestamp(at(made))
-                .endMetadata()
-                .build();
+        return new PodBuilder().withNewMetadata().withCreationTimestamp(at(made)).endMetadata().build();
     }
 
     private static String at(String time) {

@@ -39,16 +39,11 @@ class TerminationMessageTest {
                         Pod.class);
 
         String message =
-                TerminationMessage.of(
-                                pod,
-                                new ContainerStateTerminatedBuilder().withMessage(OUTPUT).build())
+                TerminationMessage.of(pod, new ContainerStateTerminatedBuilder().withMessage(OUTPUT).build())
                         .orElseThrow();
 
         assertThat(message)
-                .contains(
-                        "\"plain $1\" is not one of",
-                        "variable TIME_LOG_LEVEL: ",
-                        "do you mean TIME_LOG_LEVEL?");
+                .contains("\"plain $1\" is not one of", "variable TIME_LOG_LEVEL: ", "do you mean TIME_LOG_LEVEL?");
         assertThat(message.contains("s3cr3t")).isEqualTo(isQuoted);
     }
 
@@ -59,11 +54,8 @@ class TerminationMessageTest {
         assertThat(
                         TerminationMessage.of(
                                 new Pod(),
-                                new ContainerStateTerminatedBuilder()
-                                        .withExitCode(2)
-                                        .withMessage(end)
-                                        .build()))
-                .hasValueSatisfying(message ->
-                        assertThat(message).contains("see the Pod's log").doesNotContain("s3cr3t"));
+                                new ContainerStateTerminatedBuilder().withExitCode(2).withMessage(end).build()))
+                .hasValueSatisfying(
+                        message -> assertThat(message).contains("see the Pod's log").doesNotContain("s3cr3t"));
     }
 }

@@ -67,22 +67,16 @@ class GoldenObjectsTest {
     private static HasMetadata build(String name, TimeNetwork network) {
         RevisionContent revision = RevisionContent.of(network);
         return switch (name) {
-            case "statefulset" ->
-                    MasternodeStatefulSet.of(network, MASTERNODE, revision, CLAIM, "00ff", false);
+            case "statefulset" -> MasternodeStatefulSet.of(network, MASTERNODE, revision, CLAIM, "00ff", false);
             case "peer-service" -> Services.peers(network);
-            case "external-peer-service" ->
-                    Services.externalPeers(network, List.of(MASTERNODE)).getFirst();
+            case "external-peer-service" -> Services.externalPeers(network, List.of(MASTERNODE)).getFirst();
             case "rpc-service" -> Services.rpc(network);
             case "peers" -> ConfigMaps.peers(network, List.of(MASTERNODE));
             case "settings" -> ConfigMaps.settings(network, NodeConfigFile.of(network.getSpec()));
             case "genesis" -> ConfigMaps.genesis(network, "{}");
             case "secret" ->
                     KeySecret.of(
-                            network,
-                            MASTERNODE,
-                            new MasternodeKey("pem", MASTERNODE.key()),
-                            Optional.empty(),
-                            "token");
+                            network, MASTERNODE, new MasternodeKey("pem", MASTERNODE.key()), Optional.empty(), "token");
             case "budget" -> DisruptionBudget.of(network, 2);
             case "network-policy" -> NetworkPolicies.of(network).orElseThrow();
             case "service-monitor" -> ServiceMonitors.of(network);
@@ -93,8 +87,7 @@ class GoldenObjectsTest {
 
     private static String expected(String name) {
         try (var file = GoldenObjectsTest.class.getResourceAsStream("/objects/" + name + ".yaml")) {
-            return new String(
-                    Objects.requireNonNull(file, name).readAllBytes(), StandardCharsets.UTF_8);
+            return new String(Objects.requireNonNull(file, name).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -25,8 +25,7 @@ class NetworkPoliciesTest {
 
     @Test
     void loadBalancerAllowsOnlyItsSourceRangesAndPreservesClientAddresses() {
-        String service =
-                "{type: LoadBalancer, loadBalancerSourceRanges: [203.0.113.0/24, 2001:db8::/32]}";
+        String service = "{type: LoadBalancer, loadBalancerSourceRanges: [203.0.113.0/24, 2001:db8::/32]}";
 
         List<NetworkPolicyPeer> callers = rpcCallers(service);
 
@@ -36,8 +35,7 @@ class NetworkPoliciesTest {
                 .containsExactly("203.0.113.0/24", "2001:db8::/32");
         assertThat(Services.rpc(network(service)).getSpec())
                 .satisfies(spec -> {
-                    assertThat(spec.getLoadBalancerSourceRanges())
-                            .containsExactly("203.0.113.0/24", "2001:db8::/32");
+                    assertThat(spec.getLoadBalancerSourceRanges()).containsExactly("203.0.113.0/24", "2001:db8::/32");
                     assertThat(spec.getExternalTrafficPolicy()).isEqualTo("Local");
                 });
     }

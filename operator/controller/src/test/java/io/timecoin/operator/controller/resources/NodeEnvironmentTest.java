@@ -28,8 +28,7 @@ class NodeEnvironmentTest {
         String env =
                 Stream.of(variables.split(" ", -1))
                         .map(variable ->
-                                "{name: %s, value: '%s'}"
-                                        .formatted(variable.substring(0, 1), variable.substring(2)))
+                                "{name: %s, value: '%s'}".formatted(variable.substring(0, 1), variable.substring(2)))
                         .collect(Collectors.joining(", ", "env: [", "]"));
         TimeNetwork network = GoldPool.network(env);
 

@@ -25,8 +25,7 @@ class NodeHeapTest {
     @ParameterizedTest
     @CsvSource({"384Mi, -Xmx160m", "1536Mi, -Xmx640m", "192Mi, -Xmx80m"})
     void heapIsAShareOfTheMemoryLimit(String limit, String flag) {
-        assertThat(environment("resources: {limits: {memory: %s}}".formatted(limit)))
-                .containsEntry(VARIABLE, flag);
+        assertThat(environment("resources: {limits: {memory: %s}}".formatted(limit))).containsEntry(VARIABLE, flag);
     }
 
     @Test
@@ -36,26 +35,20 @@ class NodeHeapTest {
 
     @Test
     void userSettingOverridesTheHeap() {
-        assertThat(
-                        environment(
-                                "resources: {limits: {memory: 1Gi}}, env: [{name: _JAVA_OPTIONS, value: -Xmx900m}]"))
+        assertThat(environment("resources: {limits: {memory: 1Gi}}, env: [{name: _JAVA_OPTIONS, value: -Xmx900m}]"))
                 .containsEntry(VARIABLE, "-Xmx900m");
     }
 
     @Test
     void jvmPrefersItToTheImageFlag() throws IOException {
         List<String> command =
-                new ArrayList<>(
-                        List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
-        Files.readAllLines(FLAGS).stream()
-                .filter(line -> line.startsWith("-"))
-                .forEach(command::add);
+                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
+        Files.readAllLines(FLAGS).stream().filter(line -> line.startsWith("-")).forEach(command::add);
         command.addAll(List.of("-XX:+PrintFlagsFinal", "-version"));
         ProcessBuilder java = new ProcessBuilder(command).redirectErrorStream(true);
         java.environment().put(VARIABLE, "-Xmx640m");
 
-        String output =
-                new String(java.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(java.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(output).containsPattern("MaxHeapSize += " + (640L << 20) + " ");
     }

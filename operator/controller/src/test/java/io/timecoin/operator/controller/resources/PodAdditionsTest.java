@@ -36,9 +36,7 @@ class PodAdditionsTest {
 
     @Test
     void overrideOfTheMasternodeNameIsIgnoredAndReported() {
-        TimeNetwork network =
-                network(
-                        "env: [{name: TIME_NAME, value: mine}, {name: TIME_LOG_LEVEL, value: debug}]");
+        TimeNetwork network = network("env: [{name: TIME_NAME, value: mine}, {name: TIME_LOG_LEVEL, value: debug}]");
 
         assertThat(pod(network).getContainers().getFirst().getEnv())
                 .filteredOn(variable -> variable.getName().equals("TIME_NAME"))
@@ -80,8 +78,7 @@ class PodAdditionsTest {
         Container proxy = pod.getInitContainers().getFirst();
         assertThat(proxy.getRestartPolicy()).isEqualTo("Always");
         assertThat(proxy.getSecurityContext().getAllowPrivilegeEscalation()).isFalse();
-        assertThat(pod.getInitContainers().getLast().getSecurityContext().getCapabilities())
-                .isNull();
+        assertThat(pod.getInitContainers().getLast().getSecurityContext().getCapabilities()).isNull();
     }
 
     private static Container node(String settings) {

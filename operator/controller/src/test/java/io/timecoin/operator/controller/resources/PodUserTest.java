@@ -11,8 +11,7 @@ class PodUserTest {
     @Test
     void platformAssignedUserIsNotOverridden() {
         PodSecurityContext usual = contextOf(revision("replicas: 3"));
-        PodSecurityContext onOpenShift =
-                contextOf(revision("replicas: 3").withPlatformAssignedUsers());
+        PodSecurityContext onOpenShift = contextOf(revision("replicas: 3").withPlatformAssignedUsers());
 
         assertThat(usual.getRunAsUser()).isEqualTo(65_532);
         assertThat(onOpenShift.getRunAsUser()).isNull();
@@ -24,9 +23,7 @@ class PodUserTest {
 
     @Test
     void poolSecurityContextAppliesOnEveryPlatform() {
-        RevisionContent revision =
-                revision(
-                        "podSecurityContext: {runAsUser: 1000, runAsNonRoot: true, fsGroup: 2000}");
+        RevisionContent revision = revision("podSecurityContext: {runAsUser: 1000, runAsNonRoot: true, fsGroup: 2000}");
 
         assertThat(contextOf(revision).getRunAsUser()).isEqualTo(1_000);
         assertThat(contextOf(revision.withPlatformAssignedUsers())).isEqualTo(contextOf(revision));

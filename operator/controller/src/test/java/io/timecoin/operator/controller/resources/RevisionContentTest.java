@@ -28,8 +28,7 @@ class RevisionContentTest {
     @Test
     void differentGracePeriodRestartsNoPod() {
         RevisionContent earlier = withGrace(revision(NETWORK), 60);
-        RevisionContent next =
-                revision(NETWORK.replace("tier: Free", "tier: Free, labels: {team: chain}"));
+        RevisionContent next = revision(NETWORK.replace("tier: Free", "tier: Free, labels: {team: chain}"));
 
         assertThat(revision(NETWORK).id()).isEqualTo(earlier.id());
         assertThat(next.isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK))).isTrue();
@@ -43,18 +42,10 @@ class RevisionContentTest {
         String second = first.replace("monday", "friday");
         RevisionContent restarted = revision(first);
 
-        assertThat(revision(NETWORK).isEquivalent(restarted, "gold", TimeNetworkCodec.parse(first)))
-                .isFalse();
-        assertThat(restarted.isEquivalent(revision(second), "gold", TimeNetworkCodec.parse(second)))
-                .isFalse();
-        assertThat(
-                        restarted.isEquivalent(
-                                revision(NETWORK), "gold", TimeNetworkCodec.parse(NETWORK)))
-                .isTrue();
-        assertThat(
-                        restarted.isEquivalent(
-                                revision(NETWORK), "gold", TimeNetworkCodec.parse(second)))
-                .isTrue();
+        assertThat(revision(NETWORK).isEquivalent(restarted, "gold", TimeNetworkCodec.parse(first))).isFalse();
+        assertThat(restarted.isEquivalent(revision(second), "gold", TimeNetworkCodec.parse(second))).isFalse();
+        assertThat(restarted.isEquivalent(revision(NETWORK), "gold", TimeNetworkCodec.parse(NETWORK))).isTrue();
+        assertThat(restarted.isEquivalent(revision(NETWORK), "gold", TimeNetworkCodec.parse(second))).isTrue();
     }
 
     @Test
@@ -74,8 +65,7 @@ class RevisionContentTest {
         earlier.pools().values().forEach(template -> template.getSpec().setAffinity(null));
 
         assertThat(revision(NETWORK)).isNotEqualTo(earlier);
-        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK)))
-                .isTrue();
+        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK))).isTrue();
     }
 
     @Test
@@ -83,12 +73,10 @@ class RevisionContentTest {
         RevisionContent earlier = revision(NETWORK);
         earlier.pools()
                 .values()
-                .forEach(pod ->
-                        pod.getSpec().getContainers().getFirst().setTerminationMessagePolicy(null));
+                .forEach(pod -> pod.getSpec().getContainers().getFirst().setTerminationMessagePolicy(null));
 
         assertThat(revision(NETWORK)).isNotEqualTo(earlier);
-        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK)))
-                .isTrue();
+        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK))).isTrue();
     }
 
     @Test
@@ -118,8 +106,7 @@ class RevisionContentTest {
 
     private static RevisionContent withGrace(RevisionContent revision, long seconds) {
         SortedMap<String, PodTemplateSpec> pools = new TreeMap<>(revision.pools());
-        pools.values()
-                .forEach(template -> template.getSpec().setTerminationGracePeriodSeconds(seconds));
+        pools.values().forEach(template -> template.getSpec().setTerminationGracePeriodSeconds(seconds));
         return new RevisionContent(revision.id(), revision.image(), pools);
     }
 }

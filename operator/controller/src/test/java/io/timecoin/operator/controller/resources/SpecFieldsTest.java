@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
- * Every spec field is classified and behaves according to its class. A field that changed the Pods without a new revision would never be
- * rolled out.
+ * Every spec field is classified and behaves according to its class. A field that changed the Pods without a new
+ * revision would never be rolled out.
  */
 class SpecFieldsTest {
     private static final String FIELDS = "src/test/resources/spec-fields.csv";
@@ -63,8 +63,7 @@ class SpecFieldsTest {
         assertThat(unclassified("", spec, classified)).as("fields that %s lacks", FIELDS).isEmpty();
     }
 
-    private static Stream<String> unclassified(
-            String path, JsonNode schema, Set<String> classified) {
+    private static Stream<String> unclassified(String path, JsonNode schema, Set<String> classified) {
         if (classified.contains(path)) {
             return Stream.empty();
         }
@@ -74,29 +73,23 @@ class SpecFieldsTest {
         return schema.has("properties")
                 ? schema.path("properties")
                         .propertyStream()
-                        .flatMap(field ->
-                                unclassified(
-                                        path + "/" + field.getKey(), field.getValue(), classified))
+                        .flatMap(field -> unclassified(path + "/" + field.getKey(), field.getValue(), classified))
                 : Stream.of(path);
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(files = FIELDS, delimiter = '~', quoteCharacter = '\'')
-    void changingAFieldHasItsClassifiedEffect(String path, Effect effect, String value)
-            throws IOException {
+    void changingAFieldHasItsClassifiedEffect(String path, Effect effect, String value) throws IOException {
         TimeNetwork before = accepted(CHECKER.check(YAML.readTree(NETWORK)));
         ObjectNode changed = (ObjectNode) TimeNetworkCodec.toTree(before);
         JsonPointer field = JsonPointer.compile("/spec/" + path);
-        changed.withObject(field.head())
-                .set(field.last().getMatchingProperty(), YAML.readTree(value));
+        changed.withObject(field.head()).set(field.last().getMatchingProperty(), YAML.readTree(value));
 
         CheckResult result = CHECKER.checkUpdate(before, changed);
 
         RevisionContent running = RevisionContent.of(before);
         switch (effect) {
-            case RESTARTING ->
-                    assertThat(RevisionContent.of(accepted(result)).id())
-                            .isNotEqualTo(running.id());
+            case RESTARTING -> assertThat(RevisionContent.of(accepted(result)).id()).isNotEqualTo(running.id());
             case LIVE -> assertThat(RevisionContent.of(accepted(result))).isEqualTo(running);
             case IMMUTABLE -> assertThat(result).isInstanceOf(CheckResult.Refused.class);
         }

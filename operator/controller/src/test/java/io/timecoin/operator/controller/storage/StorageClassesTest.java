@@ -19,8 +19,7 @@ class StorageClassesTest {
         "ReadWriteOnceWithFSType, unknown,             false",
         "File,                    v1.29.8,             true"
     })
-    void readWriteOncePodIsChosenOnlyWhereTheVolumeStaysWritable(
-            String policy, String version, boolean chosen) {
+    void readWriteOncePodIsChosenOnlyWhereTheVolumeStaysWritable(String policy, String version, boolean chosen) {
         VersionInfo cluster = new VersionInfo.Builder().withGitVersion(version).build();
 
         assertThat(StorageClasses.appliesFsGroup(policy, () -> cluster)).isEqualTo(chosen);
@@ -32,8 +31,7 @@ class StorageClassesTest {
                 List.of(
                         storageClass("a-old", 2024, StorageClasses.IS_DEFAULT),
                         storageClass("c-new", 2025, StorageClasses.IS_DEFAULT),
-                        storageClass(
-                                "b-new", 2025, "storageclass.beta.kubernetes.io/is-default-class"),
+                        storageClass("b-new", 2025, "storageclass.beta.kubernetes.io/is-default-class"),
                         storageClass("unmarked", 2026, "example.org/fast"));
 
         assertThat(StorageClasses.defaultOf(classes)).contains(classes.get(2));

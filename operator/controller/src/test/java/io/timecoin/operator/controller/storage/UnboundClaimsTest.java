@@ -51,7 +51,6 @@ class UnboundClaimsTest {
                 """
                         .formatted(CREATED, spec);
         return UnboundClaims.condition(
-                List.of(KUBERNETES.unmarshal(yaml, PersistentVolumeClaim.class)),
-                CREATED.plusSeconds(ageSeconds));
+                List.of(KUBERNETES.unmarshal(yaml, PersistentVolumeClaim.class)), CREATED.plusSeconds(ageSeconds));
     }
 }

@@ -42,10 +42,7 @@ class VolumeExpansionTest {
     @Test
     void aLongErrorIsShortened() {
         ConditionResult result =
-                expand(
-                        "5Gi",
-                        "{type: NodeResizeError, status: 'True', message: %s}"
-                                .formatted("x".repeat(40_000)));
+                expand("5Gi", "{type: NodeResizeError, status: 'True', message: %s}".formatted("x".repeat(40_000)));
 
         assertThat(result.message()).contains("xxx…").hasSizeLessThan(1_000);
     }
@@ -57,10 +54,8 @@ class VolumeExpansionTest {
         "5Gi,  ControllerResizeError, True,  VOLUME_GROWTH_REFUSED",
         "10Gi, ControllerResizeError, True,  AS_EXPECTED"
     })
-    void onlyACurrentErrorOfATooSmallVolumeCounts(
-            String capacity, String type, String status, ConditionReason reason) {
-        assertThat(expand(capacity, "{type: %s, status: '%s'}".formatted(type, status)).reason())
-                .isEqualTo(reason);
+    void onlyACurrentErrorOfATooSmallVolumeCounts(String capacity, String type, String status, ConditionReason reason) {
+        assertThat(expand(capacity, "{type: %s, status: '%s'}".formatted(type, status)).reason()).isEqualTo(reason);
     }
 
     private ConditionResult expand(String capacity, String conditions) {
@@ -74,11 +69,8 @@ class VolumeExpansionTest {
                         status: {phase: Bound, capacity: {storage: %s}, conditions: [%s]}
                         """
                                 .formatted(capacity, conditions));
-        ClusterView cluster =
-                new ClusterView(
-                        applier.network(), kind -> Stream.of(claim).filter(kind::isInstance));
-        return new VolumeExpansion(
-                        applier.network(), cluster, applier, new StorageClasses(applier.client()))
+        ClusterView cluster = new ClusterView(applier.network(), kind -> Stream.of(claim).filter(kind::isInstance));
+        return new VolumeExpansion(applier.network(), cluster, applier, new StorageClasses(applier.client()))
                 .expand(List.of(), Instant.EPOCH);
     }
 }

@@ -91,8 +91,7 @@ class VolumeLossTest {
 
         onDeletedClaim("gold-2", "");
 
-        assertThat(advice())
-                .contains("Pods stop: testnet-gold-0-0, testnet-gold-2-0.", "delete one Pod");
+        assertThat(advice()).contains("Pods stop: testnet-gold-0-0, testnet-gold-2-0.", "delete one Pod");
 
         readyPod("gold-1");
         assertThat(volumes().lastCopies()).isEmpty();
@@ -101,8 +100,7 @@ class VolumeLossTest {
     @Test
     void aVolumeIsLostAlsoIfTheFirstRolloutHasNotPassedItsGates() {
         claim("gold-0", "uid: new");
-        applier.network()
-                .setStatus(Serialization.unmarshal("chain: {height: 7}", TimeNetworkStatus.class));
+        applier.network().setStatus(Serialization.unmarshal("chain: {height: 7}", TimeNetworkStatus.class));
 
         assertThat(volumes().markOfRecreated("gold-0")).contains("lost");
     }
@@ -135,10 +133,7 @@ class VolumeLossTest {
 
         volumes().markVolumes();
 
-        assertThat(api.writes(""))
-                .singleElement()
-                .asString()
-                .contains("data-testnet-gold-0-0", Labels.VOLUME, "old");
+        assertThat(api.writes("")).singleElement().asString().contains("data-testnet-gold-0-0", Labels.VOLUME, "old");
     }
 
     private String advice() {
@@ -146,9 +141,7 @@ class VolumeLossTest {
     }
 
     private VolumeLoss volumes() {
-        ClusterView cluster =
-                new ClusterView(
-                        applier.network(), kind -> objects.stream().filter(kind::isInstance));
+        ClusterView cluster = new ClusterView(applier.network(), kind -> objects.stream().filter(kind::isInstance));
         return new VolumeLoss(applier.network(), cluster, applier);
     }
 
@@ -179,8 +172,7 @@ class VolumeLossTest {
                 "status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}");
     }
 
-    private <T extends HasMetadata> T add(
-            Class<T> kind, String name, String masternode, String metadata, String rest) {
+    private <T extends HasMetadata> T add(Class<T> kind, String name, String masternode, String metadata, String rest) {
         T object =
                 api.add(
                         kind,

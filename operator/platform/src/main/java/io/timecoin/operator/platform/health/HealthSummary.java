@@ -25,10 +25,7 @@ import java.util.Set;
 public record HealthSummary(TimeNetworkStatus status) {
     /** The conditions that determine whether the network is available to its users. */
     private static final Set<ConditionType> SERVICE =
-            Set.of(
-                    ConditionType.READY,
-                    ConditionType.BLOCKS_ADVANCING,
-                    ConditionType.PAYMENTS_FINAL);
+            Set.of(ConditionType.READY, ConditionType.BLOCKS_ADVANCING, ConditionType.PAYMENTS_FINAL);
 
     /** The overall health of a network. */
     public enum Level {
@@ -56,8 +53,7 @@ public record HealthSummary(TimeNetworkStatus status) {
     public Level level() {
         boolean serves = SERVICE.stream().allMatch(type -> unhealthy(type).isEmpty());
         return switch (phase()) {
-            case PENDING, BOOTSTRAPPING, DELETING, HIBERNATING, HIBERNATED, WAKING ->
-                    Level.CHANGING;
+            case PENDING, BOOTSTRAPPING, DELETING, HIBERNATING, HIBERNATED, WAKING -> Level.CHANGING;
             case ROLLING_OUT, ROLLING_BACK -> serves ? Level.CHANGING : Level.UNAVAILABLE;
             case PAUSED, RUNNING, DEGRADED -> {
                 if (!serves) {
@@ -72,7 +68,9 @@ public record HealthSummary(TimeNetworkStatus status) {
         return Objects.requireNonNullElse(status.phase(), Phase.PENDING);
     }
 
-    /** Returns the conditions that need attention, in the order of the status. A rollout's expected effects need none. */
+    /**
+     * Returns the conditions that need attention, in the order of the status. A rollout's expected effects need none.
+     */
     public List<Condition> unhealthy() {
         Optional<RolloutProgress> progress = rolloutProgress();
         return UnhealthyConditions.of(status).stream()
@@ -155,9 +153,7 @@ public record HealthSummary(TimeNetworkStatus status) {
         boolean upgraded =
                 member(name)
                         .map(member -> rollout.revision().equals(member.revision()))
-                        .orElseGet(() ->
-                                isOmittedAsHealthy(name)
-                                        && rollout.step() != RolloutStep.ROLLED_BACK);
+                        .orElseGet(() -> isOmittedAsHealthy(name) && rollout.step() != RolloutStep.ROLLED_BACK);
         if (rollout.completedAt() != null) {
             return upgraded ? Progress.DONE : Progress.UNCHANGED;
         }
@@ -165,15 +161,15 @@ public record HealthSummary(TimeNetworkStatus status) {
             return Promotions.hold(rollout).isPresent() ? Progress.HELD : Progress.ROLLING;
         }
         boolean isRollback =
-                rollout.step() == RolloutStep.ROLLING_BACK
-                        || rollout.step() == RolloutStep.FINAL_GATE_OF_ROLLBACK;
+                rollout.step() == RolloutStep.ROLLING_BACK || rollout.step() == RolloutStep.FINAL_GATE_OF_ROLLBACK;
         return upgraded == isRollback ? Progress.PENDING : Progress.DONE;
     }
 
-    /** A large network omits the healthy masternodes that run the spec's revision. One that joins is not listed either. */
+    /**
+     * A large network omits the healthy masternodes that run the spec's revision. One that joins is not listed either.
+     */
     private boolean isOmittedAsHealthy(String name) {
-        int ready =
-                Optional.ofNullable(status.masternodes()).map(MasternodeCounts::ready).orElse(0);
+        int ready = Optional.ofNullable(status.masternodes()).map(MasternodeCounts::ready).orElse(0);
         boolean isScaled = status.scaling() != null && status.scaling().masternode().equals(name);
         return !isScaled && ready > status.members().stream().filter(MemberStatus::ready).count();
     }

@@ -32,8 +32,7 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
     private static final Duration RESTART_TIME = Duration.ofMinutes(2);
 
     /** The gates that pass once a restart is over. */
-    private static final List<GateName> RESTART_GATES =
-            List.of(GateName.VERSION, GateName.HANDSHAKES, GateName.READY);
+    private static final List<GateName> RESTART_GATES = List.of(GateName.VERSION, GateName.HANDSHAKES, GateName.READY);
 
     /** The reasons of {@code RolloutComplete} that only report how far the rollout is. */
     private static final List<ConditionReason> PLANNED =
@@ -57,9 +56,7 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
     /** Returns the progress of the status's rollout; empty if there is none, or it has ended or failed. */
     static Optional<RolloutProgress> of(TimeNetworkStatus status) {
         return Optional.ofNullable(status.rollout())
-                .flatMap(rollout ->
-                        stage(status, rollout)
-                                .map(stage -> new RolloutProgress(status, rollout, stage)));
+                .flatMap(rollout -> stage(status, rollout).map(stage -> new RolloutProgress(status, rollout, stage)));
     }
 
     private static Optional<Stage> stage(TimeNetworkStatus status, RolloutStatus rollout) {
@@ -77,16 +74,12 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
 
     /** Describes the wave and what it waits for; empty if {@code RolloutComplete} reports a problem instead. */
     public Optional<String> message() {
-        return ConditionType.ROLLOUT_COMPLETE
-                .findIn(status)
-                .filter(this::explains)
-                .map(Condition::getMessage);
+        return ConditionType.ROLLOUT_COMPLETE.findIn(status).filter(this::explains).map(Condition::getMessage);
     }
 
     /** Returns the masternodes that are expected to be down or unready, because their wave restarts them. */
     public List<String> restarting() {
-        List<String> passed =
-                rollout.gates().stream().filter(GateStatus::passed).map(GateStatus::name).toList();
+        List<String> passed = rollout.gates().stream().filter(GateStatus::passed).map(GateStatus::name).toList();
         boolean isOver = RESTART_GATES.stream().map(GateName::text).allMatch(passed::contains);
         return isOver ? List.of() : recentWave();
     }
@@ -96,8 +89,7 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
      * with the first block after {@link #RESTART_TIME}.
      */
     public boolean isWaveRecent() {
-        Optional<Instant> lastBlock =
-                Optional.ofNullable(status.chain()).map(ChainStatus::advancedAt);
+        Optional<Instant> lastBlock = Optional.ofNullable(status.chain()).map(ChainStatus::advancedAt);
         // A masternode may delay its shutdown, so the restart begins when its connections end.
         Optional<Instant> connectionsChanged =
                 ConditionType.HANDSHAKES_HEALTHY
@@ -105,13 +97,10 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
                         .map(Condition::getLastTransitionTime)
                         .map(Instant::parse);
         Instant began =
-                Stream.concat(
-                                Stream.ofNullable(rollout.waveStartedAt()),
-                                connectionsChanged.stream())
+                Stream.concat(Stream.ofNullable(rollout.waveStartedAt()), connectionsChanged.stream())
                         .max(Comparator.naturalOrder())
                         .orElse(rollout.startedAt());
-        return stage != Stage.HELD
-                && lastBlock.filter(began.plus(RESTART_TIME)::isBefore).isEmpty();
+        return stage != Stage.HELD && lastBlock.filter(began.plus(RESTART_TIME)::isBefore).isEmpty();
     }
 
     /** Whether an unhealthy condition reports nothing but an expected effect of the rollout. */
@@ -120,8 +109,7 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
             return false;
         }
         if (ConditionType.ROLLOUT_COMPLETE.matches(condition)) {
-            return stage != Stage.ROLLING_BACK
-                    && PLANNED.stream().anyMatch(reason -> reason.matches(condition));
+            return stage != Stage.ROLLING_BACK && PLANNED.stream().anyMatch(reason -> reason.matches(condition));
         }
         if (ConditionType.HANDSHAKES_HEALTHY.matches(condition)) {
             return lacksOnlyConnectionsOfWave();
@@ -132,9 +120,7 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
     /** A masternode that was down before the rollout is not down because of it. */
     private List<String> recentWave() {
         return isWaveRecent()
-                ? rollout.upgrading().stream()
-                        .filter(name -> !rollout.excused().contains(name))
-                        .toList()
+                ? rollout.upgrading().stream().filter(name -> !rollout.excused().contains(name)).toList()
                 : List.of();
     }
 
@@ -145,16 +131,14 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
                 && counts.duplicate() == 0
                 && !counts.missing().isEmpty()
                 && counts.missing().stream()
-                        .allMatch(pair ->
-                                Stream.of(pair.split(" with ", -1)).anyMatch(wave::contains));
+                        .allMatch(pair -> Stream.of(pair.split(" with ", -1)).anyMatch(wave::contains));
     }
 
     private boolean differsOnlyByImage() {
         List<Build> builds = status.members().stream().flatMap(this::build).toList();
         return builds.stream()
                 .allMatch(one ->
-                        one.revision().mayReport(one.version())
-                                && builds.stream().noneMatch(one::conflictsWith));
+                        one.revision().mayReport(one.version()) && builds.stream().noneMatch(one::conflictsWith));
     }
 
     /** Empty if the masternode does not answer, or runs a superseded revision, whose image is unknown. */
@@ -174,10 +158,8 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
     /** What a masternode on a revision reports. */
     private record Build(Revision revision, String version, @Nullable String commit) {
         boolean conflictsWith(Build other) {
-            boolean commitsDiffer =
-                    commit != null && other.commit != null && Builds.differ(commit, other.commit);
-            return revision.image().equals(other.revision.image())
-                    && (commitsDiffer || !version.equals(other.version));
+            boolean commitsDiffer = commit != null && other.commit != null && Builds.differ(commit, other.commit);
+            return revision.image().equals(other.revision.image()) && (commitsDiffer || !version.equals(other.version));
         }
     }
 }

@@ -49,8 +49,6 @@ public final class FundingLease implements AutoCloseable {
     @Override
     public synchronized void close() {
         renewal.interrupt();
-        ownRecord()
-                .ifPresent(record ->
-                        lock.update(client, record.toBuilder().holderIdentity("").build()));
+        ownRecord().ifPresent(record -> lock.update(client, record.toBuilder().holderIdentity("").build()));
     }
 }

@@ -34,8 +34,7 @@ public final class FundingLeases {
     /** Another holder's Lease, and when it was first observed with this renewal time. */
     private record ObservedLease(String holder, ZonedDateTime renewed, Duration since) {
         boolean matches(LeaderElectionRecord record) {
-            return holder.equals(record.getHolderIdentity())
-                    && renewed.isEqual(record.getRenewTime());
+            return holder.equals(record.getHolderIdentity()) && renewed.isEqual(record.getRenewTime());
         }
     }
 
@@ -53,8 +52,7 @@ public final class FundingLeases {
      *
      * @param holder a human-readable holder identity; it need not be unique within a process
      */
-    public Optional<FundingLease> tryAcquire(
-            KubernetesClient client, TimeNetwork network, String holder) {
+    public Optional<FundingLease> tryAcquire(KubernetesClient client, TimeNetwork network, String holder) {
         ObjectMeta lease = Inheritance.of(network).addTo(metadata(network));
         return tryAcquire(client, new LeaseLock(lease, holder), network.getMetadata());
     }
@@ -66,8 +64,7 @@ public final class FundingLeases {
         }
         ZonedDateTime now = now();
         int changes = known.map(record -> record.getLeaderTransitions() + 1).orElse(0);
-        LeaderElectionRecord mine =
-                new LeaderElectionRecord(lock.identity(), DURATION, now, now, changes);
+        LeaderElectionRecord mine = new LeaderElectionRecord(lock.identity(), DURATION, now, now, changes);
         try {
             if (known.isPresent()) {
                 lock.update(client, mine);

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Puts {@code spec.inheritedMetadata} on objects. An object lists the keys that it inherited in annotations, so that they
- * can be removed later without touching anybody else's.
+ * Puts {@code spec.inheritedMetadata} on objects. An object lists the keys that it inherited in annotations, so that
+ * they can be removed later without touching anybody else's.
  */
 public record Inheritance(InheritedMetadata inherited) {
     private static final String LABEL_KEYS = "time-coin.io/inherited-labels";
@@ -28,8 +28,7 @@ public record Inheritance(InheritedMetadata inherited) {
     /** Returns what the objects of this network inherit. */
     public static Inheritance of(TimeNetwork network) {
         return new Inheritance(
-                Objects.requireNonNullElse(
-                        network.getSpec().inheritedMetadata(), InheritedMetadata.NONE));
+                Objects.requireNonNullElse(network.getSpec().inheritedMetadata(), InheritedMetadata.NONE));
     }
 
     /** Returns the same, without the annotations whose keys match. */
@@ -42,8 +41,7 @@ public record Inheritance(InheritedMetadata inherited) {
     /** Returns the metadata of a new object with the inherited entries. Its own take precedence. */
     public ObjectMeta addTo(ObjectMeta own) {
         Map<String, String> labels = without(inherited.labels(), own.getLabels().keySet());
-        Map<String, String> annotations =
-                without(inherited.annotations(), own.getAnnotations().keySet());
+        Map<String, String> annotations = without(inherited.annotations(), own.getAnnotations().keySet());
         return own.edit()
                 .addToLabels(labels)
                 .addToAnnotations(annotations)
@@ -56,8 +54,7 @@ public record Inheritance(InheritedMetadata inherited) {
      *
      * @param ownLabels keys that the object has from elsewhere in the spec, and that are left as they are
      */
-    public Optional<ObjectNode> patchFor(
-            ObjectMeta live, Set<String> ownLabels, Set<String> ownAnnotations) {
+    public Optional<ObjectNode> patchFor(ObjectMeta live, Set<String> ownLabels, Set<String> ownAnnotations) {
         Map<String, String> labels = without(inherited.labels(), ownLabels);
         Map<String, String> annotations = without(inherited.annotations(), ownAnnotations);
         annotations.putAll(lists(labels, annotations));
@@ -69,17 +66,12 @@ public record Inheritance(InheritedMetadata inherited) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.set("labels", changes(live.getLabels(), formerLabels, labels));
         patch.set("annotations", changes(live.getAnnotations(), formerAnnotations, annotations));
-        return patch.valueStream().allMatch(JsonNode::isEmpty)
-                ? Optional.empty()
-                : Optional.of(patch);
+        return patch.valueStream().allMatch(JsonNode::isEmpty) ? Optional.empty() : Optional.of(patch);
     }
 
-    private static ObjectNode changes(
-            Map<String, String> live, Set<String> former, Map<String, String> wanted) {
+    private static ObjectNode changes(Map<String, String> live, Set<String> former, Map<String, String> wanted) {
         ObjectNode changes = JsonNodeFactory.instance.objectNode();
-        former.stream()
-                .filter(key -> live.containsKey(key) && !wanted.containsKey(key))
-                .forEach(changes::putNull);
+        former.stream().filter(key -> live.containsKey(key) && !wanted.containsKey(key)).forEach(changes::putNull);
         wanted.forEach((key, value) -> {
             if (!value.equals(live.get(key))) {
                 changes.put(key, value);
@@ -89,8 +81,7 @@ public record Inheritance(InheritedMetadata inherited) {
     }
 
     /** Returns the annotations that list these keys. */
-    private static Map<String, String> lists(
-            Map<String, String> labels, Map<String, String> annotations) {
+    private static Map<String, String> lists(Map<String, String> labels, Map<String, String> annotations) {
         Map<String, String> lists = new TreeMap<>();
         lists.put(LABEL_KEYS, String.join(",", labels.keySet()));
         lists.put(ANNOTATION_KEYS, String.join(",", annotations.keySet()));

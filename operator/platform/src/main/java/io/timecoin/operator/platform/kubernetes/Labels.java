@@ -27,7 +27,10 @@ public final class Labels {
     /** Annotation: hash of the object as the operator last applied it. */
     public static final String APPLIED = "time-coin.io/applied";
 
-    /** Annotation of a TimeNetwork: the image in its file when that was applied last; commands may have changed it since. */
+    /**
+     * Annotation of a TimeNetwork: the image in its file when that was applied last; commands may have changed it
+     * since.
+     */
     public static final String APPLIED_IMAGE = "time-coin.io/applied-image";
 
     /** Annotation of a StatefulSet: hash of the first block of the chain that its volume holds. */
@@ -78,13 +81,11 @@ public final class Labels {
 
     /** Labels of an object of the whole network. */
     public static SortedMap<String, String> ofNetwork(String network) {
-        return new TreeMap<>(
-                Map.of(APPLICATION, "time-node", MANAGED_BY, MANAGER, NETWORK, network));
+        return new TreeMap<>(Map.of(APPLICATION, "time-node", MANAGED_BY, MANAGER, NETWORK, network));
     }
 
     /** Labels of an object of one masternode. */
-    public static SortedMap<String, String> ofMasternode(
-            String network, String masternode, String pool) {
+    public static SortedMap<String, String> ofMasternode(String network, String masternode, String pool) {
         SortedMap<String, String> labels = ofNetwork(network);
         labels.put(MASTERNODE, masternode);
         labels.put(POOL, pool);
@@ -108,8 +109,7 @@ public final class Labels {
 
     /** Labels of the console's Pod. They omit the network's, or its Services and disruption budget would select it. */
     public static SortedMap<String, String> selectingConsole(String network) {
-        return new TreeMap<>(
-                Map.of(APPLICATION, "time-console", "app.kubernetes.io/instance", network));
+        return new TreeMap<>(Map.of(APPLICATION, "time-console", "app.kubernetes.io/instance", network));
     }
 
     /** Returns the value of a label, if the object has it. */
@@ -119,7 +119,6 @@ public final class Labels {
 
     /** Returns the value of an annotation, if the object has it. */
     public static Optional<String> findAnnotation(HasMetadata object, String annotation) {
-        return Optional.ofNullable(object.getMetadata().getAnnotations())
-                .map(all -> all.get(annotation));
+        return Optional.ofNullable(object.getMetadata().getAnnotations()).map(all -> all.get(annotation));
     }
 }

@@ -137,7 +137,10 @@ public record Names(String network) {
         return network + "-repair";
     }
 
-    /** Job of a preflight check, by its hash. With the longest network name, 48 characters, it has the 63 that a Job may have. */
+    /**
+     * Job of a preflight check, by its hash. With the longest network name, 48 characters, it has the 63 that a Job may
+     * have.
+     */
     public String preflightJob(String hash) {
         return network + "-check-" + hash.substring(0, 8);
     }

@@ -18,15 +18,8 @@ public record NetworkEvents(KubernetesClient client, String namespace, String na
                 .list()
                 .getItems()
                 .stream()
-                .sorted(
-                        Comparator.comparing(Event::getLastTimestamp)
-                                .thenComparingLong(NetworkEvents::resourceVersion))
-                .map(event ->
-                        "%s %s: %s"
-                                .formatted(
-                                        event.getLastTimestamp(),
-                                        event.getReason(),
-                                        event.getMessage()))
+                .sorted(Comparator.comparing(Event::getLastTimestamp).thenComparingLong(NetworkEvents::resourceVersion))
+                .map(event -> "%s %s: %s".formatted(event.getLastTimestamp(), event.getReason(), event.getMessage()))
                 .toList();
     }
 

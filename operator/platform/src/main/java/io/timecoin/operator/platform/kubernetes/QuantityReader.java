@@ -10,7 +10,10 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
-/** Reads only the quantities that Kubernetes accepts. The client takes any text, and fails when the amount is first used. */
+/**
+ * Reads only the quantities that Kubernetes accepts. The client takes any text, and fails when the amount is first
+ * used.
+ */
 final class QuantityReader extends JsonDeserializer<Quantity> {
     /** The grammar of resource.Quantity: a decimal number, with a binary or decimal suffix or an exponent. */
     private static final Pattern QUANTITY =
@@ -22,17 +25,14 @@ final class QuantityReader extends JsonDeserializer<Quantity> {
 
     /** Returns a serialization that reads quantities with this class. */
     static KubernetesSerialization serialization() {
-        return new KubernetesSerialization(
-                new ObjectMapper().addMixIn(Quantity.class, MixIn.class), true);
+        return new KubernetesSerialization(new ObjectMapper().addMixIn(Quantity.class, MixIn.class), true);
     }
 
     @Override
-    public Quantity deserialize(JsonParser parser, DeserializationContext context)
-            throws IOException {
+    public Quantity deserialize(JsonParser parser, DeserializationContext context) throws IOException {
         String text = context.readTree(parser).asText().strip();
         if (!QUANTITY.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                    "must be a quantity such as 1Gi, 1G or 500m, not '%s'".formatted(text));
+            throw new IllegalArgumentException("must be a quantity such as 1Gi, 1G or 500m, not '%s'".formatted(text));
         }
         return new Quantity(text);
     }

@@ -37,8 +37,8 @@ public class StoredNetwork extends CustomResource<JsonNode, JsonNode> implements
     private static final KubernetesSerialization JSON = QuantityReader.serialization();
 
     /**
-     * The deepest field that is dropped on its own, as in {@code spec.masternodes[0].volumes}. Below it the schema is open, so this
-     * bounds the number of conversions.
+     * The deepest field that is dropped on its own, as in {@code spec.masternodes[0].volumes}. Below it the schema is
+     * open, so this bounds the number of conversions.
      */
     private static final int MAX_STEPS = 4;
 
@@ -50,7 +50,9 @@ public class StoredNetwork extends CustomResource<JsonNode, JsonNode> implements
         return patch;
     }
 
-    /** Converts all that can be converted. A status field that cannot counts as absent: the operator writes it again. */
+    /**
+     * Converts all that can be converted. A status field that cannot counts as absent: the operator writes it again.
+     */
     public NetworkReading read() {
         Converted spec = convert("spec", getSpec());
         TimeNetwork network = spec.network();
@@ -84,9 +86,10 @@ public class StoredNetwork extends CustomResource<JsonNode, JsonNode> implements
         }
     }
 
-    /** Removes the innermost field on the path that exists; never an element of a list, which would renumber the others. */
-    private static void drop(
-            ObjectNode document, String part, List<JsonMappingException.Reference> steps) {
+    /**
+     * Removes the innermost field on the path that exists; never an element of a list, which would renumber the others.
+     */
+    private static void drop(ObjectNode document, String part, List<JsonMappingException.Reference> steps) {
         ObjectNode parent = document;
         String name = part;
         JsonNode node = document;

@@ -13,8 +13,8 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses any JSON that an API server stores. Where a schema is open, the server admits 10,000 levels of nesting and field names of
- * any length. Jackson refuses both by default, and would overflow the stack when it writes such a tree.
+ * Parses any JSON that an API server stores. Where a schema is open, the server admits 10,000 levels of nesting and
+ * field names of any length. Jackson refuses both by default, and would overflow the stack when it writes such a tree.
  */
 public final class TolerantJson extends JsonFactory {
     @Serial private static final long serialVersionUID = 1L;

@@ -39,14 +39,12 @@ class HealthSummaryTest {
 
         assertThat(health.unhealthy()).isEmpty();
         assertThat(health.restarting()).containsExactly("free-0");
-        assertThat(health.rolloutProgress().flatMap(RolloutProgress::message))
-                .contains("about RolloutComplete");
+        assertThat(health.rolloutProgress().flatMap(RolloutProgress::message)).contains("about RolloutComplete");
     }
 
     @Test
     void aConnectionThatIsMissingOutsideTheWaveIsAProblem() {
-        assertThat(types(lacking("free-0 with gold-0", "gold-0 with rpc-free-0")))
-                .containsExactly("HandshakesHealthy");
+        assertThat(types(lacking("free-0 with gold-0", "gold-0 with rpc-free-0"))).containsExactly("HandshakesHealthy");
     }
 
     @Test
@@ -76,9 +74,7 @@ class HealthSummaryTest {
     @Test
     void aRestartIsOverOnceTheWaveIsConnectedAndReady() {
         rollout.gates(
-                Stream.of("version", "handshakes", "ready")
-                        .map(gate -> new GateStatus(gate, true, null))
-                        .toList());
+                Stream.of("version", "handshakes", "ready").map(gate -> new GateStatus(gate, true, null)).toList());
 
         assertThat(new HealthSummary(status().build()).restarting()).isEmpty();
     }
@@ -90,8 +86,7 @@ class HealthSummaryTest {
         HealthSummary health = lacking("free-0 with gold-0");
 
         assertThat(types(health)).containsExactly("HandshakesHealthy");
-        assertThat(health.progress("free-0", rollout.build()))
-                .isEqualTo(HealthSummary.Progress.HELD);
+        assertThat(health.progress("free-0", rollout.build())).isEqualTo(HealthSummary.Progress.HELD);
     }
 
     @Test
@@ -107,8 +102,7 @@ class HealthSummaryTest {
     void aFailedRolloutExplainsNothing() {
         rollout.step(RolloutStep.PAUSED);
 
-        assertThat(types(lacking("free-0 with gold-0")))
-                .containsExactly("HandshakesHealthy", "RolloutComplete");
+        assertThat(types(lacking("free-0 with gold-0"))).containsExactly("HandshakesHealthy", "RolloutComplete");
     }
 
     @ParameterizedTest
@@ -121,9 +115,7 @@ class HealthSummaryTest {
         "NotAMasternode, true"
     })
     void anIncompleteRolloutIsAProblemOnlyIfSomethingBlocksIt(String reason, boolean isProblem) {
-        HealthSummary health =
-                new HealthSummary(
-                        status().conditions(List.of(no("RolloutComplete", reason))).build());
+        HealthSummary health = new HealthSummary(status().conditions(List.of(no("RolloutComplete", reason))).build());
 
         assertThat(health.unhealthy()).hasSize(isProblem ? 1 : 0);
     }
@@ -137,8 +129,7 @@ class HealthSummaryTest {
         "1.0.1, 0.9.0, aaaaaaa,  true",
         "1.0.2, 1.0.0, aaaaaaa,  true"
     })
-    void buildsMayDifferOnlyAsTheirImagesDo(
-            String canary, String version, String commit, boolean isProblem) {
+    void buildsMayDifferOnlyAsTheirImagesDo(String canary, String version, String commit, boolean isProblem) {
         TimeNetworkStatus status =
                 status().conditions(List.of(no("VersionsMatch", "VersionSkew")))
                         .members(
@@ -155,11 +146,7 @@ class HealthSummaryTest {
     void masternodesOnOneHostAreAWarningAndTheNetworkStaysHealthy() {
         Condition spread = no("MasternodesSpread", "HostHoldsTooMany");
         HealthSummary health =
-                new HealthSummary(
-                        TimeNetworkStatus.builder()
-                                .phase(Phase.RUNNING)
-                                .conditions(List.of(spread))
-                                .build());
+                new HealthSummary(TimeNetworkStatus.builder().phase(Phase.RUNNING).conditions(List.of(spread)).build());
 
         assertThat(health.warnings()).containsExactly(spread);
         assertThat(health.level()).isEqualTo(HealthSummary.Level.HEALTHY);
@@ -167,8 +154,7 @@ class HealthSummaryTest {
 
     private HealthSummary lacking(String... pairs) {
         return new HealthSummary(
-                status().connections(
-                                new ConnectionCounts(6, 6 - pairs.length, 0, null, List.of(pairs)))
+                status().connections(new ConnectionCounts(6, 6 - pairs.length, 0, null, List.of(pairs)))
                         .conditions(
                                 List.of(
                                         no("HandshakesHealthy", "ConnectionsMissing"),
@@ -198,10 +184,7 @@ class HealthSummaryTest {
                 .build();
     }
 
-    private static MemberStatus member(
-            String name, String revision, String version, String commit) {
-        return new MemberStatus(
-                name, "pool", null, null, version, revision, true, 7, 3, null, 7, null, commit,
-                null);
+    private static MemberStatus member(String name, String revision, String version, String commit) {
+        return new MemberStatus(name, "pool", null, null, version, revision, true, 7, 3, null, 7, null, commit, null);
     }
 }

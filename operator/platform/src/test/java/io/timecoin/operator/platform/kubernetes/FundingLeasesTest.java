@@ -34,8 +34,7 @@ class FundingLeasesTest {
     private Duration uptime = Duration.ZERO;
     private final FundingLeases leases = new FundingLeases(() -> uptime);
 
-    private record StoredLease(
-            String identity, AtomicReference<@Nullable LeaderElectionRecord> stored)
+    private record StoredLease(String identity, AtomicReference<@Nullable LeaderElectionRecord> stored)
             implements Lock {
         @Override
         public @Nullable LeaderElectionRecord get(KubernetesClient client) {
@@ -45,8 +44,7 @@ class FundingLeasesTest {
         @Override
         public void create(KubernetesClient client, LeaderElectionRecord record) {
             if (!stored.compareAndSet(null, record)) {
-                throw new KubernetesClientException(
-                        "already exists", HttpURLConnection.HTTP_CONFLICT, null);
+                throw new KubernetesClientException("already exists", HttpURLConnection.HTTP_CONFLICT, null);
             }
         }
 
@@ -66,14 +64,12 @@ class FundingLeasesTest {
     }
 
     private void heldSince(ZonedDateTime renewed) {
-        stored.set(
-                new LeaderElectionRecord("another", Duration.ofSeconds(15), renewed, renewed, 0));
+        stored.set(new LeaderElectionRecord("another", Duration.ofSeconds(15), renewed, renewed, 0));
     }
 
     @Test
     void oneHasItUntilItIsGivenBack() {
-        FundingLease first =
-                leases.tryAcquire(NOBODY, new StoredLease("first", stored), NETWORK).orElseThrow();
+        FundingLease first = leases.tryAcquire(NOBODY, new StoredLease("first", stored), NETWORK).orElseThrow();
 
         assertThat(takes("second")).isFalse();
         first.close();

@@ -11,21 +11,15 @@ import org.junit.jupiter.api.Test;
 
 class InheritanceTest {
     private static final ObjectMeta OWN =
-            new ObjectMetaBuilder()
-                    .addToLabels("tier", "own")
-                    .addToAnnotations("note", "own")
-                    .build();
+            new ObjectMetaBuilder().addToLabels("tier", "own").addToAnnotations("note", "own").build();
     private static final Inheritance FIRST =
             new Inheritance(
-                    new InheritedMetadata(
-                            Map.of("team", "pay", "site", "a", "tier", "x"),
-                            Map.of("owner", "ops")));
+                    new InheritedMetadata(Map.of("team", "pay", "site", "a", "tier", "x"), Map.of("owner", "ops")));
     private static final Inheritance NONE = new Inheritance(InheritedMetadata.NONE);
 
     @Test
     void anObjectKeepsItsOwnEntries() {
-        assertThat(FIRST.addTo(OWN).getLabels())
-                .isEqualTo(Map.of("team", "pay", "site", "a", "tier", "own"));
+        assertThat(FIRST.addTo(OWN).getLabels()).isEqualTo(Map.of("team", "pay", "site", "a", "tier", "own"));
         assertThat(FIRST.patchFor(FIRST.addTo(OWN), Set.of("tier"), Set.of())).isEmpty();
     }
 
@@ -37,8 +31,7 @@ class InheritanceTest {
 
     @Test
     void aPatchRemovesOnlyWhatWasInherited() {
-        Inheritance second =
-                new Inheritance(new InheritedMetadata(Map.of("team", "ops"), Map.of()));
+        Inheritance second = new Inheritance(new InheritedMetadata(Map.of("team", "ops"), Map.of()));
 
         assertThat(second.patchFor(FIRST.addTo(OWN), Set.of(), Set.of()).orElseThrow())
                 .hasToString(

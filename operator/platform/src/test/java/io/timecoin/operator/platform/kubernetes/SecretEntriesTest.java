@@ -14,8 +14,7 @@ class SecretEntriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void anEntryFromAWindowsFileIsReadAsANodeReadsIt(Charset charset) {
-        assertThat(SecretEntries.find(secret("\ufeffvalue\r\n".getBytes(charset)), "token"))
-                .hasValue("value\n");
+        assertThat(SecretEntries.find(secret("\ufeffvalue\r\n".getBytes(charset)), "token")).hasValue("value\n");
     }
 
     @Test
@@ -24,8 +23,6 @@ class SecretEntriesTest {
     }
 
     private static Secret secret(byte[] content) {
-        return new SecretBuilder()
-                .addToData("token", Base64.getEncoder().encodeToString(content))
-                .build();
+        return new SecretBuilder().addToData("token", Base64.getEncoder().encodeToString(content)).build();
     }
 }

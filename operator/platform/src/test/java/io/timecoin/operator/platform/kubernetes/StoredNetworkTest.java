@@ -42,8 +42,7 @@ class StoredNetworkTest {
     void itIsTheSameResourceAsTimeNetwork() {
         assertThat(HasMetadata.getFullResourceName(StoredNetwork.class))
                 .isEqualTo(HasMetadata.getFullResourceName(TimeNetwork.class));
-        assertThat(new StoredNetwork().getApiVersion())
-                .isEqualTo(new TimeNetwork().getApiVersion());
+        assertThat(new StoredNetwork().getApiVersion()).isEqualTo(new TimeNetwork().getApiVersion());
         assertThat(new StoredNetwork().getKind()).isEqualTo(new TimeNetwork().getKind());
     }
 
@@ -71,8 +70,7 @@ class StoredNetworkTest {
                     topologySpreadConstraints: [{maxSkew: 3000000000}] | topologySpreadConstraints[0].maxSkew | must be an integer up to 2147483647
                     volumes: [{name: x, secret: [a]}], initContainers: [{name: x, args: a}] | volumes[0].secret | must be an object
                     """)
-    void anUnreadableFieldOfAPoolIsNamedAndTheRestIsRead(
-            String field, String path, String message) {
+    void anUnreadableFieldOfAPoolIsNamedAndTheRestIsRead(String field, String path, String message) {
         StoredNetwork stored = stored(YAML.replace("labels: {}", field));
         JsonNode before = stored.getSpec().deepCopy();
 
@@ -80,8 +78,7 @@ class StoredNetworkTest {
 
         assertThat(reading.problem().orElseThrow())
                 .startsWith(
-                        "spec.masternodes[1].%s of TimeNetwork testnet cannot be read: %s;"
-                                .formatted(path, message));
+                        "spec.masternodes[1].%s of TimeNetwork testnet cannot be read: %s;".formatted(path, message));
         assertThat(reading.network()).isEqualTo(stored(YAML).read().network());
         MasternodePool gold = reading.network().getSpec().masternodes().getLast();
         assertThat(gold.storage().reclaim()).isEqualTo(ReclaimPolicy.RETAIN);
@@ -92,18 +89,15 @@ class StoredNetworkTest {
     void anIntegerThatOverflowsIsNamed() {
         NetworkReading reading = stored(YAML.replace("keep: 7", "keep: 3000000000")).read();
 
-        assertThat(reading.problem().orElseThrow())
-                .contains("spec.backup.keep", "must be an integer up to 2147483647");
+        assertThat(reading.problem().orElseThrow()).contains("spec.backup.keep", "must be an integer up to 2147483647");
         assertThat(reading.hasSpec()).isTrue();
     }
 
     /** Otherwise a revision would get another ID. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {"1Gi", "1.5G", "512000k", "536870912", "'5e8'", "'+1Gi'", "'.5Gi'", "0.5"})
+    @ValueSource(strings = {"1Gi", "1.5G", "512000k", "536870912", "'5e8'", "'+1Gi'", "'.5Gi'", "0.5"})
     void everySpellingOfAQuantityIsReadAsTheClientReadsIt(String quantity) {
-        String yaml =
-                YAML.replace("labels: {}", "resources: {limits: {memory: %s}}".formatted(quantity));
+        String yaml = YAML.replace("labels: {}", "resources: {limits: {memory: %s}}".formatted(quantity));
 
         NetworkReading reading = stored(yaml).read();
 
@@ -127,23 +121,19 @@ class StoredNetworkTest {
         NetworkReading reading = stored(YAML.replace("Running", "Soaking")).read();
 
         assertThat(reading.problem()).isEmpty();
-        assertThat(reading.network().getStatus())
-                .isEqualTo(TimeNetworkStatus.builder().observedGeneration(4L).build());
+        assertThat(reading.network().getStatus()).isEqualTo(TimeNetworkStatus.builder().observedGeneration(4L).build());
     }
 
     @Test
     void aWatchEventBeyondJacksonsLimitsIsRead() {
-        String field =
-                "\"%s\":%s%s".formatted("a".repeat(60_000), "[".repeat(9_000), "]".repeat(9_000));
+        String field = "\"%s\":%s%s".formatted("a".repeat(60_000), "[".repeat(9_000), "]".repeat(9_000));
         String object =
                 JSON.asJson(stored(YAML.replace("labels: {}", "volumes: [{name: x, open: 0}]")))
                         .replace("\"open\":0", field);
 
-        WatchEvent event =
-                JSON.unmarshal("{\"type\":\"ADDED\",\"object\":" + object + "}", WatchEvent.class);
+        WatchEvent event = JSON.unmarshal("{\"type\":\"ADDED\",\"object\":" + object + "}", WatchEvent.class);
         StoredNetwork stored = JSON.convertValue(event.getObject(), StoredNetwork.class);
 
-        assertThat(JSON.clone(stored).read().network().getStatus().observedGeneration())
-                .isEqualTo(4);
+        assertThat(JSON.clone(stored).read().network().getStatus().observedGeneration()).isEqualTo(4);
     }
 }

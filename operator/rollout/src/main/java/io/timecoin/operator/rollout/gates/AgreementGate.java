@@ -46,9 +46,7 @@ final class AgreementGate implements Gate {
         for (List<ReportedBlock> shown : byHeight.values()) {
             common |= shown.size() == answers;
             ReportedBlock first = shown.getFirst();
-            Verdict verdict =
-                    GateContext.worst(
-                            shown, other -> compare(first, other).about(first.by(), other.by()));
+            Verdict verdict = GateContext.worst(shown, other -> compare(first, other).about(first.by(), other.by()));
             if (verdict instanceof Verdict.Fail fail && fail.permanent()) {
                 return verdict;
             }
@@ -56,8 +54,7 @@ final class AgreementGate implements Gate {
                 problem = Optional.of(verdict);
             }
         }
-        return problem.orElse(
-                common ? Verdict.pass() : Verdict.unknown("no height that all masternodes show"));
+        return problem.orElse(common ? Verdict.pass() : Verdict.unknown("no height that all masternodes show"));
     }
 
     private static Verdict compare(ReportedBlock first, ReportedBlock other) {

@@ -56,10 +56,7 @@ final class Baselines {
     static long heightAtLastStart(GateContext context) {
         return heightAt(
                 context,
-                context.instances()
-                        .map(Instance::startedAt)
-                        .max(Comparator.naturalOrder())
-                        .orElse(context.now()));
+                context.instances().map(Instance::startedAt).max(Comparator.naturalOrder()).orElse(context.now()));
     }
 
     /** Returns the height of the last block whose slot opened before this time. */

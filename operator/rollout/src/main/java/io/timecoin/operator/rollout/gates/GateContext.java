@@ -21,10 +21,11 @@ import java.util.stream.Stream;
  * Holds the input of one gate evaluation.
  *
  * @param target the revision that the masternodes must run
- * @param checked names of the masternodes to check: the wave and other unproven ones, or all in the final gate, without the excused ones
+ * @param checked names of the masternodes to check: the wave and other unproven ones, or all in the final gate, without
+ *     the excused ones
  * @param proven the checked masternodes that passed an earlier wave, and still serve as a reference for the others
- * @param comparesWithinWave whether the checked masternodes are compared with each other rather than with those on the old
- *     revision, as when all restart at once
+ * @param comparesWithinWave whether the checked masternodes are compared with each other rather than with those on the
+ *     old revision, as when all restart at once
  * @param isFinalGate whether this is the final gate
  * @param demands what the rollout asks of the gates beyond the spec
  * @param baseline the start of the measurement; empty until the checked masternodes are ready
@@ -46,16 +47,7 @@ public record GateContext(
         Set<String> others = new TreeSet<>(all);
         others.removeAll(checked);
         return new GateContext(
-                spec,
-                network,
-                target,
-                all,
-                others,
-                comparesWithinWave,
-                isFinalGate,
-                demands,
-                baseline,
-                now);
+                spec, network, target, all, others, comparesWithinWave, isFinalGate, demands, baseline, now);
     }
 
     public GateContext withoutBaseline() {
@@ -64,24 +56,13 @@ public record GateContext(
 
     private GateContext withBaseline(Optional<GateBaseline> from) {
         return new GateContext(
-                spec,
-                network,
-                target,
-                checked,
-                proven,
-                comparesWithinWave,
-                isFinalGate,
-                demands,
-                from,
-                now);
+                spec, network, target, checked, proven, comparesWithinWave, isFinalGate, demands, from, now);
     }
 
     /** Returns a copy with a backdated baseline, so that one evaluation can use recent blocks and connection ages. */
     public GateContext withBackdatedBaseline() {
         GatesSpec gates = spec.rollout().gates();
-        GateBaseline current =
-                Baselines.capture(
-                        this, Math.max(0, network.height() - gates.blocks().minAdvance()));
+        GateBaseline current = Baselines.capture(this, Math.max(0, network.height() - gates.blocks().minAdvance()));
         GateBaseline from =
                 new GateBaseline(
                         now.minus(gates.handshakes().stableFor().duration()),
@@ -113,8 +94,7 @@ public record GateContext(
 
     /** Returns the own voters that a checked one must be connected to: the live ones and the checked ones. */
     List<Masternode> mesh() {
-        return network.masternodes(
-                other -> network.isVoter(other) && (network.isLive(other) || isChecked(other)));
+        return network.masternodes(other -> network.isVoter(other) && (network.isLive(other) || isChecked(other)));
     }
 
     /** Returns the nodes whose blocks are compared: all live ones and all checked ones. */
@@ -131,8 +111,7 @@ public record GateContext(
             return false;
         }
         long checkedLive = signers().stream().filter(network::isLive).count();
-        return network.lacksExternalVoters()
-                || network.live() - checkedLive >= network.quorum().votes();
+        return network.lacksExternalVoters() || network.live() - checkedLive >= network.quorum().votes();
     }
 
     /** Whether a masternode is checked for the first time, and so is no reference for the others. */
@@ -164,17 +143,15 @@ public record GateContext(
 
     /** Like {@link #checkEachStatus}, but checks only the statuses of voters. */
     Verdict checkEachVoter(StatusCheck gate) {
-        return checkEachStatus((masternode, status) ->
-                network.isVoter(masternode) ? gate.check(masternode, status) : Verdict.pass());
+        return checkEachStatus(
+                (masternode, status) -> network.isVoter(masternode) ? gate.check(masternode, status) : Verdict.pass());
     }
 
     /** Returns the first of the worst verdicts, so that a silent masternode never hides the failure of another. */
     static <T> Verdict worst(List<T> subjects, Function<T, Verdict> gate) {
         return subjects.stream()
                 .map(gate)
-                .reduce(
-                        Verdict.pass(),
-                        (worst, next) -> severity(next) > severity(worst) ? next : worst);
+                .reduce(Verdict.pass(), (worst, next) -> severity(next) > severity(worst) ? next : worst);
     }
 
     private static int severity(Verdict verdict) {

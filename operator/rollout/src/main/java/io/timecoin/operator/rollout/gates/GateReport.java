@@ -47,10 +47,7 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
 
     /** Returns the masternodes that cause the {@link #permanentFailure}, or else the {@link #problem}. */
     public List<String> masternodes() {
-        return firstPermanent()
-                .or(this::worst)
-                .map(gate -> gate.getValue().masternodes())
-                .orElse(List.of());
+        return firstPermanent().or(this::worst).map(gate -> gate.getValue().masternodes()).orElse(List.of());
     }
 
     /** Whether some gates do not pass, but none is known to fail. */
@@ -76,9 +73,7 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
 
     /** Whether the reported problem is a container that does not appear to run a masternode. */
     public boolean isNotAMasternode() {
-        return worst().map(Map.Entry::getValue)
-                .filter(GateReport::indicatesNoMasternode)
-                .isPresent();
+        return worst().map(Map.Entry::getValue).filter(GateReport::indicatesNoMasternode).isPresent();
     }
 
     private Optional<Map.Entry<GateName, Verdict>> firstPermanent() {
@@ -96,9 +91,7 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
     }
 
     private Optional<Map.Entry<GateName, Verdict>> firstProblem(Predicate<Verdict> kind) {
-        return verdicts.entrySet().stream()
-                .filter(entry -> kind.test(entry.getValue()))
-                .findFirst();
+        return verdicts.entrySet().stream().filter(entry -> kind.test(entry.getValue())).findFirst();
     }
 
     /** The verdicts as {@code status.rollout.gates} lists them. */
@@ -106,9 +99,7 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
         return verdicts.entrySet().stream()
                 .map(gate ->
                         new GateStatus(
-                                gate.getKey().text(),
-                                passes(gate.getKey()),
-                                message(gate.getValue()).orElse(null)))
+                                gate.getKey().text(), passes(gate.getKey()), message(gate.getValue()).orElse(null)))
                 .toList();
     }
 

@@ -32,10 +32,7 @@ public final class Gates {
     public static Duration expectedWait(TimeNetworkSpec spec, boolean isFinalGate) {
         GatesSpec gates = spec.rollout().gates();
         Duration stable = gates.handshakes().stableFor().duration();
-        Duration blocks =
-                BlocksGate.requiresBlocks(spec, isFinalGate)
-                        ? blockTime(spec, isFinalGate)
-                        : Duration.ZERO;
+        Duration blocks = BlocksGate.requiresBlocks(spec, isFinalGate) ? blockTime(spec, isFinalGate) : Duration.ZERO;
         Duration samples = gates.interval().duration().multipliedBy(gates.samples());
         return samples.plus(stable.compareTo(blocks) > 0 ? stable : blocks);
     }
@@ -47,10 +44,7 @@ public final class Gates {
      * @param isFinalGate whether this is the final gate
      */
     public static Duration blockTime(TimeNetworkSpec spec, boolean isFinalGate) {
-        int blocks =
-                BlocksGate.requiresBlocks(spec, isFinalGate)
-                        ? spec.rollout().gates().blocks().minAdvance()
-                        : 1;
+        int blocks = BlocksGate.requiresBlocks(spec, isFinalGate) ? spec.rollout().gates().blocks().minAdvance() : 1;
         return spec.chain().blockInterval().duration().multipliedBy(blocks);
     }
 

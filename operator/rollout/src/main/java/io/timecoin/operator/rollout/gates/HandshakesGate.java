@@ -26,22 +26,18 @@ final class HandshakesGate implements Gate {
     @Override
     public Verdict evaluate(GateContext context) {
         List<Masternode> mesh = context.mesh();
-        Verdict connections =
-                context.checkEachStatus(
-                        (masternode, _) -> checkConnections(context, masternode, mesh));
+        Verdict connections = context.checkEachStatus((masternode, _) -> checkConnections(context, masternode, mesh));
         return connections instanceof Verdict.Pass ? checkSuccessRate(context) : connections;
     }
 
-    private static Verdict checkConnections(
-            GateContext context, Masternode masternode, List<Masternode> mesh) {
+    private static Verdict checkConnections(GateContext context, Masternode masternode, List<Masternode> mesh) {
         Network network = context.network();
         if (network.isShared() && network.connections().countExternal(masternode.name()) == 0) {
             return Verdict.fail(
                     "%s: connected to none of the %s of other owners"
                             .formatted(
                                     masternode.name(),
-                                    MessageText.count(
-                                            network.externalVoters().size(), "masternode")));
+                                    MessageText.count(network.externalVoters().size(), "masternode")));
         }
         if (!network.isVoter(masternode)) {
             return Verdict.pass();
@@ -51,8 +47,7 @@ final class HandshakesGate implements Gate {
             if (other.name().equals(masternode.name())) {
                 continue;
             }
-            Optional<Link> link =
-                    context.network().connections().between(masternode.name(), other.name());
+            Optional<Link> link = context.network().connections().between(masternode.name(), other.name());
             if (link.isEmpty()) {
                 missing.add(other.name());
             } else if (link.get().count() > 1) {
@@ -68,10 +63,7 @@ final class HandshakesGate implements Gate {
         return Verdict.fail(
                 "%s: %d of %d peers, none with %s"
                         .formatted(
-                                masternode.name(),
-                                wanted - missing.size(),
-                                wanted,
-                                MessageText.abbreviate(missing)));
+                                masternode.name(), wanted - missing.size(), wanted, MessageText.abbreviate(missing)));
     }
 
     private static Verdict checkSuccessRate(GateContext context) {
@@ -95,11 +87,7 @@ final class HandshakesGate implements Gate {
         return since.failed() > 0 && !context.network().isShared()
                 ? Verdict.fail(
                         "%d of %d failed since %s, expected %s to complete"
-                                .formatted(
-                                        since.failed(),
-                                        since.ended(),
-                                        from.at(),
-                                        minSuccess(context)))
+                                .formatted(since.failed(), since.ended(), from.at(), minSuccess(context)))
                 : Verdict.fail("a masternode restarted since " + from.at());
     }
 

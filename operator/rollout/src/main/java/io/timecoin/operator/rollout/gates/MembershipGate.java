@@ -17,8 +17,7 @@ final class MembershipGate implements Gate {
     @Override
     public Verdict evaluate(GateContext context) {
         List<Masternode> mesh = context.mesh();
-        Optional<Masternode> first =
-                mesh.stream().filter(one -> active(context, one).isPresent()).findFirst();
+        Optional<Masternode> first = mesh.stream().filter(one -> active(context, one).isPresent()).findFirst();
         if (mesh.isEmpty()) {
             return Verdict.pass();
         }
@@ -37,10 +36,8 @@ final class MembershipGate implements Gate {
                 mesh,
                 other ->
                         active(context, other)
-                                .filter(theirs ->
-                                        theirs < mesh.size() || Math.abs(theirs - counted) > down)
-                                .map(theirs ->
-                                        differs(other.name(), theirs, first.get().name(), counted))
+                                .filter(theirs -> theirs < mesh.size() || Math.abs(theirs - counted) > down)
+                                .map(theirs -> differs(other.name(), theirs, first.get().name(), counted))
                                 .map(message ->
                                         context.network().isShared()
                                                 ? new Verdict.Blocked(message)
@@ -57,7 +54,6 @@ final class MembershipGate implements Gate {
     }
 
     private static String differs(String name, int count, String first, int firstCount) {
-        return "%s counts %d active masternodes, %s counts %d"
-                .formatted(name, count, first, firstCount);
+        return "%s counts %d active masternodes, %s counts %d".formatted(name, count, first, firstCount);
     }
 }

@@ -24,8 +24,7 @@ final class PaymentsGate implements Gate {
 
     @Override
     public Verdict evaluate(GateContext context) {
-        return context.checkEachVoter(
-                (masternode, status) -> evaluate(context, masternode, status));
+        return context.checkEachVoter((masternode, status) -> evaluate(context, masternode, status));
     }
 
     private static Verdict evaluate(GateContext context, Masternode masternode, NodeStatus status) {
@@ -34,9 +33,7 @@ final class PaymentsGate implements Gate {
                     doOthersApprove(context)
                             ? !isExcused(context.network(), status)
                             : context.demands().approvals() && !status.payments().waitsForBlocks();
-            return isAtFault
-                    ? Verdict.fail(masternode.name() + " " + status.payments().reason())
-                    : Verdict.pass();
+            return isAtFault ? Verdict.fail(masternode.name() + " " + status.payments().reason()) : Verdict.pass();
         }
 
         Instant start = masternode.instance().map(Instance::startedAt).orElse(context.now());
@@ -46,16 +43,16 @@ final class PaymentsGate implements Gate {
         if (status.payments().probes()) {
             return unseen(masternode, "the probe");
         }
-        return hasTraffic(context)
-                ? unseen(masternode, "any of the recent payments")
-                : Verdict.pass();
+        return hasTraffic(context) ? unseen(masternode, "any of the recent payments") : Verdict.pass();
     }
 
-    /** If no other node approves, the cause is not the image but, for example, a full mempool or a restore from a backup. */
+    /**
+     * If no other node approves, the cause is not the image but, for example, a full mempool or a restore from a
+     * backup.
+     */
     private static boolean doOthersApprove(GateContext context) {
         Network network = context.network();
-        return network.statuses(other -> !context.isNew(other))
-                .anyMatch(status -> status.payments().approves());
+        return network.statuses(other -> !context.isNew(other)).anyMatch(status -> status.payments().approves());
     }
 
     /**
@@ -63,12 +60,8 @@ final class PaymentsGate implements Gate {
      * can tolerate losing, so an image that reports it everywhere still fails.
      */
     private static boolean isExcused(Network network, NodeStatus status) {
-        long notApproving =
-                network.statuses(network::isVoter)
-                        .filter(answer -> !answer.payments().approves())
-                        .count();
-        return status.payments().waitsForBlocks()
-                && notApproving <= network.quorum().faultTolerance();
+        long notApproving = network.statuses(network::isVoter).filter(answer -> !answer.payments().approves()).count();
+        return status.payments().waitsForBlocks() && notApproving <= network.quorum().faultTolerance();
     }
 
     private static boolean hasTraffic(GateContext context) {
@@ -80,8 +73,6 @@ final class PaymentsGate implements Gate {
     }
 
     private static Verdict unseen(Masternode masternode, String what) {
-        return Verdict.fail(
-                "no other masternode saw %s approve %s since its start"
-                        .formatted(masternode.name(), what));
+        return Verdict.fail("no other masternode saw %s approve %s since its start".formatted(masternode.name(), what));
     }
 }

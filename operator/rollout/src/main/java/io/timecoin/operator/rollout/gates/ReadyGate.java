@@ -8,8 +8,7 @@ import io.timecoin.operator.rollout.text.MessageText;
 final class ReadyGate implements Gate {
     @Override
     public Verdict evaluate(GateContext context) {
-        return context.checkEachStatus(
-                (masternode, status) -> evaluate(context, masternode, status));
+        return context.checkEachStatus((masternode, status) -> evaluate(context, masternode, status));
     }
 
     private static Verdict evaluate(GateContext context, Masternode masternode, NodeStatus status) {
@@ -25,9 +24,7 @@ final class ReadyGate implements Gate {
                                     allowed));
         }
         if (!status.synced()) {
-            return Verdict.fail(
-                    "%s is not synced at height %d"
-                            .formatted(masternode.name(), status.chain().height()));
+            return Verdict.fail("%s is not synced at height %d".formatted(masternode.name(), status.chain().height()));
         }
         if (!masternode.ready()) {
             return Verdict.fail(masternode.name() + " is not ready");

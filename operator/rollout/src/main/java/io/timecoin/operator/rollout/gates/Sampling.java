@@ -27,11 +27,7 @@ import java.util.Optional;
  * @param sampledAt when the last one counted
  */
 public record Sampling(
-        int passes,
-        Optional<Instant> sampledAt,
-        Optional<GateBaseline> baseline,
-        GateReport report,
-        boolean isPassed) {
+        int passes, Optional<Instant> sampledAt, Optional<GateBaseline> baseline, GateReport report, boolean isPassed) {
 
     /** Reconciles are not evenly spaced, so a slightly early sample counts too. */
     private static final int EARLY_TICK_PERCENT = 80;
@@ -60,22 +56,19 @@ public record Sampling(
         return last == null || rollout.passes() == 0 || !now.isBefore(last.plus(gap));
     }
 
-    private static Optional<GateBaseline> baseline(
-            RolloutStatus rollout, GateContext context, GateReport report) {
+    private static Optional<GateBaseline> baseline(RolloutStatus rollout, GateContext context, GateReport report) {
         boolean up = report.passes(GateName.VERSION) && report.passes(GateName.READY);
         if (!up) {
             return Optional.empty();
         }
-        long started =
-                startsChain(rollout, context.spec()) ? 0 : Baselines.heightAtLastStart(context);
+        long started = startsChain(rollout, context.spec()) ? 0 : Baselines.heightAtLastStart(context);
         return Optional.of(
                 context.baseline()
                         .map(from -> renewed(context, from, started))
                         .orElseGet(() -> Baselines.capture(context, started)));
     }
 
-    private static GateBaseline renewed(
-            GateContext context, GateBaseline from, long heightAtLastStart) {
+    private static GateBaseline renewed(GateContext context, GateBaseline from, long heightAtLastStart) {
         if (BlocksGate.needsNewBaseline(context, from)) {
             return context.freshBaseline();
         }

@@ -17,15 +17,11 @@ final class StabilityGate implements Gate {
     public Verdict evaluate(GateContext context) {
         Duration wanted = context.spec().rollout().gates().handshakes().stableFor().duration();
         List<Masternode> mesh = context.mesh();
-        Verdict connections =
-                context.checkEachStatus(
-                        (masternode, _) -> checkLinks(context, masternode, mesh, wanted));
+        Verdict connections = context.checkEachStatus((masternode, _) -> checkLinks(context, masternode, mesh, wanted));
         if (connections instanceof Verdict.Pass && context.sinceBaseline().compareTo(wanted) < 0) {
             String message =
                     "undisturbed for %s, expected %s"
-                            .formatted(
-                                    MessageText.of(context.sinceBaseline()),
-                                    MessageText.of(wanted));
+                            .formatted(MessageText.of(context.sinceBaseline()), MessageText.of(wanted));
             return context.network().isShared() && haveRunFor(context, wanted)
                     ? new Verdict.Blocked(message)
                     : Verdict.fail(message);
@@ -51,8 +47,7 @@ final class StabilityGate implements Gate {
                         context.network()
                                 .connections()
                                 .between(masternode.name(), other.name())
-                                .map(link ->
-                                        checkLink(masternode.name(), other.name(), link, wanted))
+                                .map(link -> checkLink(masternode.name(), other.name(), link, wanted))
                                 .orElse(Verdict.pass()));
     }
 
@@ -60,17 +55,12 @@ final class StabilityGate implements Gate {
         NodeStatus.Peer peer = link.peer();
         if (peer.missedPongs() > 0) {
             return Verdict.fail(
-                    "%s: %s missed from %s"
-                            .formatted(name, MessageText.count(peer.missedPongs(), "pong"), other));
+                    "%s: %s missed from %s".formatted(name, MessageText.count(peer.missedPongs(), "pong"), other));
         }
         if (peer.connectedFor().compareTo(wanted) < 0) {
             return Verdict.fail(
                     "%s: connected with %s for %s, expected %s"
-                            .formatted(
-                                    name,
-                                    other,
-                                    MessageText.of(peer.connectedFor()),
-                                    MessageText.of(wanted)));
+                            .formatted(name, other, MessageText.of(peer.connectedFor()), MessageText.of(wanted)));
         }
         if (peer.pongs() == 0) {
             return Verdict.fail("%s: no pong from %s yet".formatted(name, other));

@@ -16,8 +16,7 @@ public sealed interface Verdict {
      * @param foreign whether the container does not appear to run a masternode
      * @param masternodes the names of the masternodes at fault, if known
      */
-    record Fail(String message, boolean permanent, boolean foreign, List<String> masternodes)
-            implements Verdict {
+    record Fail(String message, boolean permanent, boolean foreign, List<String> masternodes) implements Verdict {
         Fail(String message, boolean permanent, boolean foreign) {
             this(message, permanent, foreign, List.of());
         }
@@ -52,10 +51,8 @@ public sealed interface Verdict {
     default Verdict about(String... names) {
         return switch (this) {
             case Pass(), Blocked _ -> this;
-            case Fail fail ->
-                    new Fail(fail.message(), fail.permanent(), fail.foreign(), List.of(names));
-            case Unknown unknown ->
-                    new Unknown(unknown.message(), unknown.foreign(), List.of(names));
+            case Fail fail -> new Fail(fail.message(), fail.permanent(), fail.foreign(), List.of(names));
+            case Unknown unknown -> new Unknown(unknown.message(), unknown.foreign(), List.of(names));
         };
     }
 

@@ -38,13 +38,11 @@ final class VersionGate implements Gate {
         if (!masternode.runs(context.target().id())) {
             return Verdict.fail(
                     "%s runs revision %s, expected %s"
-                            .formatted(
-                                    masternode.name(), instance.revision(), context.target().id()));
+                            .formatted(masternode.name(), instance.revision(), context.target().id()));
         }
         return switch (masternode.container()) {
             case ContainerState.Waiting waiting -> checkWaiting(masternode, instance, waiting);
-            case ContainerState.Stopped(String reason) ->
-                    Verdict.fail(masternode.name() + " is stopped: " + reason);
+            case ContainerState.Stopped(String reason) -> Verdict.fail(masternode.name() + " is stopped: " + reason);
             case ContainerState.Refused(String words) -> Verdict.fail(refused(masternode, words));
             case ContainerState.Running() ->
                     context.network()
@@ -58,20 +56,17 @@ final class VersionGate implements Gate {
         return masternode.name() + " cannot be created: " + words;
     }
 
-    private static Verdict checkWaiting(
-            Masternode masternode, Instance instance, ContainerState.Waiting waiting) {
+    private static Verdict checkWaiting(Masternode masternode, Instance instance, ContainerState.Waiting waiting) {
         String name = masternode.name();
         if (masternode.isInCrashLoop()) {
             return Verdict.failPermanently(
-                    "%s is in a crash loop: %d restarts%s"
-                            .formatted(name, instance.restarts(), waiting.detail()));
+                    "%s is in a crash loop: %d restarts%s".formatted(name, instance.restarts(), waiting.detail()));
         }
         String state = waiting.isStarting() ? " is starting: " : " does not start: ";
         return Verdict.fail(name + state + waiting.reason());
     }
 
-    private static Verdict checkUnresponsive(
-            GateContext context, Masternode masternode, Instance instance) {
+    private static Verdict checkUnresponsive(GateContext context, Masternode masternode, Instance instance) {
         String name = masternode.name();
         if (masternode.health() instanceof Health.NotAMasternode(String answer)) {
             return new Verdict.Fail(
@@ -84,19 +79,13 @@ final class VersionGate implements Gate {
         if (instance.restarts() > 0) {
             return Verdict.fail(
                     "%s does not answer after %s: %s"
-                            .formatted(
-                                    name,
-                                    MessageText.count(instance.restarts(), "restart"),
-                                    cause(masternode)));
+                            .formatted(name, MessageText.count(instance.restarts(), "restart"), cause(masternode)));
         }
         if (masternode.health() instanceof Health.Starting(String progress)) {
             return slow(context, masternode, "%s is starting: %s".formatted(name, progress));
         }
         if (masternode.health().isSlow()) {
-            return slow(
-                    context,
-                    masternode,
-                    "%s is slow: %s%s".formatted(name, cause(masternode), NEEDS_CPU));
+            return slow(context, masternode, "%s is slow: %s%s".formatted(name, cause(masternode), NEEDS_CPU));
         }
         // A container that neither the operator nor a peer has reached since its start may not be a
         // masternode. By the final gate, each has passed its wave as one.
@@ -109,21 +98,16 @@ final class VersionGate implements Gate {
             return slow(
                     context,
                     masternode,
-                    "%s has not answered since its start, and other nodes are slow%s"
-                            .formatted(name, NEEDS_CPU));
+                    "%s has not answered since its start, and other nodes are slow%s".formatted(name, NEEDS_CPU));
         }
         String doubt =
                 foreign
                         ? "; it has run %s for %s%s"
-                                .formatted(
-                                        context.target().image(),
-                                        MessageText.of(silent),
-                                        NO_MASTERNODE)
+                                .formatted(context.target().image(), MessageText.of(silent), NO_MASTERNODE)
                         : "";
         return context.network().liveness(masternode) == NodeLiveness.DOWN
                 ? new Verdict.Fail(Silence.confirmedByPeers(name) + doubt, false, foreign)
-                : new Verdict.Unknown(
-                        name + " does not answer: " + cause(masternode) + doubt, foreign);
+                : new Verdict.Unknown(name + " does not answer: " + cause(masternode) + doubt, foreign);
     }
 
     private static Verdict slow(GateContext context, Masternode masternode, String problem) {
@@ -142,19 +126,14 @@ final class VersionGate implements Gate {
         };
     }
 
-    private static Verdict checkStatus(
-            GateContext context, Masternode masternode, NodeStatus status) {
+    private static Verdict checkStatus(GateContext context, Masternode masternode, NodeStatus status) {
         String network = MessageText.of(context.spec().chain().network());
         NodeStatus other = reference(context, status);
         if (!status.network().equals(network)) {
             return mismatch(masternode, "network", status.network(), network);
         }
         if (!status.chain().genesisHash().equals(context.network().genesis())) {
-            return mismatch(
-                    masternode,
-                    "genesis",
-                    status.chain().genesisHash(),
-                    context.network().genesis());
+            return mismatch(masternode, "genesis", status.chain().genesisHash(), context.network().genesis());
         }
         if (status.protocolVersion() != other.protocolVersion()) {
             return mismatch(
@@ -167,19 +146,12 @@ final class VersionGate implements Gate {
         if (status.rules().known() < inForce) {
             return Verdict.failPermanently(
                     "%s has halted: %s knows rule sets up to %d, and the chain follows rule set %d"
-                            .formatted(
-                                    masternode.name(),
-                                    context.target().image(),
-                                    status.rules().known(),
-                                    inForce));
+                            .formatted(masternode.name(), context.target().image(), status.rules().known(), inForce));
         }
         if (!context.target().mayReport(status.version())) {
             return Verdict.fail(
                     "%s reports version %s, expected %s"
-                            .formatted(
-                                    masternode.name(),
-                                    status.version(),
-                                    context.target().version()));
+                            .formatted(masternode.name(), status.version(), context.target().version()));
         }
         return Verdict.pass();
     }
@@ -193,11 +165,9 @@ final class VersionGate implements Gate {
                 .orElse(0);
     }
 
-    private static Verdict mismatch(
-            Masternode masternode, String what, String measured, String wanted) {
+    private static Verdict mismatch(Masternode masternode, String what, String measured, String wanted) {
         return Verdict.failPermanently(
-                "%s reports %s %s, expected %s"
-                        .formatted(masternode.name(), what, measured, wanted));
+                "%s reports %s %s, expected %s".formatted(masternode.name(), what, measured, wanted));
     }
 
     /** Returns the status whose protocol version this node must match, preferably of an unchecked masternode. */

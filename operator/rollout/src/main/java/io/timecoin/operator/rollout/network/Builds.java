@@ -35,22 +35,17 @@ public final class Builds {
         for (Masternode masternode : masternodes) {
             network.statusOf(masternode)
                     .flatMap(Builds::commitOf)
-                    .ifPresent(commit ->
-                            byCommit.computeIfAbsent(commit, _ -> new ArrayList<>())
-                                    .add(masternode.name()));
+                    .ifPresent(
+                            commit -> byCommit.computeIfAbsent(commit, _ -> new ArrayList<>()).add(masternode.name()));
         }
         Set<String> commits = byCommit.keySet();
-        if (commits.stream()
-                .noneMatch(one -> commits.stream().anyMatch(other -> differ(one, other)))) {
+        if (commits.stream().noneMatch(one -> commits.stream().anyMatch(other -> differ(one, other)))) {
             return Optional.empty();
         }
         return Optional.of(
                 byCommit.entrySet().stream()
                         .map(build ->
-                                "commit %s on %s"
-                                        .formatted(
-                                                build.getKey(),
-                                                MessageText.abbreviate(build.getValue())))
+                                "commit %s on %s".formatted(build.getKey(), MessageText.abbreviate(build.getValue())))
                         .collect(Collectors.joining("; ")));
     }
 
@@ -64,9 +59,7 @@ public final class Builds {
         if (!first.matches()) {
             return !one.equals(other);
         }
-        boolean isOneHash =
-                first.group(1).startsWith(second.group(1))
-                        || second.group(1).startsWith(first.group(1));
+        boolean isOneHash = first.group(1).startsWith(second.group(1)) || second.group(1).startsWith(first.group(1));
         return !isOneHash || !Objects.equals(first.group(2), second.group(2));
     }
 }

@@ -32,31 +32,21 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
      *
      * @param interval the block interval
      */
-    public static ChainTracker update(
-            Network network, Optional<ChainStatus> known, Duration interval, Instant now) {
+    public static ChainTracker update(Network network, Optional<ChainStatus> known, Duration interval, Instant now) {
         ChainStatus next =
                 new ChainStatus(
-                        network.head().isPresent()
-                                ? network.height()
-                                : known.map(ChainStatus::height).orElse(0L),
+                        network.head().isPresent() ? network.height() : known.map(ChainStatus::height).orElse(0L),
                         network.head()
                                 .map(status -> status.chain().headHash())
                                 .or(() -> known.map(ChainStatus::headHash))
                                 .orElse(null),
-                        network.headSlot()
-                                .or(() -> known.map(ChainStatus::lastBlockTime))
-                                .orElse(null),
+                        network.headSlot().or(() -> known.map(ChainStatus::lastBlockTime)).orElse(null),
                         advancedAt(network, known, now),
                         network.quorum().members(),
                         network.quorum().votes(),
                         quorumLostSince(network, known, now),
-                        Math.max(
-                                known.map(ChainStatus::missedSlots).orElse(0L),
-                                agreedMissedSlots(network)),
-                        network.head()
-                                .flatMap(NodeStatus::join)
-                                .or(() -> known.map(ChainStatus::join))
-                                .orElse(null),
+                        Math.max(known.map(ChainStatus::missedSlots).orElse(0L), agreedMissedSlots(network)),
+                        network.head().flatMap(NodeStatus::join).or(() -> known.map(ChainStatus::join)).orElse(null),
                         0,
                         0,
                         List.of(),
@@ -66,14 +56,14 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                         null);
         ChainLiveness liveness = evaluateLiveness(network, next, interval, now);
         Optional<CatchUpStatus> catchUp =
-                liveness == ChainLiveness.LIVE
-                        ? catchUp(network, known, interval, now)
-                        : Optional.empty();
-        return new ChainTracker(
-                next.withCatchUp(catchUp.orElse(null)), liveness, network.lacksQuorum());
+                liveness == ChainLiveness.LIVE ? catchUp(network, known, interval, now) : Optional.empty();
+        return new ChainTracker(next.withCatchUp(catchUp.orElse(null)), liveness, network.lacksQuorum());
     }
 
-    /** A catch-up begins with a new block of an old slot. A node that syncs has an old head too, but its chain may be current. */
+    /**
+     * A catch-up begins with a new block of an old slot. A node that syncs has an old head too, but its chain may be
+     * current.
+     */
     private static Optional<CatchUpStatus> catchUp(
             Network network, Optional<ChainStatus> known, Duration interval, Instant now) {
         boolean begins =
@@ -83,10 +73,7 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                 .flatMap(head -> head.chain().laggingHeadTime(interval, now))
                 .flatMap(slot ->
                         known.map(ChainStatus::catchUp)
-                                .or(() ->
-                                        begins
-                                                ? Optional.of(new CatchUpStatus(now, slot))
-                                                : Optional.empty()));
+                                .or(() -> begins ? Optional.of(new CatchUpStatus(now, slot)) : Optional.empty()));
     }
 
     /** Whether the quorum has been lost for at least this long. */
@@ -96,18 +83,15 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
     }
 
     /**
-     * The slot of the newest block, if it lies in the future and no block has come for longer than an interval. While blocks
-     * come, it is the observer's clock that may be wrong.
+     * The slot of the newest block, if it lies in the future and no block has come for longer than an interval. While
+     * blocks come, it is the observer's clock that may be wrong.
      */
     public Optional<Instant> aheadOfClockUntil(Duration interval, Instant now) {
         Instant advancedAt = status.advancedAt();
         Duration tolerance = NodeStatus.Chain.CLOCK_TOLERANCE;
         boolean waits =
-                status.height() > 0
-                        && advancedAt != null
-                        && now.isAfter(advancedAt.plus(interval).plus(tolerance));
-        return Optional.ofNullable(status.lastBlockTime())
-                .filter(slot -> waits && slot.isAfter(now.plus(tolerance)));
+                status.height() > 0 && advancedAt != null && now.isAfter(advancedAt.plus(interval).plus(tolerance));
+        return Optional.ofNullable(status.lastBlockTime()).filter(slot -> waits && slot.isAfter(now.plus(tolerance)));
     }
 
     /**
@@ -127,8 +111,7 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
     }
 
     /** Unreachable masternodes may be live or not, so a lost quorum counts as regained only when it is observed. */
-    private static @Nullable Instant quorumLostSince(
-            Network network, Optional<ChainStatus> known, Instant now) {
+    private static @Nullable Instant quorumLostSince(Network network, Optional<ChainStatus> known, Instant now) {
         Optional<Instant> before = known.map(ChainStatus::quorumLostSince);
         if (network.lacksQuorum()) {
             return before.orElse(now);
@@ -158,8 +141,7 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                 false);
     }
 
-    private static ChainLiveness evaluateLiveness(
-            Network network, ChainStatus status, Duration interval, Instant now) {
+    private static ChainLiveness evaluateLiveness(Network network, ChainStatus status, Duration interval, Instant now) {
         Instant lostSince = network.lacksQuorum() ? status.quorumLostSince() : null;
         if (lostSince != null && !now.isBefore(lostSince.plus(QUORUM_GRACE_PERIOD))) {
             return ChainLiveness.HALTED;

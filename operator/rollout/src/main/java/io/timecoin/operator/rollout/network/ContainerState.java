@@ -25,11 +25,7 @@ public sealed interface ContainerState {
         /** Whether its image or an object that it needs is missing, which another revision may correct. */
         public boolean cannotStart() {
             return switch (name()) {
-                case "CreateContainerConfigError",
-                        "ErrImagePull",
-                        "ImagePullBackOff",
-                        "InvalidImageName" ->
-                        true;
+                case "CreateContainerConfigError", "ErrImagePull", "ImagePullBackOff", "InvalidImageName" -> true;
                 default -> false;
             };
         }

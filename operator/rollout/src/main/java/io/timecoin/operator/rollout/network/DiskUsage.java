@@ -22,8 +22,7 @@ public record DiskUsage(DiskSpace space) {
 
     /** Whether the file system is full within this time at the recent rate. */
     public boolean fillsWithin(Duration time) {
-        return isHalfFull()
-                && space.secondsLeft().stream().anyMatch(left -> left < time.toSeconds());
+        return isHalfFull() && space.secondsLeft().stream().anyMatch(left -> left < time.toSeconds());
     }
 
     /** Whether the rate would matter, but the node has not run for long enough to know it. */

@@ -21,29 +21,22 @@ final class ExternalVoters {
      * @param own the node IDs of this network
      */
     static List<ExternalVoter> of(
-            List<NodeStatus.MemberActivity> members,
-            Set<String> own,
-            Collection<NodeStatus> answers) {
+            List<NodeStatus.MemberActivity> members, Set<String> own, Collection<NodeStatus> answers) {
         Map<String, NodeStatus.Peer> connected = new LinkedHashMap<>();
         Map<String, String> waiting = new LinkedHashMap<>();
         Map<String, Long> signed = new LinkedHashMap<>();
         for (NodeStatus answer : answers) {
-            answer.peers()
-                    .forEach(peer ->
-                            connected.merge(
-                                    peer.nodeId(), peer, ExternalVoters::preferWithVersion));
+            answer.peers().forEach(peer -> connected.merge(peer.nodeId(), peer, ExternalVoters::preferWithVersion));
             answer.waitingToStop().forEach(one -> waiting.put(one.nodeId(), one.reason()));
             answer.consensus()
                     .members()
-                    .forEach(seen ->
-                            signed.merge(seen.nodeId(), seen.lastSignedHeight(), Math::max));
+                    .forEach(seen -> signed.merge(seen.nodeId(), seen.lastSignedHeight(), Math::max));
         }
         boolean hasSeat = members.stream().anyMatch(member -> own.contains(member.nodeId()));
         return members.stream()
                 .filter(member -> !own.contains(member.nodeId()))
                 .map(member -> {
-                    Optional<NodeStatus.Peer> peer =
-                            Optional.ofNullable(connected.get(member.nodeId()));
+                    Optional<NodeStatus.Peer> peer = Optional.ofNullable(connected.get(member.nodeId()));
                     return new ExternalVoter(
                             member.nodeId(),
                             member.name(),

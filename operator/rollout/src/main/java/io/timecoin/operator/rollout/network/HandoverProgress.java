@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Measures the progress of the current voters in taking over the coin locks of earlier voter sets (finality.md).
- * Until a quorum has finished, a former voter may hold a report without which no payment becomes final.
+ * Measures the progress of the current voters in taking over the coin locks of earlier voter sets (finality.md). Until
+ * a quorum has finished, a former voter may hold a report without which no payment becomes final.
  *
  * @param tookOver voters that are known to have finished
  * @param needed the quorum of the current set
@@ -31,8 +31,7 @@ public record HandoverProgress(int tookOver, int needed) {
         return tookOver >= needed;
     }
 
-    private static HandoverProgress count(
-            Network network, NodeStatus head, Optional<Instant> since) {
+    private static HandoverProgress count(Network network, NodeStatus head, Optional<Instant> since) {
         Set<String> voters = voters(head);
         List<NodeStatus> witnesses =
                 network.masternodes().stream()
@@ -43,12 +42,8 @@ public record HandoverProgress(int tookOver, int needed) {
         long done =
                 voters.stream()
                         .filter(voter ->
-                                witnesses.stream()
-                                                .anyMatch(
-                                                        witness -> confirmsHandover(witness, voter))
-                                        || fallback.filter(time ->
-                                                        network.approvals()
-                                                                .hasApprovedSince(voter, time))
+                                witnesses.stream().anyMatch(witness -> confirmsHandover(witness, voter))
+                                        || fallback.filter(time -> network.approvals().hasApprovedSince(voter, time))
                                                 .isPresent())
                         .count();
         return new HandoverProgress((int) done, new Quorum(Math.max(1, voters.size())).votes());

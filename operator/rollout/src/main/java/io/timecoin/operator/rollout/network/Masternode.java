@@ -15,8 +15,8 @@ import java.util.TreeSet;
  * @param instance its Pod or process, if any
  * @param ready the result of the platform's readiness probe
  * @param zone its failure domain, if known
- * @param equivalentRevisions IDs of the revisions that are equivalent for its pool, including the assigned one; switching between
- *     them needs no restart
+ * @param equivalentRevisions IDs of the revisions that are equivalent for its pool, including the assigned one;
+ *     switching between them needs no restart
  * @param restart whether it must restart even though it runs the assigned revision
  * @param hibernated whether it is hibernated individually
  */
@@ -53,19 +53,7 @@ public record Masternode(
             Health health,
             Set<String> equivalentRevisions,
             boolean restart) {
-        this(
-                name,
-                pool,
-                tier,
-                assigned,
-                instance,
-                container,
-                ready,
-                zone,
-                health,
-                equivalentRevisions,
-                restart,
-                false);
+        this(name, pool, tier, assigned, instance, container, ready, zone, health, equivalentRevisions, restart, false);
     }
 
     /** Returns a hibernated copy. */
@@ -179,21 +167,18 @@ public record Masternode(
                         case Health.Answered _, Health.Starting _, Health.Unreachable _ -> true;
                         case Health.NotAMasternode _, Health.NotRunning _ -> false;
                     };
-            case ContainerState.Waiting _, ContainerState.Stopped _, ContainerState.Refused _ ->
-                    false;
+            case ContainerState.Waiting _, ContainerState.Stopped _, ContainerState.Refused _ -> false;
         };
     }
 
     private boolean isEquivalent(String one, String other) {
-        return one.equals(other)
-                || (equivalentRevisions.contains(one) && equivalentRevisions.contains(other));
+        return one.equals(other) || (equivalentRevisions.contains(one) && equivalentRevisions.contains(other));
     }
 
     private Optional<Health.Answered> answerOf(Instance running) {
         return switch (health) {
             case Health.Answered answer
-                    when answer.instance().equals(running.id())
-                            && !answer.takenAt().isBefore(running.startedAt()) ->
+                    when answer.instance().equals(running.id()) && !answer.takenAt().isBefore(running.startedAt()) ->
                     Optional.of(answer);
             case Health.Answered _,
                     Health.Starting _,

@@ -28,8 +28,7 @@ public final class MasternodeConnections {
     public record Link(NodeStatus.Peer peer, int count) {}
 
     /** Indexes the peers; {@code nameById} has the own masternodes, and {@code outsiders} the external node IDs. */
-    MasternodeConnections(
-            Map<String, String> nameById, Set<String> outsiders, Map<String, NodeStatus> answers) {
+    MasternodeConnections(Map<String, String> nameById, Set<String> outsiders, Map<String, NodeStatus> answers) {
         longestUptime = answers.values().stream().map(NodeStatus::uptime).max(Duration::compareTo);
         answers.forEach((name, status) -> {
             links.put(name, linksOf(status, nameById));
@@ -48,10 +47,7 @@ public final class MasternodeConnections {
         for (NodeStatus.Peer peer : status.peers()) {
             String other = nameById.get(peer.nodeId());
             if (other != null) {
-                found.merge(
-                        other,
-                        new Link(peer, 1),
-                        (first, next) -> new Link(first.peer(), first.count() + 1));
+                found.merge(other, new Link(peer, 1), (first, next) -> new Link(first.peer(), first.count() + 1));
             }
         }
         return found;
@@ -64,9 +60,7 @@ public final class MasternodeConnections {
 
     /** Returns the age of this masternode's newest connection to another own masternode. */
     public Optional<Duration> newestConnectionAge(String masternode) {
-        return of(masternode).values().stream()
-                .map(link -> link.peer().connectedFor())
-                .min(Duration::compareTo);
+        return of(masternode).values().stream().map(link -> link.peer().connectedFor()).min(Duration::compareTo);
     }
 
     /** Returns the number of own masternodes that this one reports as peers. */
@@ -85,11 +79,8 @@ public final class MasternodeConnections {
      */
     boolean showDown(Masternode silent, Quorum quorum) {
         Duration needed =
-                silent.health().isSlow()
-                        ? CONNECT_TIME_PER_VOTER.multipliedBy(quorum.members())
-                        : Duration.ZERO;
-        return longestUptime.filter(uptime -> uptime.compareTo(needed) >= 0).isPresent()
-                && !isSeen(silent.name());
+                silent.health().isSlow() ? CONNECT_TIME_PER_VOTER.multipliedBy(quorum.members()) : Duration.ZERO;
+        return longestUptime.filter(uptime -> uptime.compareTo(needed) >= 0).isPresent() && !isSeen(silent.name());
     }
 
     /** Whether any masternode reports this one as a peer. */

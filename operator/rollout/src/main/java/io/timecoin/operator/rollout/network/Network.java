@@ -49,11 +49,7 @@ public final class Network {
      * @param registered names of its voters and standbys; the others only follow the chain
      * @param known the chain status from an earlier poll
      */
-    public Network(
-            Observation observed,
-            Set<String> registered,
-            Optional<ChainStatus> known,
-            Instant now) {
+    public Network(Observation observed, Set<String> registered, Optional<ChainStatus> known, Instant now) {
         this.registered = Set.copyOf(registered);
         for (Masternode masternode : observed.masternodes()) {
             masternodes.put(masternode.name(), masternode);
@@ -67,21 +63,15 @@ public final class Network {
         Map<String, String> nameById = namesById(observed.registrations());
         nameById.forEach((id, name) -> idByName.put(name, id));
         seats = new ObservedSeats(head, chainAnswers().toList(), nameById, known);
-        counted =
-                registered.stream()
-                        .filter(name -> !seats.isStandby(name))
-                        .collect(toUnmodifiableSet());
+        counted = registered.stream().filter(name -> !seats.isStandby(name)).collect(toUnmodifiableSet());
         externalVoters =
                 head.map(status -> status.consensus().members())
-                        .map(all ->
-                                ExternalVoters.of(all, nameById.keySet(), chainAnswers().toList()))
+                        .map(all -> ExternalVoters.of(all, nameById.keySet(), chainAnswers().toList()))
                         .orElse(List.of());
         connections =
                 new MasternodeConnections(
                         nameById,
-                        externalVoters.stream()
-                                .map(ExternalVoter::nodeId)
-                                .collect(Collectors.toSet()),
+                        externalVoters.stream().map(ExternalVoter::nodeId).collect(Collectors.toSet()),
                         answers);
         activity = new SigningActivity(answers.values(), isShared() && answers.size() == 1);
         approvals = new ObservedApprovals(answers.values());
@@ -91,8 +81,7 @@ public final class Network {
 
     /** Builds the view for a network whose masternodes are all registered, without a stored chain status. */
     public static Network of(Observation observed, Instant now) {
-        Set<String> all =
-                observed.masternodes().stream().map(Masternode::name).collect(toUnmodifiableSet());
+        Set<String> all = observed.masternodes().stream().map(Masternode::name).collect(toUnmodifiableSet());
         return new Network(observed, all, Optional.empty(), now);
     }
 
@@ -151,10 +140,8 @@ public final class Network {
 
     /** The own standbys that are about to be seated, because the own voters are a quorum and seats are free. */
     public List<Masternode> awaitedSeats() {
-        boolean canSeat =
-                votesHeld() >= quorum.votes() && quorum.members() < ObservedSeats.MAX_SEATS;
-        return masternodes(
-                one -> canSeat && isLive(one) && nodeId(one).filter(seats::isNewcomer).isPresent());
+        boolean canSeat = votesHeld() >= quorum.votes() && quorum.members() < ObservedSeats.MAX_SEATS;
+        return masternodes(one -> canSeat && isLive(one) && nodeId(one).filter(seats::isNewcomer).isPresent());
     }
 
     public ObservedSeats seats() {
@@ -228,9 +215,7 @@ public final class Network {
     /** Whether it does its job: a voter is live, and any other node, which needs fewer peers, is at least ready. */
     public boolean isUp(Masternode masternode) {
         return isLive(masternode)
-                || (!isVoter(masternode)
-                        && masternode.ready()
-                        && liveness(masternode) == NodeLiveness.IMPAIRED);
+                || (!isVoter(masternode) && masternode.ready() && liveness(masternode) == NodeLiveness.IMPAIRED);
     }
 
     /**
@@ -303,8 +288,7 @@ public final class Network {
             case RESTARTING, DOWN ->
                     waitsToStop(masternode).isPresent()
                             || statusOf(masternode)
-                                    .filter(status ->
-                                            classifyStatus(masternode, status) == NodeLiveness.LIVE)
+                                    .filter(status -> classifyStatus(masternode, status) == NodeLiveness.LIVE)
                                     .isPresent();
             case LIVE, UNKNOWN, IMPAIRED, HIBERNATED -> false;
         };
@@ -361,13 +345,11 @@ public final class Network {
     }
 
     private Stream<NodeStatus> chainAnswers() {
-        return answers.values().stream()
-                .filter(status -> status.chain().genesisHash().equals(genesis));
+        return answers.values().stream().filter(status -> status.chain().genesisHash().equals(genesis));
     }
 
     private static boolean isStale(Health health, Instant now) {
-        return health instanceof Health.Answered answer
-                && answer.takenAt().plus(STATUS_TTL).isBefore(now);
+        return health instanceof Health.Answered answer && answer.takenAt().plus(STATUS_TTL).isBefore(now);
     }
 
     /** In a tie, the first one wins. */
@@ -416,9 +398,7 @@ public final class Network {
      */
     private NodeLiveness classifyStatus(Masternode masternode, NodeStatus status) {
         long needed = Math.min(quorum.votes() - 1, chainAnswers - 1);
-        int held =
-                connections.countOf(masternode.name())
-                        + connections.countExternal(masternode.name());
+        int held = connections.countOf(masternode.name()) + connections.countExternal(masternode.name());
         boolean together = held >= (isShared() ? Math.max(1, needed) : needed);
         boolean sameChain = status.chain().genesisHash().equals(genesis);
         return status.synced() && together && sameChain ? NodeLiveness.LIVE : NodeLiveness.IMPAIRED;

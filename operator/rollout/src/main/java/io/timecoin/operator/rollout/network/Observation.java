@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param masternodes in the order of the spec's pools, then by ordinal; on a platform that can scale, also those that
  *     left the spec but still have a key
  * @param at when the last of them was polled
- * @param preflight by pool, the results of the running preflight's checks that have ended; empty on a platform that runs none
+ * @param preflight by pool, the results of the running preflight's checks that have ended; empty on a platform that
+ *     runs none
  */
 public record Observation(
         List<Masternode> masternodes,
@@ -42,9 +43,7 @@ public record Observation(
     /** Returns a copy in which these masternodes are hibernated. */
     public Observation withHibernated(Collection<String> names) {
         return new Observation(
-                masternodes.stream()
-                        .map(one -> names.contains(one.name()) ? one.asHibernated() : one)
-                        .toList(),
+                masternodes.stream().map(one -> names.contains(one.name()) ? one.asHibernated() : one).toList(),
                 registrations,
                 at,
                 preflight,

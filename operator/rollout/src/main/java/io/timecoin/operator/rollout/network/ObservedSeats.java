@@ -39,19 +39,14 @@ public final class ObservedSeats {
             Map<String, String> nameById,
             Optional<ChainStatus> known) {
         this.head = head.map(NodeStatus::seats);
-        this.frozenUntil =
-                answers.stream()
-                        .flatMap(answer -> answer.seats().frozenUntil().stream())
-                        .findFirst();
+        this.frozenUntil = answers.stream().flatMap(answer -> answer.seats().frozenUntil().stream()).findFirst();
         Stream<String> ids =
                 head.isPresent()
                         ? standbys().stream().map(Seats.Standby::nodeId)
                         : known.map(ChainStatus::seats).stream()
                                 .flatMap(seats -> seats.waiting().stream())
                                 .map(StandbyStatus::nodeId);
-        ownStandbys =
-                ids.flatMap(id -> Stream.ofNullable(nameById.get(id)))
-                        .collect(Collectors.toUnmodifiableSet());
+        ownStandbys = ids.flatMap(id -> Stream.ofNullable(nameById.get(id))).collect(Collectors.toUnmodifiableSet());
         answers.forEach(this::addReports);
     }
 
@@ -68,10 +63,7 @@ public final class ObservedSeats {
             }
             seen.lastHeartbeat()
                     .ifPresent(at ->
-                            heartbeats.merge(
-                                    seen.nodeId(),
-                                    at,
-                                    (one, other) -> one.isAfter(other) ? one : other));
+                            heartbeats.merge(seen.nodeId(), at, (one, other) -> one.isAfter(other) ? one : other));
         }
     }
 
@@ -117,7 +109,9 @@ public final class ObservedSeats {
         return heartbeats.getOrDefault(nodeId, Instant.MIN).isAfter(time);
     }
 
-    /** Whether this is a standby that has not lost a seat for silence, which would cost it an hour at the head first. */
+    /**
+     * Whether this is a standby that has not lost a seat for silence, which would cost it an hour at the head first.
+     */
     boolean isNewcomer(String nodeId) {
         return standby(nodeId).filter(one -> !one.unseated()).isPresent();
     }

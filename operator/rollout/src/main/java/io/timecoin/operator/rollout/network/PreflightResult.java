@@ -34,8 +34,7 @@ public sealed interface PreflightResult {
      * @param error why the last attempt failed, in one line; empty during an attempt, or if the host does not say
      * @param isPulledAtEveryStart whether a masternode needs the registry even on a host that has the image
      */
-    record Pulling(Optional<String> error, boolean isPulledAtEveryStart)
-            implements PreflightResult {}
+    record Pulling(Optional<String> error, boolean isPulledAtEveryStart) implements PreflightResult {}
 
     /** The host has the image, and the check has started. */
     record Running() implements PreflightResult {}

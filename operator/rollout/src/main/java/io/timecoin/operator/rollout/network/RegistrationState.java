@@ -11,9 +11,7 @@ import java.util.Optional;
  * @param isPossible whether masternodes can join and leave on this platform
  */
 public record RegistrationState(
-        Map<String, String> nodeIds,
-        Map<String, RegistrationBlocker> obstacles,
-        boolean isPossible) {
+        Map<String, String> nodeIds, Map<String, RegistrationBlocker> obstacles, boolean isPossible) {
     /** The state of a platform that cannot scale. */
     public static final RegistrationState NONE = new RegistrationState(Map.of(), Map.of(), false);
 
@@ -23,8 +21,7 @@ public record RegistrationState(
     }
 
     /** Creates the state of a platform that can scale, provided that it knows any node ID. */
-    public RegistrationState(
-            Map<String, String> nodeIds, Map<String, RegistrationBlocker> obstacles) {
+    public RegistrationState(Map<String, String> nodeIds, Map<String, RegistrationBlocker> obstacles) {
         this(nodeIds, obstacles, !nodeIds.isEmpty());
     }
 

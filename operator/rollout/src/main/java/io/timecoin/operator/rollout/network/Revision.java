@@ -39,8 +39,7 @@ public record Revision(String id, String image, String version) {
     private static final int ID_DIGITS = 10;
 
     /** Pool fields that restart no masternode: they scale, expand a volume online, or only affect registrations. */
-    private static final List<String> POOL_PARTS_WITHOUT_RESTART =
-            List.of("replicas", "storage", "collateralAddress");
+    private static final List<String> POOL_PARTS_WITHOUT_RESTART = List.of("replicas", "storage", "collateralAddress");
 
     private static final JsonMapper CANONICAL =
             JsonMapper.builder()
@@ -48,8 +47,7 @@ public record Revision(String id, String image, String version) {
                     .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .defaultPropertyInclusion(
-                            JsonInclude.Value.construct(
-                                    JsonInclude.Include.NON_EMPTY, JsonInclude.Include.NON_NULL))
+                            JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.NON_NULL))
                     .build();
 
     /** Hashes the image and pull settings, the pools without their size, {@code rpc.tls} and {@code restartAt}. */
@@ -68,8 +66,8 @@ public record Revision(String id, String image, String version) {
     }
 
     /**
-     * Whether a node of this revision may report a version. A tag that names a version may add a suffix to it
-     * ({@code 1.2.3-corp.1}) or leave out its last numbers ({@code 1.2}). A digest, or any other tag such as {@code stable},
+     * Whether a node of this revision may report a version. A tag that names a version may add a suffix to it ({@code
+     * 1.2.3-corp.1}) or leave out its last numbers ({@code 1.2}). A digest, or any other tag such as {@code stable},
      * allows every version.
      */
     public boolean mayReport(String reported) {
@@ -89,8 +87,7 @@ public record Revision(String id, String image, String version) {
             // The default is omitted, so that existing specs keep their revision ID.
             parts.put("imagePullPolicy", spec.imagePullPolicy().name());
         }
-        Optional.ofNullable(spec.rpc().tls())
-                .ifPresent(tls -> parts.put("rpcTls", tls.secretName()));
+        Optional.ofNullable(spec.rpc().tls()).ifPresent(tls -> parts.put("rpcTls", tls.secretName()));
         parts.set("imagePullSecrets", CANONICAL.valueToTree(spec.imagePullSecrets()));
         ArrayNode pools = parts.putArray("pools");
         spec.masternodes().stream()
@@ -115,9 +112,7 @@ public record Revision(String id, String image, String version) {
 
     static String hash(String text) {
         try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest, 0, ID_DIGITS / 2);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);

@@ -28,8 +28,7 @@ public record RevisionFields(SortedMap<String, String> hashes) {
     private static final String RESTART_AT = "rollout.restartAt";
 
     /** Paths in the spec, for the parts of a revision that have another name. */
-    private static final Map<String, String> PATHS =
-            Map.of("restartAt", RESTART_AT, "rpcTls", "rpc.tls");
+    private static final Map<String, String> PATHS = Map.of("restartAt", RESTART_AT, "rpcTls", "rpc.tls");
 
     public RevisionFields {
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
@@ -41,11 +40,7 @@ public record RevisionFields(SortedMap<String, String> hashes) {
         ObjectNode parts = Revision.partsOf(spec);
         parts.remove("pools").forEach(pool -> addPool((ObjectNode) pool, hashes));
         parts.properties()
-                .forEach(part ->
-                        add(
-                                PATHS.getOrDefault(part.getKey(), part.getKey()),
-                                part.getValue(),
-                                hashes));
+                .forEach(part -> add(PATHS.getOrDefault(part.getKey(), part.getKey()), part.getValue(), hashes));
         return new RevisionFields(hashes);
     }
 
@@ -85,53 +80,50 @@ public record RevisionFields(SortedMap<String, String> hashes) {
         return hashes.keySet().stream().anyMatch(path -> path.startsWith(prefix));
     }
 
-    /** Returns a hash of all that a pool's masternodes run. Between revisions with the same one, they need no restart. */
+    /**
+     * Returns a hash of all that a pool's masternodes run. Between revisions with the same one, they need no restart.
+     */
     public String templateOf(String pool) {
         String own = pathOf(pool);
         return Revision.hash(
                 hashes.entrySet().stream()
-                        .filter(field ->
-                                field.getKey().startsWith(own) || !field.getKey().startsWith(POOLS))
+                        .filter(field -> field.getKey().startsWith(own) || !field.getKey().startsWith(POOLS))
                         .map(field -> field.getKey() + "=" + field.getValue())
                         .collect(Collectors.joining("\n")));
     }
 
     /**
-     * Whether a pool's masternodes need no restart between the two revisions. A {@code rollout.restartAt} counts only while
-     * the desired revision has that value, so that removing it restarts nothing.
+     * Whether a pool's masternodes need no restart between the two revisions. A {@code rollout.restartAt} counts only
+     * while the desired revision has that value, so that removing it restarts nothing.
      */
     public boolean isEquivalent(RevisionFields other, String pool, RevisionFields desired) {
-        return withoutPastRestart(desired)
-                .templateOf(pool)
-                .equals(other.withoutPastRestart(desired).templateOf(pool));
+        return withoutPastRestart(desired).templateOf(pool).equals(other.withoutPastRestart(desired).templateOf(pool));
     }
 
     private RevisionFields withoutPastRestart(RevisionFields desired) {
         SortedMap<String, String> current = new TreeMap<>(hashes);
-        current.computeIfPresent(
-                RESTART_AT,
-                (_, value) -> value.equals(desired.hashes.get(RESTART_AT)) ? value : null);
+        current.computeIfPresent(RESTART_AT, (_, value) -> value.equals(desired.hashes.get(RESTART_AT)) ? value : null);
         return new RevisionFields(current);
     }
 
-    /** Returns the paths that differ, sorted; a pool that only one revision has is one path. None if either is unknown. */
+    /**
+     * Returns the paths that differ, sorted; a pool that only one revision has is one path. None if either is unknown.
+     */
     public List<String> changesIn(RevisionFields next) {
         if (!isKnown() || !next.isKnown()) {
             return List.of();
         }
         return Stream.concat(hashes.keySet().stream(), next.hashes().keySet().stream())
                 .filter(path -> !Objects.equals(hashes.get(path), next.hashes().get(path)))
-                .map(path ->
-                        hasPath(ownerOf(path)) && next.hasPath(ownerOf(path))
-                                ? path
-                                : ownerOf(path))
+                .map(path -> hasPath(ownerOf(path)) && next.hasPath(ownerOf(path)) ? path : ownerOf(path))
                 .distinct()
                 .sorted()
                 .toList();
     }
 
     /**
-     * Returns the {@link #changesIn changes} that a pool's masternodes get, apart from a plain restart. If the fields are unknown, the whole pool counts as changed.
+     * Returns the {@link #changesIn changes} that a pool's masternodes get, apart from a plain restart. If the fields
+     * are unknown, the whole pool counts as changed.
      */
     public Set<String> changesOf(String pool, RevisionFields next) {
         if (!isKnown()) {

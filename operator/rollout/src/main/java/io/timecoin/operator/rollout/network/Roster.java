@@ -39,31 +39,22 @@ public record Roster(
     }
 
     /** Groups the observed masternodes. */
-    public static Roster of(
-            TimeNetworkSpec spec, Observation observed, TimeNetworkStatus previous, Instant now) {
+    public static Roster of(TimeNetworkSpec spec, Observation observed, TimeNetworkStatus previous, Instant now) {
         List<Masternode> all = observed.masternodes();
         Set<String> members = members(observed, now);
         boolean joins = spec.chain().join() != null;
         boolean isFirst = previous.stable() == null;
         Set<String> wanted = wanted(spec);
         Predicate<Masternode> isWanted = one -> wanted.contains(one.name());
-        Predicate<Masternode> isThere =
-                one -> one.assigned().isPresent() || one.instance().isPresent();
+        Predicate<Masternode> isThere = one -> one.assigned().isPresent() || one.instance().isPresent();
         Predicate<Masternode> mayCount = one -> one.tier() != Tier.NONE;
         boolean isFixed = !observed.registrations().isPossible();
         Predicate<Masternode> isMember =
                 members.isEmpty()
-                        ? one ->
-                                !(joins && isFirst)
-                                        && wasRegistered(one, isWanted.test(one), previous)
-                        : one ->
-                                observed.registrations()
-                                        .nodeId(one)
-                                        .filter(members::contains)
-                                        .isPresent();
+                        ? one -> !(joins && isFirst) && wasRegistered(one, isWanted.test(one), previous)
+                        : one -> observed.registrations().nodeId(one).filter(members::contains).isPresent();
         Predicate<Masternode> isLost = one -> spec.isLost(one.name());
-        Predicate<Masternode> counts =
-                (isFixed ? mayCount : mayCount.and(isMember)).and(isLost.negate());
+        Predicate<Masternode> counts = (isFixed ? mayCount : mayCount.and(isMember)).and(isLost.negate());
         // A masternode that was declared lost by mistake keeps running while the chain lists it.
         Predicate<Masternode> isKept = counts.or(isWanted).or(isLost.and(isMember));
         Predicate<Masternode> follows =
@@ -91,14 +82,10 @@ public record Roster(
         List<Masternode> fullNodes =
                 Stream.concat(
                                 following.stream(),
-                                joining.stream()
-                                        .filter(
-                                                joins.negate()
-                                                        .and(one -> one.assigned().isPresent())))
+                                joining.stream().filter(joins.negate().and(one -> one.assigned().isPresent())))
                         .distinct()
                         .toList();
-        return new Roster(
-                registered, fullNodes, matching(joining, joins), registered, gone, isKnown);
+        return new Roster(registered, fullNodes, matching(joining, joins), registered, gone, isKnown);
     }
 
     /** Whether a pool of the spec has this masternode. */
@@ -108,16 +95,12 @@ public record Roster(
 
     /** Returns all masternodes that exist or are in the spec. */
     public List<Masternode> all() {
-        return Stream.of(registered, following, joining, gone)
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
+        return Stream.of(registered, following, joining, gone).flatMap(List::stream).distinct().toList();
     }
 
     /** Returns the masternodes that rollouts and gates cover, in observation order. */
     public List<Masternode> rolloutTargets(Observation observed) {
-        return matching(
-                observed.masternodes(), one -> registered.contains(one) || following.contains(one));
+        return matching(observed.masternodes(), one -> registered.contains(one) || following.contains(one));
     }
 
     /** Returns the roster after this masternode's next step: registration, deregistration or removal. */
@@ -150,8 +133,7 @@ public record Roster(
     }
 
     /** At the first start the genesis has all masternodes; later a new one appears in the status before it starts. */
-    private static boolean wasRegistered(
-            Masternode masternode, boolean wanted, TimeNetworkStatus previous) {
+    private static boolean wasRegistered(Masternode masternode, boolean wanted, TimeNetworkStatus previous) {
         if (previous.stable() == null) {
             return wanted || masternode.assigned().isPresent();
         }
@@ -172,13 +154,11 @@ public record Roster(
 
     private static Set<String> wanted(TimeNetworkSpec spec) {
         return spec.masternodes().stream()
-                .flatMap(pool ->
-                        spec.ordinals(pool).mapToObj(ordinal -> pool.name() + "-" + ordinal))
+                .flatMap(pool -> spec.ordinals(pool).mapToObj(ordinal -> pool.name() + "-" + ordinal))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static List<Masternode> matching(
-            List<Masternode> all, Predicate<Masternode> condition) {
+    private static List<Masternode> matching(List<Masternode> all, Predicate<Masternode> condition) {
         return all.stream().filter(condition).toList();
     }
 }

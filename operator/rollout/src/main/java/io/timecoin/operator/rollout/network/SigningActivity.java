@@ -35,8 +35,7 @@ public final class SigningActivity {
 
     /** Release 1.0.0 reports no heartbeat between two votes, but it reports a probe as an approval. */
     private static Optional<Instant> lastSignOfLife(NodeStatus.MemberActivity seen) {
-        return Stream.concat(seen.lastHeartbeat().stream(), seen.lastApproval().stream())
-                .max(Instant::compareTo);
+        return Stream.concat(seen.lastHeartbeat().stream(), seen.lastApproval().stream()).max(Instant::compareTo);
     }
 
     /** The highest height that another masternode saw this node sign; 0 for none. */

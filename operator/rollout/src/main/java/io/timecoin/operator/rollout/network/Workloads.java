@@ -7,16 +7,15 @@ import java.util.Optional;
  * What a platform knows about the masternodes' Pod templates and volumes, beyond their revisions.
  *
  * @param restartRequest changes whenever somebody asks for a restart; empty on a platform that has no such requests
- * @param missingObjects by pool, an object that its Pods need on the target revision and that does not exist, such as {@code ConfigMap settings}
- * @param lastCopies what to do, while the chain exists only on deleted volumes, each of which lasts until its masternode stops
+ * @param missingObjects by pool, an object that its Pods need on the target revision and that does not exist, such as
+ *     {@code ConfigMap settings}
+ * @param lastCopies what to do, while the chain exists only on deleted volumes, each of which lasts until its
+ *     masternode stops
  */
 public record Workloads(
-        Optional<String> restartRequest,
-        Map<String, String> missingObjects,
-        Optional<String> lastCopies) {
+        Optional<String> restartRequest, Map<String, String> missingObjects, Optional<String> lastCopies) {
     /** The findings of a platform that has none. */
-    public static final Workloads NONE =
-            new Workloads(Optional.empty(), Map.of(), Optional.empty());
+    public static final Workloads NONE = new Workloads(Optional.empty(), Map.of(), Optional.empty());
 
     public Workloads {
         missingObjects = Map.copyOf(missingObjects);

@@ -22,15 +22,12 @@ public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
 
     public static Canaries of(Network network, RolloutScope scope) {
         List<Masternode> upgraded = tested(network, scope);
-        List<Masternode> left =
-                scope.outdated(network).stream().filter(one -> !scope.isDeferred(one)).toList();
+        List<Masternode> left = scope.outdated(network).stream().filter(one -> !scope.isDeferred(one)).toList();
         boolean changesVoters =
                 scope.joiningCanaries() > 0
-                        || Stream.concat(upgraded.stream(), left.stream())
-                                .anyMatch(network::isRegistered);
+                        || Stream.concat(upgraded.stream(), left.stream()).anyMatch(network::isRegistered);
         Predicate<Masternode> counts = one -> !changesVoters || network.isRegistered(one);
-        return new Canaries(
-                upgraded.stream().filter(counts).toList(), left.stream().filter(counts).toList());
+        return new Canaries(upgraded.stream().filter(counts).toList(), left.stream().filter(counts).toList());
     }
 
     /** Returns all nodes that test the revision: the upgraded canaries, and RPC nodes that were restarted with them. */

@@ -12,12 +12,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Groups the masternodes into ordered waves (rollout-reference.md, Waves). With AllAtOnce they form one. Otherwise, three limits
- * apply:
+ * Groups the masternodes into ordered waves (rollout-reference.md, Waves). With AllAtOnce they form one. Otherwise,
+ * three limits apply:
  *
  * <ol>
  *   <li>The quorum. A wave stops min(maxUnavailable, max(1, budget − reserve)) live voters, and none without budget.
- *       Masternodes whose replacement costs the quorum nothing go first, and do not count; those that are away go last. Unproven voters go before the other live ones.
+ *       Masternodes whose replacement costs the quorum nothing go first, and do not count; those that are away go last.
+ *       Unproven voters go before the other live ones.
  *   <li>The canaries. Until they are upgraded, a wave reaches no more masternodes that may vote than are missing, apart
  *       from those that are down. Masternodes that already run an earlier change are taken before any other.
  *   <li>The clients of the RPC nodes: {@link RpcQueue}.
@@ -49,19 +50,15 @@ public final class Planner {
 
     private int missingCanaries;
 
-    private Planner(
-            Network network, RolloutScope scope, WaveLimits limits, Predicate<Masternode> isFree) {
+    private Planner(Network network, RolloutScope scope, WaveLimits limits, Predicate<Masternode> isFree) {
         Canaries canaries = Canaries.of(network, scope);
         this.network = network;
         this.scope = scope;
         this.limits = limits;
-        this.candidates =
-                canaries.left().stream().map(Masternode::name).collect(Collectors.toSet());
+        this.candidates = canaries.left().stream().map(Masternode::name).collect(Collectors.toSet());
         this.rpcNodes = new RpcQueue(network, scope, limits, canaries);
         this.missingCanaries =
-                scope.stable().equals(Optional.of(scope.target()))
-                        ? 0
-                        : canaries.missing(limits.canary());
+                scope.stable().equals(Optional.of(scope.target())) ? 0 : canaries.missing(limits.canary());
         scope.outdated(network).stream()
                 .filter(one -> !RpcQueue.servesClients(one) && !scope.isDeferred(one))
                 .sorted(Comparator.comparing(Masternode::tier))
@@ -71,8 +68,7 @@ public final class Planner {
 
     /** If more voters are unproven than the quorum can lose, it may depend on those of them that sign. */
     private boolean hasSignedHead(Masternode voter) {
-        return network.nodeId(voter).map(network.activity()::lastSigned).orElse(0L)
-                >= network.height();
+        return network.nodeId(voter).map(network.activity()::lastSigned).orElse(0L) >= network.height();
     }
 
     private List<Masternode> queueOf(Masternode masternode, boolean isFree) {
@@ -93,22 +89,12 @@ public final class Planner {
     }
 
     /** Plans the waves for a stopped network, assuming that all of its masternodes are live again. */
-    public static List<List<String>> planOnceLive(
-            Network network, RolloutScope scope, WaveLimits limits) {
-        return plan(
-                network,
-                scope.withNoneDeferred(),
-                limits,
-                network.quorum().faultTolerance(),
-                _ -> false);
+    public static List<List<String>> planOnceLive(Network network, RolloutScope scope, WaveLimits limits) {
+        return plan(network, scope.withNoneDeferred(), limits, network.quorum().faultTolerance(), _ -> false);
     }
 
     private static List<List<String>> plan(
-            Network network,
-            RolloutScope scope,
-            WaveLimits limits,
-            int budget,
-            Predicate<Masternode> isFree) {
+            Network network, RolloutScope scope, WaveLimits limits, int budget, Predicate<Masternode> isFree) {
         List<Masternode> outdated = scope.outdated(network);
         if (outdated.isEmpty()) {
             return List.of();
@@ -120,13 +106,8 @@ public final class Planner {
     }
 
     private List<List<String>> waves(int firstBudget) {
-        List<Masternode> deferred =
-                scope.outdated(network).stream().filter(scope::isDeferred).toList();
-        int away =
-                (int)
-                        deferred.stream()
-                                .filter(one -> network.isVoter(one) && !network.isLive(one))
-                                .count();
+        List<Masternode> deferred = scope.outdated(network).stream().filter(scope::isDeferred).toList();
+        int away = (int) deferred.stream().filter(one -> network.isVoter(one) && !network.isLive(one)).count();
         int laterBudget = Math.max(1, network.quorum().faultTolerance() - away);
         boolean endsWithCanaries = missingCanaries > 0;
         List<List<String>> waves = new ArrayList<>();
@@ -160,10 +141,7 @@ public final class Planner {
         unlimited.clear();
         wave.addAll(rpcNodes.next(isCanaryWave));
         if (isCanaryWave) {
-            wave.addAll(
-                    takeCanaries(
-                            width,
-                            Math.max(0, missingCanaries - joiningCanaries - countCanaries(wave))));
+            wave.addAll(takeCanaries(width, Math.max(0, missingCanaries - joiningCanaries - countCanaries(wave))));
             missingCanaries -= countCanaries(wave);
         } else {
             wave.addAll(Zones.take(possibleVoters, possibleVoters.size()));
@@ -175,8 +153,7 @@ public final class Planner {
     /** A standby signs nothing, and a silent voter shows little, so they are the last choice. */
     private List<Masternode> takeCanaries(int width, int room) {
         List<Masternode> canaries = takeVoters(Math.min(width, room));
-        boolean hasNoVoter =
-                canaries.isEmpty() && unprovenVoters.isEmpty() && changedVoters.isEmpty();
+        boolean hasNoVoter = canaries.isEmpty() && unprovenVoters.isEmpty() && changedVoters.isEmpty();
         return hasNoVoter ? Zones.take(possibleVoters, room) : canaries;
     }
 

@@ -39,13 +39,11 @@ public record RolloutScope(
 
     /** Returns the scope that moves every masternode to a revision, while none joins or leaves. */
     public static RolloutScope of(String target) {
-        return new RolloutScope(
-                target, Optional.empty(), Set.of(), Set.of(), Set.of(), Set.of(), 0, Set.of());
+        return new RolloutScope(target, Optional.empty(), Set.of(), Set.of(), Set.of(), Set.of(), 0, Set.of());
     }
 
     RolloutScope withNoneDeferred() {
-        return new RolloutScope(
-                target, stable, skipped, excused, Set.of(), unproven, joiningCanaries, leaving);
+        return new RolloutScope(target, stable, skipped, excused, Set.of(), unproven, joiningCanaries, leaving);
     }
 
     /** Returns the masternodes that have yet to be restarted. */
@@ -53,19 +51,19 @@ public record RolloutScope(
         return network.masternodes(one -> !one.isAssigned(target) && !skipped.contains(one.name()));
     }
 
-    /** Whether a masternode waits for the last wave. One that cannot start may need the change, and an RPC node has no vote to protect. */
+    /**
+     * Whether a masternode waits for the last wave. One that cannot start may need the change, and an RPC node has no
+     * vote to protect.
+     */
     public boolean isDeferred(Masternode masternode) {
-        return deferred.contains(masternode.name())
-                && !masternode.cannotStart()
-                && masternode.tier() != Tier.NONE;
+        return deferred.contains(masternode.name()) && !masternode.cannotStart() && masternode.tier() != Tier.NONE;
     }
 
     /** Whether a masternode is assigned something other than the stable revision, by this rollout or an earlier one. */
     public boolean runsChange(Masternode masternode) {
         return !masternode.hibernated()
                 && masternode.assigned().isPresent()
-                && stable.map(id -> !masternode.hasTemplateOf(id))
-                        .orElseGet(() -> masternode.hasTemplateOf(target));
+                && stable.map(id -> !masternode.hasTemplateOf(id)).orElseGet(() -> masternode.hasTemplateOf(target));
     }
 
     /** Returns how many more live voters may stop: n − q − down, which is negative without a quorum. */

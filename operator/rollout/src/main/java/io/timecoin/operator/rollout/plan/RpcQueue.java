@@ -25,8 +25,7 @@ final class RpcQueue {
      * @param canaries the canaries of the rollout, which are RPC nodes if it changes no voter
      */
     RpcQueue(Network network, RolloutScope scope, WaveLimits limits, Canaries canaries) {
-        List<Masternode> all =
-                network.masternodes(one -> one.tier() == Tier.NONE && !one.hibernated());
+        List<Masternode> all = network.masternodes(one -> one.tier() == Tier.NONE && !one.hibernated());
         List<Masternode> outdated = scope.outdated(network).stream().filter(all::contains).toList();
         int ready = network.count(RpcQueue::servesClients);
         boolean othersReturn = outdated.stream().anyMatch(one -> !one.ready());
@@ -36,10 +35,7 @@ final class RpcQueue {
         areCanaries = !Collections.disjoint(canaries.left(), waiting);
         budget = ready == 1 && !othersReturn ? 1 : Math.max(0, ready - 1);
         hasCanary =
-                othersReturn
-                        || all.stream()
-                                .anyMatch(one ->
-                                        one.isAssigned(scope.target()) && scope.runsChange(one));
+                othersReturn || all.stream().anyMatch(one -> one.isAssigned(scope.target()) && scope.runsChange(one));
     }
 
     static boolean servesClients(Masternode masternode) {
@@ -53,8 +49,7 @@ final class RpcQueue {
     /** Removes the nodes of the next wave. The canaries can take several waves, which must not reach all RPC nodes. */
     List<Masternode> next(boolean isCanaryWave) {
         int canaryWidth = hasCanary && !areCanaries ? 0 : 1;
-        List<Masternode> wave =
-                Zones.take(waiting, Math.min(budget, isCanaryWave ? canaryWidth : width));
+        List<Masternode> wave = Zones.take(waiting, Math.min(budget, isCanaryWave ? canaryWidth : width));
         hasCanary |= !wave.isEmpty();
         budget = width;
         return wave;

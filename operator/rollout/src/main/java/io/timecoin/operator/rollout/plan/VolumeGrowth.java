@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides whether a volume grows towards {@code storage.maxSize}. Growth costs money and cannot be undone, so the node's
- * figures must agree with the claim and with each other.
+ * Decides whether a volume grows towards {@code storage.maxSize}. Growth costs money and cannot be undone, so the
+ * node's figures must agree with the claim and with each other.
  */
 public sealed interface VolumeGrowth {
     /** The volume has room, or its last growth is too recent to judge. */
@@ -56,8 +56,7 @@ public sealed interface VolumeGrowth {
                         "does not grow, because its file system has another size: it is shared, or was not resized");
             }
             if (grownAt.isPresent() && disk.space().dataBytes() < capacityBytes / 2) {
-                return new Withheld(
-                        "does not grow again, because the node's data fills less than half of it");
+                return new Withheld("does not grow again, because the node's data fills less than half of it");
             }
             // Doubling makes the steps rare, for providers that allow one every few hours.
             return new Grow(capacityBytes + Math.min(capacityBytes, maxBytes - capacityBytes));

@@ -13,21 +13,14 @@ import java.util.Optional;
  * @param canary the number of masternodes that are upgraded before all others
  */
 public record WaveLimits(
-        RolloutStrategy strategy,
-        MaxUnavailable maxUnavailable,
-        Optional<Integer> reserve,
-        int canary) {
+        RolloutStrategy strategy, MaxUnavailable maxUnavailable, Optional<Integer> reserve, int canary) {
 
     /** From this fault tolerance on (n ≥ 18), the default reserve is one. */
     private static final int SPARE_WITH_RESERVE = 6;
 
     /** The limits of a spec, with the strategy that is in use. */
     public static WaveLimits of(RolloutSpec spec, RolloutStrategy strategy) {
-        return new WaveLimits(
-                strategy,
-                spec.maxUnavailable(),
-                Optional.ofNullable(spec.reserve()),
-                spec.canary());
+        return new WaveLimits(strategy, spec.maxUnavailable(), Optional.ofNullable(spec.reserve()), spec.canary());
     }
 
     /** Returns the limits of a rollback, whose waves are as wide as the quorum allows. */

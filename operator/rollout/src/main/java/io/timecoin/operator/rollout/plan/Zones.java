@@ -15,8 +15,7 @@ final class Zones {
 
     /** Removes up to {@code width} masternodes from the front of a queue, or from one zone of its first tier. */
     static List<Masternode> take(List<Masternode> queue, int width) {
-        List<Masternode> wave =
-                fromOneZone(queue, width).orElseGet(() -> queue.stream().limit(width).toList());
+        List<Masternode> wave = fromOneZone(queue, width).orElseGet(() -> queue.stream().limit(width).toList());
         Set<String> names = wave.stream().map(Masternode::name).collect(Collectors.toSet());
         queue.removeIf(one -> names.contains(one.name()));
         return wave;
@@ -29,8 +28,7 @@ final class Zones {
                 break;
             }
             if (masternode.zone().isPresent()) {
-                List<Masternode> zone =
-                        zones.computeIfAbsent(masternode.zone().get(), _ -> new ArrayList<>());
+                List<Masternode> zone = zones.computeIfAbsent(masternode.zone().get(), _ -> new ArrayList<>());
                 zone.add(masternode);
                 if (zone.size() == width) {
                     return Optional.of(zone);

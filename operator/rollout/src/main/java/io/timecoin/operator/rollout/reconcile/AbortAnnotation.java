@@ -16,19 +16,19 @@ public final class AbortAnnotation {
 
     private AbortAnnotation() {}
 
-    /** Whether a rollout is in progress, or has failed without a completed rollback, so that masternodes may not run the stable revision. */
+    /**
+     * Whether a rollout is in progress, or has failed without a completed rollback, so that masternodes may not run the
+     * stable revision.
+     */
     public static boolean isAbortable(RolloutStatus rollout) {
         RolloutPhase phase = RolloutPhase.of(rollout);
-        return !(phase instanceof RolloutPhase.Complete
-                || phase instanceof RolloutPhase.RolledBack);
+        return !(phase instanceof RolloutPhase.Complete || phase instanceof RolloutPhase.RolledBack);
     }
 
     /** A value of the annotation that aborts this rollout. */
     public static String valueFor(RolloutStatus rollout) {
         String stale = Objects.requireNonNullElse(rollout.staleAbort(), "");
-        return rollout.revision().equals(stale)
-                ? rollout.revision() + "@again"
-                : rollout.revision();
+        return rollout.revision().equals(stale) ? rollout.revision() + "@again" : rollout.revision();
     }
 
     /** Whether the annotation has a value that has not been handled yet. */
@@ -46,8 +46,7 @@ public final class AbortAnnotation {
                     "no rollout has completed, so there is no stable revision to return to; correct the spec");
         }
         if (rollout == null || !isAbortable(rollout)) {
-            return Optional.of(
-                    "no rollout is in progress, paused or failed; to undo a completed one, revert the spec");
+            return Optional.of("no rollout is in progress, paused or failed; to undo a completed one, revert the spec");
         }
         return rollout.revision().equals(stable.revision())
                 ? Optional.of("the rollout already moves the masternodes to the stable revision")

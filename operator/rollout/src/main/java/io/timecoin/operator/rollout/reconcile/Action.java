@@ -12,14 +12,14 @@ public sealed interface Action {
      *
      * @param atOnce whether the old instance is stopped within seconds; otherwise it may delay its shutdown until the
      *     quorum can tolerate losing it
-     * @param wasDeleted whether somebody has deleted the masternode, so that this also does the work of {@link Recreate}
+     * @param wasDeleted whether somebody has deleted the masternode, so that this also does the work of {@link
+     *     Recreate}
      */
-    record Assign(String masternode, String revision, boolean atOnce, boolean wasDeleted)
-            implements Action {}
+    record Assign(String masternode, String revision, boolean atOnce, boolean wasDeleted) implements Action {}
 
     /**
-     * Creates a masternode that somebody has deleted again, on the revision that it ran. It restarts no instance that is left,
-     * starts none that is hibernated, and changes nothing if the masternode exists after all.
+     * Creates a masternode that somebody has deleted again, on the revision that it ran. It restarts no instance that
+     * is left, starts none that is hibernated, and changes nothing if the masternode exists after all.
      */
     record Recreate(String masternode, String revision) implements Action {}
 

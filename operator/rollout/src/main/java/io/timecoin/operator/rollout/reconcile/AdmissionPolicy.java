@@ -12,8 +12,7 @@ public final class AdmissionPolicy {
 
     /** Explains why a masternode of the spec cannot join, by this rule or for a mistyped address; empty if it can. */
     public static Optional<String> joinRefusal(TimeNetworkSpec spec, Masternode joiner) {
-        return refusal(spec.chain(), joiner.tier(), true)
-                .or(() -> SpecAddresses.refusal(spec, joiner));
+        return refusal(spec.chain(), joiner.tier(), true).or(() -> SpecAddresses.refusal(spec, joiner));
     }
 
     /** Explains why masternodes of a tier cannot join or leave, and what to do; empty if they can. */

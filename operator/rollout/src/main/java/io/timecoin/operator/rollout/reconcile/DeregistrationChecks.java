@@ -61,23 +61,16 @@ public final class DeregistrationChecks {
                         .filter(stored -> stored.masternode().equals(former.name()))
                         .filter(stored -> stored.step() == ScalingStep.REMOVING)
                         .map(ScalingStatus::since);
-        Observation everyone =
-                new Observation(input.roster().all(), input.registrations(), input.now());
-        Optional<HandoverProgress> handover =
-                HandoverProgress.of(Network.of(everyone, input.now()), since);
+        Observation everyone = new Observation(input.roster().all(), input.registrations(), input.now());
+        Optional<HandoverProgress> handover = HandoverProgress.of(Network.of(everyone, input.now()), since);
         if (handover.filter(HandoverProgress::isComplete).isPresent()) {
             return Optional.empty();
         }
         String count =
-                handover.map(seen ->
-                                "%d voters have taken over, %d must"
-                                        .formatted(seen.tookOver(), seen.needed()))
+                handover.map(seen -> "%d voters have taken over, %d must".formatted(seen.tookOver(), seen.needed()))
                         .orElse("no node answers");
         boolean mayBeOld = input.network().isShared() && !input.network().seats().isByMotion();
-        String hint =
-                mayBeOld
-                        ? "; voters of release 1.0.0 show it only by approving a payment, so send one"
-                        : "";
+        String hint = mayBeOld ? "; voters of release 1.0.0 show it only by approving a payment, so send one" : "";
         return Optional.of("the lock handover: " + count + hint + howToForce(former));
     }
 
@@ -108,9 +101,7 @@ public final class DeregistrationChecks {
         if (input.isHalted() || network.lacksQuorum()) {
             return Optional.of("the chain is halted, " + QuorumBudget.describe(network));
         }
-        return network.head().isEmpty()
-                ? Optional.empty()
-                : successionProblem(network.externalVoters());
+        return network.head().isEmpty() ? Optional.empty() : successionProblem(network.externalVoters());
     }
 
     private static Optional<String> successionProblem(List<ExternalVoter> others) {
@@ -128,8 +119,7 @@ public final class DeregistrationChecks {
         return live >= needed
                 ? Optional.empty()
                 : Optional.of(
-                        "%d of the other %d voters are live, and a block needs %d"
-                                .formatted(live, voters, needed));
+                        "%d of the other %d voters are live, and a block needs %d".formatted(live, voters, needed));
     }
 
     private static boolean isForced(ReconcileInput input, Masternode masternode) {

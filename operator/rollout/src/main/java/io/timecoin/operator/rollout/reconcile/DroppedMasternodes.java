@@ -22,13 +22,10 @@ public final class DroppedMasternodes {
         if (input.roster().leaving().isEmpty()) {
             return List.of();
         }
-        boolean isHeld =
-                input.confirmationRequest().isPresent()
-                        || DeregistrationChecks.refusal(input).isPresent();
+        boolean isHeld = input.confirmationRequest().isPresent() || DeregistrationChecks.refusal(input).isPresent();
         return input.roster().leaving().reversed().stream()
                 .filter(one -> !isHeld || input.scalingStep(one).isPresent())
-                .filter(one ->
-                        AdmissionPolicy.refusal(input.spec().chain(), one.tier(), false).isEmpty())
+                .filter(one -> AdmissionPolicy.refusal(input.spec().chain(), one.tier(), false).isEmpty())
                 .sorted(Comparator.comparing(network::isVoter).thenComparing(network::isLive))
                 .toList();
     }
@@ -44,10 +41,7 @@ public final class DroppedMasternodes {
         }
         Network network = input.network();
         int successors = replacements(input).size() + network.awaitedSeats().size();
-        int spareSeats =
-                Math.max(
-                        0,
-                        network.quorum().members() + successors - DeregistrationChecks.MIN_VOTERS);
+        int spareSeats = Math.max(0, network.quorum().members() + successors - DeregistrationChecks.MIN_VOTERS);
         return Stream.concat(
                         admitted.stream().filter(network::isStandby),
                         admitted.stream().filter(network::isVoter).limit(spareSeats))

@@ -10,26 +10,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Adapts a rollout that an earlier operator has stored, so that the rest of the state machine knows only today's status. */
+/**
+ * Adapts a rollout that an earlier operator has stored, so that the rest of the state machine knows only today's
+ * status.
+ */
 public final class EarlierOperators {
     private EarlierOperators() {}
 
-    /** Counts the restart requests so far as handled, if the operator recorded none, or ignored them after an abort (before 1.5.0). */
+    /**
+     * Counts the restart requests so far as handled, if the operator recorded none, or ignored them after an abort
+     * (before 1.5.0).
+     */
     public static PartialDecision adoptRestartRequests(ReconcileContext context) {
         Optional<RolloutStatus> rollout = context.rollout();
-        if (rollout.filter(last -> last.abortedAt() != null && last.servesRestarts() == null)
-                .isPresent()) {
-            return PartialDecision.of(
-                    context, state -> state.coverRestartRequest().serveRestarts());
+        if (rollout.filter(last -> last.abortedAt() != null && last.servesRestarts() == null).isPresent()) {
+            return PartialDecision.of(context, state -> state.coverRestartRequest().serveRestarts());
         }
         return rollout.filter(last -> last.restartRequest() == null).isPresent()
                 ? PartialDecision.of(context, RolloutState::coverRestartRequest)
                 : PartialDecision.of(context);
     }
 
-    /** An operator before 1.6.0 records no decisions. Had it been running, it would have acted on a deadline that is over by more than the allowance. */
-    public static PartialDecision stopOverdueDeadline(
-            ReconcileContext context, Duration allowance) {
+    /**
+     * An operator before 1.6.0 records no decisions. Had it been running, it would have acted on a deadline that is
+     * over by more than the allowance.
+     */
+    public static PartialDecision stopOverdueDeadline(ReconcileContext context, Duration allowance) {
         return context.active()
                 .filter(rollout -> rollout.pausedAt() == null)
                 .map(RolloutStatus::deadlineAt)
@@ -38,7 +44,11 @@ public final class EarlierOperators {
                 .orElse(PartialDecision.of(context));
     }
 
-    /** Returns the proof that an operator before 1.6.0 does not store, if it is missing. The waves that it has passed count, except for the masternodes that it did not check. After a failure, the status does not tell which those are. */
+    /**
+     * Returns the proof that an operator before 1.6.0 does not store, if it is missing. The waves that it has passed
+     * count, except for the masternodes that it did not check. After a failure, the status does not tell which those
+     * are.
+     */
     static Optional<ProofStatus> missingProof(RolloutStatus stored, ReconcileInput input) {
         if (stored.proof() != null
                 || stored.step() == RolloutStep.COMPLETE
@@ -52,9 +62,7 @@ public final class EarlierOperators {
                                 : input.network().masternodes().stream().map(Masternode::name))
                         .filter(name -> !isOnStable(name, input));
         List<String> downOnStable =
-                stored.excused().stream()
-                        .filter(name -> !stored.lostMasternodes().contains(name))
-                        .toList();
+                stored.excused().stream().filter(name -> !stored.lostMasternodes().contains(name)).toList();
         List<String> unproven = Stream.concat(wave.stream(), unchecked).distinct().toList();
         return Optional.of(ProofStatus.NONE.withUnproven(unproven).withDownOnStable(downOnStable));
     }
@@ -62,9 +70,6 @@ public final class EarlierOperators {
     private static boolean isOnStable(String name, ReconcileInput input) {
         StableRevision stable = input.previous().stable();
         return stable != null
-                && input.network()
-                        .find(name)
-                        .filter(one -> one.hasTemplateOf(stable.revision()))
-                        .isPresent();
+                && input.network().find(name).filter(one -> one.hasTemplateOf(stable.revision())).isPresent();
     }
 }

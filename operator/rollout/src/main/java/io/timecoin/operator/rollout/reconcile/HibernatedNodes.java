@@ -17,8 +17,6 @@ public record HibernatedNodes(List<String> hibernated, Map<String, String> refus
 
     /** Returns a message for each masternode that must keep running. */
     public List<String> describeRefusals() {
-        return refused.entrySet().stream()
-                .map(one -> one.getKey() + " keeps running: " + one.getValue())
-                .toList();
+        return refused.entrySet().stream().map(one -> one.getKey() + " keeps running: " + one.getValue()).toList();
     }
 }

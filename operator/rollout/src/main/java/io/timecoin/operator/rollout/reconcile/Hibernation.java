@@ -53,21 +53,15 @@ public final class Hibernation {
         Optional<HibernationStatus> before = Optional.ofNullable(previous.hibernation());
         if (spec.hibernated() && mayStop) {
             boolean isRunning = roster.all().stream().anyMatch(one -> one.instance().isPresent());
-            return Optional.of(
-                    step(
-                            before,
-                            isRunning ? HibernationStep.STOPPING : HibernationStep.ASLEEP,
-                            now));
+            return Optional.of(step(before, isRunning ? HibernationStep.STOPPING : HibernationStep.ASLEEP, now));
         }
         return before.filter(_ -> previous.stable() != null)
                 .map(_ -> step(before, HibernationStep.WAKING, now))
                 .filter(waking -> !hasResumed(spec, network, chain, waking.since(), now));
     }
 
-    private static HibernationStatus step(
-            Optional<HibernationStatus> before, HibernationStep step, Instant now) {
-        return before.filter(known -> known.step() == step)
-                .orElseGet(() -> new HibernationStatus(step, now));
+    private static HibernationStatus step(Optional<HibernationStatus> before, HibernationStep step, Instant now) {
+        return before.filter(known -> known.step() == step).orElseGet(() -> new HibernationStatus(step, now));
     }
 
     /**
@@ -76,8 +70,7 @@ public final class Hibernation {
      */
     private static boolean hasResumed(
             TimeNetworkSpec spec, Network network, ChainTracker chain, Instant since, Instant now) {
-        boolean runs =
-                network.live() >= network.quorum().votes() && hasCaughtUp(spec, network, now);
+        boolean runs = network.live() >= network.quorum().votes() && hasCaughtUp(spec, network, now);
         Instant advanced = chain.status().advancedAt();
         Instant from = runs || advanced == null || advanced.isBefore(since) ? since : advanced;
         boolean isOver = now.isAfter(from.plus(spec.rollout().progressDeadline().duration()));
@@ -86,8 +79,6 @@ public final class Hibernation {
 
     private static boolean hasCaughtUp(TimeNetworkSpec spec, Network network, Instant now) {
         Duration interval = spec.chain().blockInterval().duration();
-        return network.headSlot()
-                .filter(slot -> slot.plus(interval.multipliedBy(2)).isBefore(now))
-                .isEmpty();
+        return network.headSlot().filter(slot -> slot.plus(interval.multipliedBy(2)).isBefore(now)).isEmpty();
     }
 }

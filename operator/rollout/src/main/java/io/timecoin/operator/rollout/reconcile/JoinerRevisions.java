@@ -29,8 +29,7 @@ public final class JoinerRevisions {
     private static boolean startsJoiners(RolloutPhase phase) {
         return switch (phase) {
             case RolloutPhase.Wave _, RolloutPhase.Hold _, RolloutPhase.FinalGate _ -> true;
-            case RolloutPhase.BeforeWaves _, RolloutPhase.RollingBack _, RolloutPhase.Ended _ ->
-                    false;
+            case RolloutPhase.BeforeWaves _, RolloutPhase.RollingBack _, RolloutPhase.Ended _ -> false;
         };
     }
 
@@ -42,12 +41,8 @@ public final class JoinerRevisions {
                 Stream.concat(
                                 onChange(context).stream(),
                                 network.matching(network::isRegistered)
-                                        .filter(one ->
-                                                isOffStable(context, one)
-                                                        || wave.contains(one.name()))
-                                        .filter(one ->
-                                                network.isLive(one)
-                                                        || !excused.contains(one.name())))
+                                        .filter(one -> isOffStable(context, one) || wave.contains(one.name()))
+                                        .filter(one -> network.isLive(one) || !excused.contains(one.name())))
                         .count();
         return isOffStable(context, joiner) || others < context.input().spec().rollout().canary();
     }
@@ -55,8 +50,7 @@ public final class JoinerRevisions {
     /** Returns the joining masternodes that were started on a rollout's revision. */
     public static List<Masternode> onChange(ReconcileContext context) {
         return DroppedMasternodes.replacements(context.input()).stream()
-                .filter(one ->
-                        !context.history().stableHasPool(one.pool()) && isOffStable(context, one))
+                .filter(one -> !context.history().stableHasPool(one.pool()) && isOffStable(context, one))
                 .toList();
     }
 
@@ -64,26 +58,23 @@ public final class JoinerRevisions {
     public static boolean waitForRollout(ReconcileContext context) {
         return context.active().isPresent()
                 && DroppedMasternodes.replacements(context.input()).stream()
-                        .anyMatch(one ->
-                                revisionFor(context, one).isEmpty()
-                                        || waitsForCorrection(context, one));
+                        .anyMatch(one -> revisionFor(context, one).isEmpty() || waitsForCorrection(context, one));
     }
 
-    /** A joiner on the change needs a quorum of proven voters, and only a wave can prove one that runs an earlier change. */
+    /**
+     * A joiner on the change needs a quorum of proven voters, and only a wave can prove one that runs an earlier
+     * change.
+     */
     private static boolean waitsForCorrection(ReconcileContext context, Masternode joiner) {
         Network network = context.network();
         return !context.history().stableHasPool(joiner.pool())
                 && network.matching(network::isVoter)
                         .filter(one -> context.proof().unproven().contains(one.name()))
-                        .anyMatch(one ->
-                                isOffStable(context, one)
-                                        && !one.isAssigned(context.target().id()));
+                        .anyMatch(one -> isOffStable(context, one) && !one.isAssigned(context.target().id()));
     }
 
     private static boolean isOffStable(ReconcileContext context, Masternode masternode) {
         return masternode.assigned().isPresent()
-                && context.stable()
-                        .filter(stable -> masternode.hasTemplateOf(stable.id()))
-                        .isEmpty();
+                && context.stable().filter(stable -> masternode.hasTemplateOf(stable.id())).isEmpty();
     }
 }

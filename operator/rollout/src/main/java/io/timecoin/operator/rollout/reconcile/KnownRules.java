@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Remembers in {@code status.history} which rule sets each image knows, so that an image that would halt on the chain is
- * refused before any masternode restarts.
+ * Remembers in {@code status.history} which rule sets each image knows, so that an image that would halt on the chain
+ * is refused before any masternode restarts.
  */
 public final class KnownRules {
 
@@ -18,11 +18,7 @@ public final class KnownRules {
 
     /** Why the image cannot follow the chain; empty if it can, or if it has not run in this network. */
     public static Optional<String> refusal(TimeNetworkStatus status, String image) {
-        int inForce =
-                Optional.ofNullable(status.chain())
-                        .map(ChainStatus::rules)
-                        .map(RulesStatus::inForce)
-                        .orElse(0);
+        int inForce = Optional.ofNullable(status.chain()).map(ChainStatus::rules).map(RulesStatus::inForce).orElse(0);
         return status.history().stream()
                 .filter(past -> past.image().equals(image))
                 .map(RolloutRecord::rules)

@@ -12,8 +12,7 @@ public sealed interface Move {
      * @param plan the pending waves, while the rollout is suspended
      * @param windowOpening when the maintenance window opens, if a due rollout waits for it
      */
-    record Wait(WaitReason reason, List<List<String>> plan, Optional<String> windowOpening)
-            implements Move {
+    record Wait(WaitReason reason, List<List<String>> plan, Optional<String> windowOpening) implements Move {
         public Wait(WaitReason reason) {
             this(reason, List.of(), Optional.empty());
         }

@@ -17,17 +17,15 @@ public final class Outages {
     private Outages() {}
 
     /**
-     * Whether it is down on the stable revision only because its Pod or host is gone, or has just returned. One that {@code timenet stop} keeps down is not away, because its wave starts it.
+     * Whether it is down on the stable revision only because its Pod or host is gone, or has just returned. One that
+     * {@code timenet stop} keeps down is not away, because its wave starts it.
      */
     public static boolean isAwayOnStable(ReconcileContext context, Masternode masternode) {
         boolean isAway =
                 switch (masternode.container()) {
-                    case ContainerState.Running() ->
-                            hasJustLostHost(masternode) || isReturning(context, masternode);
-                    case ContainerState.Waiting waiting ->
-                            !waiting.hasCrashed() && !isBroken(context, masternode);
-                    case ContainerState.Stopped(String reason) ->
-                            !reason.equals(ContainerState.STOPPED_BY_OWNER);
+                    case ContainerState.Running() -> hasJustLostHost(masternode) || isReturning(context, masternode);
+                    case ContainerState.Waiting waiting -> !waiting.hasCrashed() && !isBroken(context, masternode);
+                    case ContainerState.Stopped(String reason) -> !reason.equals(ContainerState.STOPPED_BY_OWNER);
                     case ContainerState.Refused _ -> false;
                 };
         return isAway
@@ -45,15 +43,15 @@ public final class Outages {
                 && !isBroken(context, masternode);
     }
 
-    /** Whether its node has run for {@code progressDeadline}, which is the time that any node gets to sync, and is still down. */
+    /**
+     * Whether its node has run for {@code progressDeadline}, which is the time that any node gets to sync, and is still
+     * down.
+     */
     public static boolean neverComesUp(ReconcileContext context, Masternode masternode) {
         return masternode.container() instanceof ContainerState.Running
                 && !hasJustLostHost(masternode)
                 && context.network().isDown(masternode)
-                && isOlderThan(
-                        context,
-                        masternode,
-                        context.input().spec().rollout().progressDeadline().duration());
+                && isOlderThan(context, masternode, context.input().spec().rollout().progressDeadline().duration());
     }
 
     /** Whether it crashes, hangs, has halted or never syncs, or its Pod cannot be scheduled or started. */
@@ -68,11 +66,8 @@ public final class Outages {
     }
 
     /** A Pod whose volume cannot be mounted, or whose init container never ends, waits without an error. */
-    private static boolean isStuck(
-            ReconcileContext context, Masternode masternode, ContainerState.Waiting waiting) {
-        return !waiting.isTerminating()
-                && !waiting.hasCrashed()
-                && hadTimeToStart(context, masternode);
+    private static boolean isStuck(ReconcileContext context, Masternode masternode, ContainerState.Waiting waiting) {
+        return !waiting.isTerminating() && !waiting.hasCrashed() && hadTimeToStart(context, masternode);
     }
 
     /** Whether it has had the time to start, is not rebuilding its data, and is connected with no masternode. */
@@ -84,7 +79,10 @@ public final class Outages {
                 && !context.network().connections().isSeen(masternode.name());
     }
 
-    /** Whether nothing shows that its node works: it does not answer, its Pod is not ready, and no masternode is connected with it. */
+    /**
+     * Whether nothing shows that its node works: it does not answer, its Pod is not ready, and no masternode is
+     * connected with it.
+     */
     public static boolean isSilent(Network network, Masternode masternode) {
         return masternode.health() instanceof Health.Unreachable
                 && !masternode.ready()
@@ -92,7 +90,8 @@ public final class Outages {
     }
 
     /**
-     * Whether there is no block production to protect. A chain counts as halted only if nodes report it, so this adds the one on which an unproven change has silenced them.
+     * Whether there is no block production to protect. A chain counts as halted only if nodes report it, so this adds
+     * the one on which an unproven change has silenced them.
      */
     public static boolean haveStoppedChain(ReconcileContext context) {
         Network network = context.network();
@@ -110,8 +109,7 @@ public final class Outages {
         return isOlderThan(context, masternode, START_TIME);
     }
 
-    private static boolean isOlderThan(
-            ReconcileContext context, Masternode masternode, Duration age) {
+    private static boolean isOlderThan(ReconcileContext context, Masternode masternode, Duration age) {
         return masternode
                 .instance()
                 .filter(running -> !context.now().isBefore(running.startedAt().plus(age)))

@@ -22,13 +22,11 @@ public record PartialDecision(
 
     /** Returns a step that changes nothing, and leaves the next move open. */
     public static PartialDecision of(ReconcileContext context) {
-        return new PartialDecision(
-                context, List.of(), List.of(), Optional.empty(), new Move.Evaluate());
+        return new PartialDecision(context, List.of(), List.of(), Optional.empty(), new Move.Evaluate());
     }
 
     /** Returns a step that makes a transition, and leaves the next move open. */
-    public static PartialDecision of(
-            ReconcileContext context, UnaryOperator<RolloutState> transition) {
+    public static PartialDecision of(ReconcileContext context, UnaryOperator<RolloutState> transition) {
         return of(context.after(transition));
     }
 
@@ -54,11 +52,7 @@ public record PartialDecision(
 
     public PartialDecision emit(EventReason reason, String message) {
         return new PartialDecision(
-                context,
-                concat(events, List.of(new RolloutEvent(reason, message))),
-                actions,
-                gates,
-                move);
+                context, concat(events, List.of(new RolloutEvent(reason, message))), actions, gates, move);
     }
 
     public PartialDecision act(List<? extends Action> more) {

@@ -17,16 +17,14 @@ public final class Promotions {
     public static final String ANNOTATION = "time-coin.io/promote";
 
     /** Why a request to promote is refused. */
-    public static final String NOTHING_HELD =
-            "no rollout holds at its canaries: there is nothing to promote";
+    public static final String NOTHING_HELD = "no rollout holds at its canaries: there is nothing to promote";
 
     private Promotions() {}
 
     /** Whether a rollout to the desired revision holds at its canaries, if it uses this strategy. */
     public static boolean isRequired(ReconcileContext context, RolloutStrategy strategy) {
         RolloutSpec spec = context.input().spec().rollout();
-        boolean isWanted =
-                spec.promotion() == Promotion.MANUAL || spec.soak().duration().isPositive();
+        boolean isWanted = spec.promotion() == Promotion.MANUAL || spec.soak().duration().isPositive();
         return isWanted
                 && spec.canary() > 0
                 && strategy != RolloutStrategy.ALL_AT_ONCE

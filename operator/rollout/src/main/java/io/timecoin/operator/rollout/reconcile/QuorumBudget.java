@@ -53,16 +53,13 @@ public final class QuorumBudget {
     public static boolean isBlockDue(ReconcileContext context) {
         Duration interval = context.input().blockInterval();
         Instant began = context.current().waveStartedAt();
-        boolean waitedLong =
-                began != null && context.now().isAfter(began.plus(interval.multipliedBy(2)));
+        boolean waitedLong = began != null && context.now().isAfter(began.plus(interval.multipliedBy(2)));
         if (waitedLong || context.network().headSlot().isEmpty()) {
             return false;
         }
         Duration left = untilNextBlock(context).orElseThrow();
         Duration margin = holdBeforeSlot(interval);
-        return margin.isPositive()
-                && left.compareTo(margin) < 0
-                && left.compareTo(interval.negated()) > 0;
+        return margin.isPositive() && left.compareTo(margin) < 0 && left.compareTo(interval.negated()) > 0;
     }
 
     /** Returns how long before a slot no voter is stopped, at this block interval; zero if restarts never wait. */
@@ -78,9 +75,7 @@ public final class QuorumBudget {
     public static Optional<Duration> untilNextBlock(ReconcileContext context) {
         return context.network()
                 .headSlot()
-                .map(head ->
-                        Duration.between(
-                                context.now(), head.plus(context.input().blockInterval())));
+                .map(head -> Duration.between(context.now(), head.plus(context.input().blockInterval())));
     }
 
     /** Returns the state of the quorum as an obstacle, which the own voters that are not live cause. */
@@ -101,22 +96,14 @@ public final class QuorumBudget {
     public static String describe(Network network) {
         List<String> others =
                 Stream.concat(
-                                notLive(network)
-                                        .map(one ->
-                                                one.name() + " " + describe(network.liveness(one))),
+                                notLive(network).map(one -> one.name() + " " + describe(network.liveness(one))),
                                 network.externalVoters().stream()
                                         .filter(one -> !one.live())
-                                        .map(one ->
-                                                one.name()
-                                                        + " of another owner "
-                                                        + describe(NodeLiveness.DOWN)))
+                                        .map(one -> one.name() + " of another owner " + describe(NodeLiveness.DOWN)))
                         .toList();
         String live =
                 "quorum: %d of %d masternodes live, needs %d"
-                        .formatted(
-                                network.live(),
-                                network.quorum().members(),
-                                network.quorum().votes());
+                        .formatted(network.live(), network.quorum().members(), network.quorum().votes());
         return others.isEmpty() ? live : live + "; " + MessageText.abbreviate(others);
     }
 
@@ -124,19 +111,16 @@ public final class QuorumBudget {
     public static String describeShortage(Network network) {
         boolean areOwnLive = network.count(NodeLiveness.LIVE) == network.seatsHeld();
         return describe(network)
-                + (areOwnLive && network.isShared()
-                        ? "; ask their owners to bring them back"
-                        : ADVICE);
+                + (areOwnLive && network.isShared() ? "; ask their owners to bring them back" : ADVICE);
     }
 
-    /** Describes a lost quorum, and what to do about it: the cheapest cure first, because a recovery cannot be undone. */
+    /**
+     * Describes a lost quorum, and what to do about it: the cheapest cure first, because a recovery cannot be undone.
+     */
     public static String describeWithAdvice(Network network) {
         ContainerState byOwner = new ContainerState.Stopped(ContainerState.STOPPED_BY_OWNER);
         List<String> stopped =
-                notLive(network)
-                        .filter(one -> one.container().equals(byOwner))
-                        .map(Masternode::name)
-                        .toList();
+                notLive(network).filter(one -> one.container().equals(byOwner)).map(Masternode::name).toList();
         return describe(network)
                 + (stopped.isEmpty()
                         ? "; bring them back"

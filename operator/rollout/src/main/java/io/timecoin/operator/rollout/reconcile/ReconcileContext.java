@@ -84,10 +84,8 @@ public final class ReconcileContext {
         List<String> unrevertable = unrevertable(desired);
         boolean everywhere =
                 network().masternodes().stream()
-                        .allMatch(one ->
-                                one.isAssigned(desired)
-                                        || isDropped(one)
-                                        || unrevertable.contains(one.name()));
+                        .allMatch(
+                                one -> one.isAssigned(desired) || isDropped(one) || unrevertable.contains(one.name()));
         return !history().hasFailed(desired) && !(history().isStable(desired) && everywhere);
     }
 
@@ -101,8 +99,7 @@ public final class ReconcileContext {
         if (!history().isStable(target)) {
             return List.of();
         }
-        return network()
-                .names(one -> !one.hasTemplateOf(target) && !history().stableHasPool(one.pool()));
+        return network().names(one -> !one.hasTemplateOf(target) && !history().stableHasPool(one.pool()));
     }
 
     /** Whether the spec goes back to what has run before; see {@link RevisionHistory#isRevert}. */
@@ -110,7 +107,9 @@ public final class ReconcileContext {
         return history().isRevert(input);
     }
 
-    /** Returns the masternodes that the spec has dropped and that will leave; see {@link DroppedMasternodes#dropped}. */
+    /**
+     * Returns the masternodes that the spec has dropped and that will leave; see {@link DroppedMasternodes#dropped}.
+     */
     public List<Masternode> dropped() {
         return dropped;
     }
@@ -119,12 +118,14 @@ public final class ReconcileContext {
         return dropped.stream().anyMatch(one -> one.name().equals(masternode.name()));
     }
 
-    /** Returns the deleted masternodes that must exist again. One that is being removed need not, unless the quorum does. */
+    /**
+     * Returns the deleted masternodes that must exist again. One that is being removed need not, unless the quorum
+     * does.
+     */
     public List<Masternode> toRecreate() {
         return network()
-                .masternodes(one ->
-                        input.deleted().contains(one.name())
-                                && (!isDropped(one) || network().lacksQuorum()));
+                .masternodes(
+                        one -> input.deleted().contains(one.name()) && (!isDropped(one) || network().lacksQuorum()));
     }
 
     /** Whether {@code rollout.paused} applies. It does not to the rollback after an abort. */
@@ -134,8 +135,7 @@ public final class ReconcileContext {
 
     /** Whether the rollback after an abort is in progress. */
     public boolean isAborting() {
-        return active().filter(known -> known.abortedAt() != null).isPresent()
-                && !isRestartOnStable();
+        return active().filter(known -> known.abortedAt() != null).isPresent() && !isRestartOnStable();
     }
 
     public RevisionHistory history() {
@@ -151,8 +151,7 @@ public final class ReconcileContext {
     /** Returns the limits on the wave size. */
     public WaveLimits limits() {
         RolloutSpec spec = input.spec().rollout();
-        RolloutStrategy strategy =
-                Optional.ofNullable(current().strategy()).orElse(spec.strategy());
+        RolloutStrategy strategy = Optional.ofNullable(current().strategy()).orElse(spec.strategy());
         return isUndoing() ? WaveLimits.ofRollback(strategy) : WaveLimits.of(spec, strategy);
     }
 
@@ -186,10 +185,11 @@ public final class ReconcileContext {
                 && network().has(Masternode::restart);
     }
 
-    /** Whether the rollout's own work is being timed: a wave from its first restart on, or gates that have yet to pass. */
+    /**
+     * Whether the rollout's own work is being timed: a wave from its first restart on, or gates that have yet to pass.
+     */
     public boolean isBeingChecked() {
         return current().deadlineAt() != null
-                && (phase() instanceof RolloutPhase.InWaves
-                        || phase() instanceof RolloutPhase.AtFinalGate);
+                && (phase() instanceof RolloutPhase.InWaves || phase() instanceof RolloutPhase.AtFinalGate);
     }
 }

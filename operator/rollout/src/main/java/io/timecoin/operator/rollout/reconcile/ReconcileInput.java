@@ -62,41 +62,25 @@ public record ReconcileInput(
     /** The TimeNetwork annotation that confirms the number of masternodes after a large scale-down. */
     public static final String CONFIRMED_SIZE = "time-coin.io/confirmed-masternodes";
 
-    public static ReconcileInput of(
-            TimeNetwork resource, Observation seen, TimeNetworkStatus previous, Instant now) {
+    public static ReconcileInput of(TimeNetwork resource, Observation seen, TimeNetworkStatus previous, Instant now) {
         TimeNetworkSpec spec = resource.getSpec();
-        List<String> asleep =
-                previous.hibernated().stream().filter(spec.hibernate()::contains).toList();
+        List<String> asleep = previous.hibernated().stream().filter(spec.hibernate()::contains).toList();
         Map<String, Masternode> deleted = new DeletedMasternodes(spec, seen, previous).find();
         Observation observed = seen.with(deleted).withHibernated(asleep);
         Optional<ChainStatus> known = Optional.ofNullable(previous.chain());
         Roster sorted = Roster.of(spec, observed, previous, now);
         Roster roster =
-                spec.deregistered()
-                        ? sorted.deregistering(one -> isRegistering(one, observed, previous))
-                        : sorted;
+                spec.deregistered() ? sorted.deregistering(one -> isRegistering(one, observed, previous)) : sorted;
         Network network =
                 new Network(
-                        new Observation(
-                                roster.rolloutTargets(observed),
-                                observed.registrations(),
-                                observed.at()),
-                        roster.registered().stream()
-                                .map(Masternode::name)
-                                .collect(Collectors.toUnmodifiableSet()),
+                        new Observation(roster.rolloutTargets(observed), observed.registrations(), observed.at()),
+                        roster.registered().stream().map(Masternode::name).collect(Collectors.toUnmodifiableSet()),
                         known,
                         now);
         Duration interval = spec.chain().blockInterval().duration();
         ChainTracker chain = ChainTracker.update(network, known, interval, now);
         Optional<HibernationStatus> hibernation =
-                Hibernation.next(
-                        spec,
-                        seen.workloads().lastCopies().isEmpty(),
-                        roster,
-                        network,
-                        chain,
-                        previous,
-                        now);
+                Hibernation.next(spec, seen.workloads().lastCopies().isEmpty(), roster, network, chain, previous, now);
         return new ReconcileInput(
                 spec,
                 Revision.of(spec),
@@ -113,8 +97,7 @@ public record ReconcileInput(
                 now);
     }
 
-    private static boolean isRegistering(
-            Masternode masternode, Observation observed, TimeNetworkStatus previous) {
+    private static boolean isRegistering(Masternode masternode, Observation observed, TimeNetworkStatus previous) {
         ScalingStatus stored = previous.scaling();
         return stored != null
                 && stored.masternode().equals(masternode.name())
@@ -132,9 +115,7 @@ public record ReconcileInput(
     public Optional<String> confirmationRequest() {
         int wanted = spec.masternodes().stream().mapToInt(MasternodePool::replicas).sum();
         List<String> leaving = roster.leaving().stream().map(Masternode::name).toList();
-        boolean isConfirmed =
-                spec.deregistered()
-                        || Integer.toString(wanted).equals(annotations.get(CONFIRMED_SIZE));
+        boolean isConfirmed = spec.deregistered() || Integer.toString(wanted).equals(annotations.get(CONFIRMED_SIZE));
         long voters = roster.leaving().stream().filter(network::isVoter).count();
         return voters <= quorum().faultTolerance() || isConfirmed
                 ? Optional.empty()
@@ -152,8 +133,7 @@ public record ReconcileInput(
     public Quorum quorum() {
         long stay = roster.registered().stream().filter(network::isVoter).count();
         long left = network.seatsHeld() - stay;
-        long joined =
-                roster.registered().stream().filter(one -> !network.isRegistered(one)).count();
+        long joined = roster.registered().stream().filter(one -> !network.isRegistered(one)).count();
         long remaining = network.quorum().members() - left;
         long seated = joined;
         if (network.seats().isByMotion()) {

@@ -71,7 +71,10 @@ public sealed interface RolloutPhase {
     /** The stable revision runs again, after a failure or, if {@code isAborted}, the abort annotation. */
     record RolledBack(boolean isAborted) implements Ended {}
 
-    /** It has failed, and leaves the masternodes as they are for a person to look at. The status calls this {@code Paused}. */
+    /**
+     * It has failed, and leaves the masternodes as they are for a person to look at. The status calls this {@code
+     * Paused}.
+     */
     record FailedInPlace() implements Ended {}
 
     /** It has failed with nothing to return to, or its rollback has failed too. */

@@ -19,11 +19,7 @@ public final class Scopes {
 
     /** Returns the scope of the rollout or rollback in progress. */
     public static RolloutScope current(ReconcileContext context) {
-        return of(
-                context,
-                context.target().id(),
-                context.limits().strategy(),
-                context.current().excused());
+        return of(context, context.target().id(), context.limits().strategy(), context.current().excused());
     }
 
     /**
@@ -32,10 +28,7 @@ public final class Scopes {
      * @param excused the masternodes that are down for a cause other than the change
      */
     public static RolloutScope of(
-            ReconcileContext context,
-            String target,
-            RolloutStrategy strategy,
-            Collection<String> excused) {
+            ReconcileContext context, String target, RolloutStrategy strategy, Collection<String> excused) {
         Optional<String> stable = context.stable().map(Revision::id);
         Set<String> skipped = new TreeSet<>(context.unrevertable(target));
         // A halted chain may need the vote of a dropped masternode, and so its upgrade.
@@ -44,8 +37,7 @@ public final class Scopes {
                     .filter(one -> stable.filter(one::hasTemplateOf).isPresent())
                     .forEach(one -> skipped.add(one.name()));
         }
-        if (context.isRollback()
-                && (!context.isRestartOnStable() || context.hasNewRestartRequest())) {
+        if (context.isRollback() && (!context.isRestartOnStable() || context.hasNewRestartRequest())) {
             // Their restart has had no preflight, or may be what has failed.
             context.network()
                     .masternodes(one -> one.restart() && one.hasTemplateOf(target))
@@ -64,7 +56,8 @@ public final class Scopes {
     }
 
     /**
-     * A masternode that is away keeps the stable revision for as long as possible. In a rollback, so does one that the change has cured, because the others need its vote to restart.
+     * A masternode that is away keeps the stable revision for as long as possible. In a rollback, so does one that the
+     * change has cured, because the others need its vote to restart.
      */
     private static Set<String> deferred(ReconcileContext context, String target) {
         Network network = context.network();
@@ -102,7 +95,6 @@ public final class Scopes {
     /** Whether the gates of a rollout to this revision check a masternode, unless it is excused. */
     public static Predicate<Masternode> gated(ReconcileContext context, String target) {
         List<String> unrevertable = context.unrevertable(target);
-        return one ->
-                !one.hibernated() && !context.isDropped(one) && !unrevertable.contains(one.name());
+        return one -> !one.hibernated() && !context.isDropped(one) && !unrevertable.contains(one.name());
     }
 }

@@ -21,17 +21,17 @@ public final class SpecAddresses {
         List<String> problems = new ArrayList<>();
         List<Allocation> allocations = spec.chain().allocations();
         for (int i = 0; i < allocations.size(); i++) {
-            problem("spec.chain.allocations[" + i + "].address", allocations.get(i).address())
-                    .forEach(problems::add);
+            problem("spec.chain.allocations[" + i + "].address", allocations.get(i).address()).forEach(problems::add);
         }
         for (int i = 0; i < spec.masternodes().size(); i++) {
-            problems("spec.masternodes[" + i + "].", spec.masternodes().get(i))
-                    .forEach(problems::add);
+            problems("spec.masternodes[" + i + "].", spec.masternodes().get(i)).forEach(problems::add);
         }
         return problems;
     }
 
-    /** Explains why the masternodes of a pool cannot be registered, and what to do; empty if its addresses are valid. */
+    /**
+     * Explains why the masternodes of a pool cannot be registered, and what to do; empty if its addresses are valid.
+     */
     public static Optional<String> refusal(MasternodePool pool) {
         return problems("", pool)
                 .findFirst()

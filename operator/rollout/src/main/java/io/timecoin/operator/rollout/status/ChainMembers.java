@@ -37,18 +37,11 @@ final class ChainMembers {
 
         ChainMemberStatus toStatus(Optional<Version> newest) {
             return new ChainMemberStatus(
-                    nodeId,
-                    name,
-                    here,
-                    live,
-                    orNull(version),
-                    isOutdated(newest),
-                    orNull(waitsToStop));
+                    nodeId, name, here, live, orNull(version), isOutdated(newest), orNull(waitsToStop));
         }
 
         private boolean isOutdated(Optional<Version> newest) {
-            return parsed().flatMap(own -> newest.filter(other -> own.compareTo(other) < 0))
-                    .isPresent();
+            return parsed().flatMap(own -> newest.filter(other -> own.compareTo(other) < 0)).isPresent();
         }
     }
 
@@ -59,29 +52,19 @@ final class ChainMembers {
      *
      * @param endorsed the node IDs of {@code spec.endorse}
      */
-    static ChainStatus addTo(
-            ChainStatus chain,
-            Network network,
-            List<String> endorsed,
-            @Nullable ChainStatus known) {
+    static ChainStatus addTo(ChainStatus chain, Network network, List<String> endorsed, @Nullable ChainStatus known) {
         if (network.head().isEmpty()) {
             return known == null
                     ? chain
-                    : chain.withMasternodes(
-                                    known.live(),
-                                    known.outdated(),
-                                    known.masternodes(),
-                                    known.rules())
+                    : chain.withMasternodes(known.live(), known.outdated(), known.masternodes(), known.rules())
                             .withSeats(known.registered(), known.seats());
         }
         List<ObservedVoter> all =
                 Stream.concat(
-                                network.matching(network::isVoter)
-                                        .flatMap(one -> own(network, one).stream()),
+                                network.matching(network::isVoter).flatMap(one -> own(network, one).stream()),
                                 network.externalVoters().stream().map(ChainMembers::other))
                         .toList();
-        Optional<Version> newest =
-                all.stream().flatMap(one -> one.parsed().stream()).max(Comparator.naturalOrder());
+        Optional<Version> newest = all.stream().flatMap(one -> one.parsed().stream()).max(Comparator.naturalOrder());
         List<ChainMemberStatus> lines = all.stream().map(one -> one.toStatus(newest)).toList();
         return chain.withMasternodes(
                         network.live(),
@@ -91,9 +74,7 @@ final class ChainMembers {
                                 .limit(MAX_ENTRIES)
                                 .toList(),
                         rules(network, all))
-                .withSeats(
-                        network.count(network::isRegistered),
-                        SeatListing.of(network, endorsed).orElse(null));
+                .withSeats(network.count(network::isRegistered), SeatListing.of(network, endorsed).orElse(null));
     }
 
     /** Uses the node with the newest rule sets, because older releases do not know of upcoming ones. */
@@ -135,12 +116,7 @@ final class ChainMembers {
 
     private static ObservedVoter other(ExternalVoter other) {
         return new ObservedVoter(
-                other.nodeId(),
-                other.name(),
-                false,
-                other.live(),
-                other.version(),
-                other.waitsToStop());
+                other.nodeId(), other.name(), false, other.live(), other.version(), other.waitsToStop());
     }
 
     private static @Nullable String orNull(Optional<String> text) {

@@ -36,9 +36,7 @@ final class ConditionEvaluator {
         results.addAll(new SeatConditions(network, context.now()).evaluate());
         HibernationConditions.ofMasternodes(hibernated).ifPresent(results::add);
         if (!context.input().isHibernated()) {
-            new DiskCondition(network, context.input().previous())
-                    .evaluate()
-                    .ifPresent(results::add);
+            new DiskCondition(network, context.input().previous()).evaluate().ifPresent(results::add);
         }
         results.add(health.degraded());
         return results;

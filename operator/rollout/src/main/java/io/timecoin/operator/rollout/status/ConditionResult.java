@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param message the problem, the object, the measured and expected values, and what to do
  */
-public record ConditionResult(
-        ConditionType type, ConditionStatus status, ConditionReason reason, String message) {
+public record ConditionResult(ConditionType type, ConditionStatus status, ConditionReason reason, String message) {
 
     public static ConditionResult yes(ConditionType type, ConditionReason reason, String message) {
         return new ConditionResult(type, ConditionStatus.TRUE, reason, message);
@@ -23,8 +22,7 @@ public record ConditionResult(
         return new ConditionResult(type, ConditionStatus.FALSE, reason, message);
     }
 
-    public static ConditionResult unknown(
-            ConditionType type, ConditionReason reason, String message) {
+    public static ConditionResult unknown(ConditionType type, ConditionReason reason, String message) {
         return new ConditionResult(type, ConditionStatus.UNKNOWN, reason, message);
     }
 
@@ -46,8 +44,7 @@ public record ConditionResult(
     }
 
     /** By Kubernetes convention, a condition's transition time changes only with its status. */
-    static String transitionTime(
-            ConditionType type, ConditionStatus status, TimeNetworkStatus previous, Instant now) {
+    static String transitionTime(ConditionType type, ConditionStatus status, TimeNetworkStatus previous, Instant now) {
         return type.findIn(previous)
                 .filter(status::matches)
                 .map(Condition::getLastTransitionTime)

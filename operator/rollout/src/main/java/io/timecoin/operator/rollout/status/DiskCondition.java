@@ -42,9 +42,7 @@ record DiskCondition(Network network, TimeNetworkStatus previous) {
     Optional<ConditionResult> evaluate() {
         Map<String, DiskUsage> disks = new LinkedHashMap<>();
         for (Masternode masternode : network.masternodes()) {
-            network.statusOf(masternode)
-                    .flatMap(DiskUsage::of)
-                    .ifPresent(disk -> disks.put(masternode.name(), disk));
+            network.statusOf(masternode).flatMap(DiskUsage::of).ifPresent(disk -> disks.put(masternode.name(), disk));
         }
         if (disks.values().stream().anyMatch(this::isAlmostFull)) {
             return Optional.of(warning(ConditionReason.DISK_ALMOST_FULL, disks));
@@ -57,16 +55,11 @@ record DiskCondition(Network network, TimeNetworkStatus previous) {
                         DISK_SPACE_AVAILABLE,
                         ConditionReason.AS_EXPECTED,
                         "no masternode reports a shortage of disk space");
-        return openWarning()
-                .flatMap(this::unresolved)
-                .or(() -> Optional.of(enough).filter(_ -> !disks.isEmpty()));
+        return openWarning().flatMap(this::unresolved).or(() -> Optional.of(enough).filter(_ -> !disks.isEmpty()));
     }
 
     private boolean isAlmostFull(DiskUsage disk) {
-        double margin =
-                openWarning().filter(ConditionReason.DISK_ALMOST_FULL::matches).isPresent()
-                        ? HYSTERESIS
-                        : 1;
+        double margin = openWarning().filter(ConditionReason.DISK_ALMOST_FULL::matches).isPresent() ? HYSTERESIS : 1;
         DiskSpace space = disk.space();
         return disk.freeShare() < margin * LOW_SHARE
                 && space.freeBytes() < margin * Math.max(PLENTY_BYTES, space.dataBytes());
@@ -88,19 +81,12 @@ record DiskCondition(Network network, TimeNetworkStatus previous) {
         low.values().removeIf(disk -> !isAlmostFull(disk) && !isFillingUp(disk));
         double share = low.values().stream().mapToDouble(DiskUsage::freeShare).min().orElseThrow();
         String time =
-                low.values().stream()
-                        .flatMapToDouble(disk -> disk.space().secondsLeft().stream())
-                        .min()
-                        .stream()
-                        .mapToObj(left ->
-                                ", and it is full within %s at the recent rate"
-                                        .formatted(days(left)))
+                low.values().stream().flatMapToDouble(disk -> disk.space().secondsLeft().stream()).min().stream()
+                        .mapToObj(left -> ", and it is full within %s at the recent rate".formatted(days(left)))
                         .findFirst()
                         .orElse("");
         return no(
-                reason,
-                List.copyOf(low.keySet()),
-                "%d %% of the disk is free%s".formatted((int) (100 * share), time));
+                reason, List.copyOf(low.keySet()), "%d %% of the disk is free%s".formatted((int) (100 * share), time));
     }
 
     private static String days(double seconds) {
@@ -115,29 +101,19 @@ record DiskCondition(Network network, TimeNetworkStatus previous) {
                 one ->
                         network.statusOf(one)
                                 .map(status ->
-                                        wasFilling
-                                                && DiskUsage.of(status)
-                                                        .filter(DiskUsage::awaitsRate)
-                                                        .isPresent())
+                                        wasFilling && DiskUsage.of(status).filter(DiskUsage::awaitsRate).isPresent())
                                 .orElse(true);
         List<String> names =
-                network.matching(isUnknown)
-                        .map(Masternode::name)
-                        .filter(namesIn(warning)::contains)
-                        .toList();
-        ConditionReason reason =
-                wasFilling ? ConditionReason.DISK_FILLING_UP : ConditionReason.DISK_ALMOST_FULL;
+                network.matching(isUnknown).map(Masternode::name).filter(namesIn(warning)::contains).toList();
+        ConditionReason reason = wasFilling ? ConditionReason.DISK_FILLING_UP : ConditionReason.DISK_ALMOST_FULL;
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        no(reason, names, "disk space was short, and there is no new figure yet"));
+                : Optional.of(no(reason, names, "disk space was short, and there is no new figure yet"));
     }
 
     private static ConditionResult no(ConditionReason reason, List<String> names, String finding) {
         return ConditionResult.no(
-                DISK_SPACE_AVAILABLE,
-                reason,
-                MessageText.abbreviate(names) + ": " + finding + ADVICE);
+                DISK_SPACE_AVAILABLE, reason, MessageText.abbreviate(names) + ": " + finding + ADVICE);
     }
 
     /** Reads back the names with which {@link #no} begins a message. */

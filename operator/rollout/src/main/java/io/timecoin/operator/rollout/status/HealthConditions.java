@@ -32,9 +32,7 @@ record HealthConditions(ReconcileContext context, Network network) {
             return no(
                     ConditionType.READY,
                     reason,
-                    reason == ConditionReason.QUORUM_LOST
-                            ? QuorumBudget.describeWithAdvice(network)
-                            : quorum);
+                    reason == ConditionReason.QUORUM_LOST ? QuorumBudget.describeWithAdvice(network) : quorum);
         }
         if (network.live() + network.terminatingSigners() >= network.quorum().votes()) {
             return yes(ConditionType.READY, ConditionReason.AS_EXPECTED, quorum);
@@ -46,9 +44,7 @@ record HealthConditions(ReconcileContext context, Network network) {
         if (isResuming()) {
             return ConditionReason.WAKING;
         }
-        return context.stable().isEmpty()
-                ? ConditionReason.BOOTSTRAPPING
-                : ConditionReason.QUORUM_LOST;
+        return context.stable().isEmpty() ? ConditionReason.BOOTSTRAPPING : ConditionReason.QUORUM_LOST;
     }
 
     private boolean isResuming() {
@@ -59,8 +55,7 @@ record HealthConditions(ReconcileContext context, Network network) {
         List<String> references = Members.flapping(network, FlappingPeer::reference);
         return references.isEmpty()
                 ? "the nodes log the reason with 'connection lost'"
-                : "a reference node (%s) accepts only one per IP address"
-                        .formatted(MessageText.abbreviate(references));
+                : "a reference node (%s) accepts only one per IP address".formatted(MessageText.abbreviate(references));
     }
 
     ConditionResult handshakesHealthy(ConnectionMatrix matrix) {
@@ -70,8 +65,7 @@ record HealthConditions(ReconcileContext context, Network network) {
         if (matrix.isComplete() && !flapping.isEmpty()) {
             String who =
                     "%s, but those with %s keep dropping within a minute; %s"
-                            .formatted(
-                                    counted, MessageText.abbreviate(flapping), causeOfFlapping());
+                            .formatted(counted, MessageText.abbreviate(flapping), causeOfFlapping());
             return yes(type, ConditionReason.PEER_FLAPPING, who);
         }
         if (matrix.isComplete()) {
@@ -116,8 +110,7 @@ record HealthConditions(ReconcileContext context, Network network) {
         }
         if (!silent.isEmpty()) {
             String who =
-                    "blocks are advancing, but these live masternodes sign none: "
-                            + MessageText.abbreviate(silent);
+                    "blocks are advancing, but these live masternodes sign none: " + MessageText.abbreviate(silent);
             return yes(type, ConditionReason.MEMBERS_SILENT, who);
         }
         return CatchUp.of(context.input().chain().status())
@@ -128,10 +121,7 @@ record HealthConditions(ReconcileContext context, Network network) {
     /** Only a test chain that no other owner votes on can be thrown away. */
     private String describe(CatchUp progress) {
         ChainSpec chain = context.input().spec().chain();
-        boolean isDisposable =
-                chain.network() == ChainNetwork.TESTNET
-                        && chain.join() == null
-                        && !network.isShared();
+        boolean isDisposable = chain.network() == ChainNetwork.TESTNET && chain.join() == null && !network.isShared();
         return progress.describe(context.input().blockInterval())
                 + (isDisposable
                         ? ". To start afresh, delete this network and its coins with timenet down --data -n NAME, and run timenet up again"
@@ -206,16 +196,10 @@ record HealthConditions(ReconcileContext context, Network network) {
             return yes(type, ConditionReason.CHAIN_AHEAD_OF_CLOCK, aheadOfClock().get());
         }
         if (!Members.halted(network).isEmpty()) {
-            return yes(
-                    type,
-                    ConditionReason.MASTERNODES_HALTED,
-                    MessageText.abbreviate(Members.halted(network)));
+            return yes(type, ConditionReason.MASTERNODES_HALTED, MessageText.abbreviate(Members.halted(network)));
         }
         if (!down.isEmpty()) {
-            return yes(
-                    type,
-                    ConditionReason.MASTERNODES_DOWN,
-                    "down: " + MessageText.abbreviate(down));
+            return yes(type, ConditionReason.MASTERNODES_DOWN, "down: " + MessageText.abbreviate(down));
         }
         return no(type, ConditionReason.AS_EXPECTED, "no masternode is down");
     }

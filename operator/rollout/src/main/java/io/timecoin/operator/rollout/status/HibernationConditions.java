@@ -17,10 +17,7 @@ final class HibernationConditions {
     /** Returns the conditions that replace the health conditions of a running network. */
     static List<ConditionResult> ofNetwork(ReconcileContext context) {
         ConditionReason reason = ConditionReason.HIBERNATED;
-        long running =
-                context.input().roster().all().stream()
-                        .filter(one -> one.instance().isPresent())
-                        .count();
+        long running = context.input().roster().all().stream().filter(one -> one.instance().isPresent()).count();
         String asked = "the network is hibernated by spec.hibernated";
         String stopping = "; still to stop: " + MessageText.count(running, "masternode");
         String kept = "the chain is kept at height " + context.input().chain().status().height();
@@ -37,8 +34,7 @@ final class HibernationConditions {
         ConditionType type = ConditionType.HIBERNATED;
         List<String> refused = nodes.describeRefusals();
         if (!refused.isEmpty()) {
-            return Optional.of(
-                    no(type, ConditionReason.CANNOT_SLEEP, MessageText.abbreviate(refused)));
+            return Optional.of(no(type, ConditionReason.CANNOT_SLEEP, MessageText.abbreviate(refused)));
         }
         if (nodes.hibernated().isEmpty()) {
             return Optional.empty();

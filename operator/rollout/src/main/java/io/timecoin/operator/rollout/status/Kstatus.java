@@ -43,11 +43,9 @@ public final class Kstatus {
      *
      * @param previous the stored status, which supplies the summary's transition time
      */
-    public static TimeNetworkStatus addTo(
-            TimeNetworkStatus status, TimeNetworkStatus previous, Instant now) {
+    public static TimeNetworkStatus addTo(TimeNetworkStatus status, TimeNetworkStatus previous, Instant now) {
         Optional<Condition> stalled = stalled(status);
-        ConditionType type =
-                stalled.isPresent() ? ConditionType.STALLED : ConditionType.RECONCILING;
+        ConditionType type = stalled.isPresent() ? ConditionType.STALLED : ConditionType.RECONCILING;
         String since = ConditionResult.transitionTime(type, ConditionStatus.TRUE, previous, now);
         Optional<Condition> summary =
                 stalled.or(() -> reconciling(status))
@@ -59,25 +57,19 @@ public final class Kstatus {
                                         .withLastTransitionTime(since)
                                         .build());
         Stream<Condition> others = status.conditions().stream().filter(one -> !isSummary(one));
-        return status.toBuilder()
-                .conditions(Stream.concat(others, summary.stream()).toList())
-                .build();
+        return status.toBuilder().conditions(Stream.concat(others, summary.stream()).toList()).build();
     }
 
     /** Whether the condition only repeats another one. */
     static boolean isSummary(Condition condition) {
-        return ConditionType.RECONCILING.matches(condition)
-                || ConditionType.STALLED.matches(condition);
+        return ConditionType.RECONCILING.matches(condition) || ConditionType.STALLED.matches(condition);
     }
 
     private static Optional<Condition> stalled(TimeNetworkStatus status) {
         return ConditionType.DEGRADED
                 .findIn(status)
                 .filter(degraded -> isTrue(degraded) && !hasReason(degraded, TOLERATED))
-                .or(() ->
-                        unfinished(status)
-                                .filter(one -> hasReason(one, STALLED_REASONS))
-                                .findFirst());
+                .or(() -> unfinished(status).filter(one -> hasReason(one, STALLED_REASONS)).findFirst());
     }
 
     private static Optional<Condition> reconciling(TimeNetworkStatus status) {

@@ -32,11 +32,7 @@ final class MemberTemplates {
         if (masternode.hasTemplateOf(context.input().desired().id()) && desired.hasPool(pool)) {
             return Optional.of(desiredByPool.computeIfAbsent(pool, desired::templateOf));
         }
-        if (stable.hasPool(pool)
-                && context.stable()
-                        .map(Revision::id)
-                        .filter(masternode::hasTemplateOf)
-                        .isPresent()) {
+        if (stable.hasPool(pool) && context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent()) {
             return Optional.of(stable.templateOf(pool));
         }
         return context.input().previous().members().stream()

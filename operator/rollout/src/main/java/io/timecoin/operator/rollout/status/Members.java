@@ -74,10 +74,7 @@ final class Members {
                 .flatMap(one -> network.statusOf(one).stream())
                 .flatMap(status -> status.flappingPeers().stream())
                 .filter(which)
-                .map(peer ->
-                        peer.name().isEmpty()
-                                ? peer.address()
-                                : peer.name() + " at " + peer.address())
+                .map(peer -> peer.name().isEmpty() ? peer.address() : peer.name() + " at " + peer.address())
                 .distinct()
                 .sorted()
                 .toList();
@@ -88,10 +85,7 @@ final class Members {
         List<String> others =
                 network.matching(network::isVoter)
                         .flatMap(one ->
-                                network
-                                        .statusOf(one)
-                                        .flatMap(answer -> notApprovingReason(network, answer))
-                                        .stream()
+                                network.statusOf(one).flatMap(answer -> notApprovingReason(network, answer)).stream()
                                         .map(reason -> one.name() + " " + reason))
                         .toList();
         return "%d of %d masternodes approve payments, needs %d; %s"
@@ -115,13 +109,11 @@ final class Members {
         }
         return network.approvals().isOverdue(answer)
                 ? Optional.of(
-                        "was not seen to approve the probe for "
-                                + MessageText.of(ObservedApprovals.PROBE_TIMEOUT))
+                        "was not seen to approve the probe for " + MessageText.of(ObservedApprovals.PROBE_TIMEOUT))
                 : Optional.empty();
     }
 
-    private static boolean isHealthy(
-            Network network, Masternode masternode, String revision, Duration interval) {
+    private static boolean isHealthy(Network network, Masternode masternode, String revision, Duration interval) {
         return network.isLive(masternode)
                 && masternode.ready()
                 && masternode.runs(revision)
@@ -139,19 +131,14 @@ final class Members {
     }
 
     private static boolean hasRunFor(Network network, Masternode masternode, Duration time) {
-        return network.statusOf(masternode)
-                .filter(answer -> answer.uptime().compareTo(time) > 0)
-                .isPresent();
+        return network.statusOf(masternode).filter(answer -> answer.uptime().compareTo(time) > 0).isPresent();
     }
 
     private static long lastSigned(Network network, Masternode masternode) {
-        return network.statusOf(masternode)
-                .map(status -> network.activity().lastSigned(status.nodeId()))
-                .orElse(0L);
+        return network.statusOf(masternode).map(status -> network.activity().lastSigned(status.nodeId())).orElse(0L);
     }
 
-    private static MemberStatus toStatus(
-            Network network, Masternode masternode, MemberTemplates templates) {
+    private static MemberStatus toStatus(Network network, Masternode masternode, MemberTemplates templates) {
         Optional<NodeStatus> status = network.statusOf(masternode);
         return new MemberStatus(
                 masternode.name(),

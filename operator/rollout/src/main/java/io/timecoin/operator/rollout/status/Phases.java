@@ -26,9 +26,7 @@ final class Phases {
         if (pending && context.isPaused()) {
             return Phase.PAUSED;
         }
-        return context.unresolvedRollout()
-                .map(rollout -> of(context, rollout))
-                .orElseGet(() -> whileIdle(context));
+        return context.unresolvedRollout().map(rollout -> of(context, rollout)).orElseGet(() -> whileIdle(context));
     }
 
     private static Phase of(HibernationStep step) {
@@ -41,8 +39,7 @@ final class Phases {
 
     private static Phase of(ReconcileContext context, RolloutStatus rollout) {
         return switch (RolloutPhase.of(rollout)) {
-            case RolloutPhase.RollingOut _ ->
-                    context.stable().isEmpty() ? Phase.BOOTSTRAPPING : Phase.ROLLING_OUT;
+            case RolloutPhase.RollingOut _ -> context.stable().isEmpty() ? Phase.BOOTSTRAPPING : Phase.ROLLING_OUT;
             case RolloutPhase.RollingBack _ -> Phase.ROLLING_BACK;
             case RolloutPhase.FailedInPlace _ -> Phase.PAUSED;
             case RolloutPhase.Failed _ -> Phase.DEGRADED;
@@ -62,18 +59,15 @@ final class Phases {
         String wave = rollout.wave() + "/" + rollout.waves();
         return switch (RolloutPhase.of(rollout)) {
             case RolloutPhase.CheckingSettings _ -> "preflight";
-            case RolloutPhase.Starting _, RolloutPhase.Wave _ ->
-                    rollout.wave() == 0 ? "before wave 1" : "wave " + wave;
+            case RolloutPhase.Starting _, RolloutPhase.Wave _ -> rollout.wave() == 0 ? "before wave 1" : "wave " + wave;
             case RolloutPhase.Hold _ -> "wave " + wave + ", held";
             case RolloutPhase.FinalGate _ -> "final gate";
             case RolloutPhase.RollbackWave _ ->
-                    (RolloutPhase.restartPreflight(rollout).isPresent() ? "restart " : "rollback ")
-                            + wave;
+                    (RolloutPhase.restartPreflight(rollout).isPresent() ? "restart " : "rollback ") + wave;
             case RolloutPhase.RollbackFinalGate _ -> "final gate of rollback";
             case RolloutPhase.FailedInPlace _ -> "paused";
             case RolloutPhase.Complete _ -> "complete";
-            case RolloutPhase.RolledBack(boolean isAborted) ->
-                    isAborted ? "aborted" : "rolled back";
+            case RolloutPhase.RolledBack(boolean isAborted) -> isAborted ? "aborted" : "rolled back";
             case RolloutPhase.Failed _ -> "failed";
         };
     }

@@ -38,41 +38,27 @@ final class RolloutCondition {
                                                 : message(context, rollout))
                                         + unrevertable(context, rollout)
                                         + pendingRestart(context, rollout)
-                                        + (RolloutPhase.isActive(rollout)
-                                                ? ""
-                                                : idlePause(context))));
+                                        + (RolloutPhase.isActive(rollout) ? "" : idlePause(context))));
     }
 
     private static ConditionResult ofIdle(ReconcileContext context, Move.Wait wait) {
         ConditionType type = ConditionType.ROLLOUT_COMPLETE;
         String image = context.input().desired().image();
         if (context.isRolloutDue() && context.input().hibernation().isPresent()) {
-            return no(
-                    type,
-                    ConditionReason.HIBERNATED,
-                    image + " rolls out after the network resumes");
+            return no(type, ConditionReason.HIBERNATED, image + " rolls out after the network resumes");
         }
         if (wait.reason() == WaitReason.VOLUME_LOST) {
-            return no(
-                    type,
-                    ConditionReason.VOLUME_LOST,
-                    image + " rolls out once a volume keeps the chain");
+            return no(type, ConditionReason.VOLUME_LOST, image + " rolls out once a volume keeps the chain");
         }
         if (wait.windowOpening().isPresent()) {
-            String when =
-                    "%s waits for rollout.window, which opens %s"
-                            .formatted(image, wait.windowOpening().get());
+            String when = "%s waits for rollout.window, which opens %s".formatted(image, wait.windowOpening().get());
             return no(type, ConditionReason.OUTSIDE_WINDOW, when);
         }
         if (context.isRolloutDue()) {
-            String plan =
-                    MessageText.count(wait.plan().size(), "wave") + " waiting for " + PauseText.END;
+            String plan = MessageText.count(wait.plan().size(), "wave") + " waiting for " + PauseText.END;
             return no(type, ConditionReason.PAUSED, plan);
         }
-        return yes(
-                type,
-                ConditionReason.AS_EXPECTED,
-                image + " on every masternode" + idlePause(context));
+        return yes(type, ConditionReason.AS_EXPECTED, image + " on every masternode" + idlePause(context));
     }
 
     /** A pause outlasts the rollout that it was meant for, and would hold the next one. */
@@ -90,8 +76,7 @@ final class RolloutCondition {
                         case SOAKING -> ConditionReason.SOAKING;
                         case AWAITING_PROMOTION -> ConditionReason.AWAITING_PROMOTION;
                         case MASTERNODES_DOWN -> ConditionReason.MASTERNODES_DOWN;
-                        case PROGRESS_DEADLINE_EXCEEDED ->
-                                ConditionReason.PROGRESS_DEADLINE_EXCEEDED;
+                        case PROGRESS_DEADLINE_EXCEEDED -> ConditionReason.PROGRESS_DEADLINE_EXCEEDED;
                         case QUORUM_LOST -> ConditionReason.QUORUM_LOST;
                         case OBJECT_MISSING -> ConditionReason.OBJECT_MISSING;
                         case VOLUME_LOST -> ConditionReason.VOLUME_LOST;
@@ -105,9 +90,7 @@ final class RolloutCondition {
     }
 
     private static String paused(RolloutStatus rollout) {
-        return Phases.summary(rollout)
-                + ": the rollout is paused; to resume it, "
-                + PauseText.ADVICE;
+        return Phases.summary(rollout) + ": the rollout is paused; to resume it, " + PauseText.ADVICE;
     }
 
     private static String message(ReconcileContext context, RolloutStatus rollout) {
@@ -117,28 +100,20 @@ final class RolloutCondition {
                     Phases.summary(rollout) + ": " + waitingFor;
             case RolloutPhase.Hold _ -> Phases.summary(rollout) + ": waiting for " + waitingFor;
             case RolloutPhase.RollingBack _ ->
-                    "%s: %s; %s"
-                            .formatted(
-                                    Phases.summary(rollout),
-                                    waitingFor,
-                                    RolloutText.failure(rollout));
+                    "%s: %s; %s".formatted(Phases.summary(rollout), waitingFor, RolloutText.failure(rollout));
             case RolloutPhase.FailedInPlace _
-                    when context.stable().isPresent()
-                            && !context.history().isStable(rollout.revision()) ->
+                    when context.stable().isPresent() && !context.history().isStable(rollout.revision()) ->
                     RolloutText.failure(rollout)
                             + "; run timenet rollback, change the spec, or set rollout.restartAt to retry";
             case RolloutPhase.FailedInPlace _, RolloutPhase.Failed _ ->
-                    RolloutText.failure(rollout)
-                            + "; change the spec, or set rollout.restartAt to retry";
+                    RolloutText.failure(rollout) + "; change the spec, or set rollout.restartAt to retry";
             case RolloutPhase.RolledBack _, RolloutPhase.Complete _ ->
-                    RolloutText.failure(rollout)
-                            + "; the spec still holds the change: correct or revert it";
+                    RolloutText.failure(rollout) + "; the spec still holds the change: correct or revert it";
         };
     }
 
     private static String unrevertable(ReconcileContext context, RolloutStatus rollout) {
-        List<String> names =
-                context.stable().map(stable -> context.unrevertable(stable.id())).orElse(List.of());
+        List<String> names = context.stable().map(stable -> context.unrevertable(stable.id())).orElse(List.of());
         return names.isEmpty() || rollout.step() != RolloutStep.ROLLED_BACK
                 ? ""
                 : "; it still runs on %s, whose pool the stable revision lacks"

@@ -6,7 +6,10 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.text.PauseText;
 
-/** Tells the two meanings of the reason {@code Paused} apart: a user's request, and a failure under {@code onFailure: Pause}. */
+/**
+ * Tells the two meanings of the reason {@code Paused} apart: a user's request, and a failure under {@code onFailure:
+ * Pause}.
+ */
 public final class RolloutPause {
     private RolloutPause() {}
 
@@ -15,10 +18,7 @@ public final class RolloutPause {
         RolloutStatus rollout = status.rollout();
         return status.phase() == Phase.PAUSED
                 && (rollout == null || rollout.step() != RolloutStep.PAUSED)
-                && ConditionType.ROLLOUT_COMPLETE
-                        .findIn(status)
-                        .filter(ConditionReason.PAUSED::matches)
-                        .isPresent();
+                && ConditionType.ROLLOUT_COMPLETE.findIn(status).filter(ConditionReason.PAUSED::matches).isPresent();
     }
 
     /** Whether rollouts are paused while the network runs its spec, so that no unhealthy condition says so. */

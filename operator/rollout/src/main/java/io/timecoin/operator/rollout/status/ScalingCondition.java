@@ -31,14 +31,12 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
     ConditionResult evaluate(Optional<ScalingStatus> scaling) {
         List<String> differences = differences();
         Optional<String> seating = SeatConditions.awaited(network);
-        if (input.spec().deregistered()
-                && (scaling.isEmpty() || DeregistrationChecks.refusal(input).isPresent())) {
+        if (input.spec().deregistered() && (scaling.isEmpty() || DeregistrationChecks.refusal(input).isPresent())) {
             return deregistered();
         }
         // A step that waits for the rollout must not hide the confirmation that the rollout may
         // need.
-        boolean needsConfirmation =
-                context.active().isPresent() && input.confirmationRequest().isPresent();
+        boolean needsConfirmation = context.active().isPresent() && input.confirmationRequest().isPresent();
         if (scaling.isPresent() && !needsConfirmation) {
             return no(TYPE, scalingReason(scaling.get()), Phases.summary(scaling.get()));
         }
@@ -70,9 +68,7 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
                     TYPE,
                     ConditionReason.LEAVE_REFUSED,
                     "%s; a chain needs %d voters, so add or endorse another first"
-                            .formatted(
-                                    MessageText.abbreviate(differences),
-                                    DeregistrationChecks.MIN_VOTERS));
+                            .formatted(MessageText.abbreviate(differences), DeregistrationChecks.MIN_VOTERS));
         }
         String pause = context.isPaused() ? "; waiting for " + PauseText.END : "";
         return no(TYPE, ConditionReason.SCALING, MessageText.abbreviate(differences) + pause);
@@ -92,8 +88,7 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
         if (roster.registered().isEmpty() && roster.gone().isEmpty()) {
             return yes(TYPE, ConditionReason.DEREGISTERED, "no masternode is registered");
         }
-        String left =
-                MessageText.count(roster.registered().size() + roster.gone().size(), "masternode");
+        String left = MessageText.count(roster.registered().size() + roster.gone().size(), "masternode");
         return no(TYPE, ConditionReason.SCALING, left + " to leave after the rollout");
     }
 
@@ -109,16 +104,15 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
             return ConditionReason.REVISION_MISSING;
         }
         boolean lacksCoins =
-                input.registrations()
-                        .blocker(scaling.masternode())
-                        .filter(RegistrationBlocker::lacksCoins)
-                        .isPresent();
+                input.registrations().blocker(scaling.masternode()).filter(RegistrationBlocker::lacksCoins).isPresent();
         return lacksCoins && scaling.step() != ScalingStep.SYNCING
                 ? ConditionReason.COLLATERAL_MISSING
                 : ConditionReason.SCALING;
     }
 
-    /** Returns the size that the spec asks for, by pool, for the pools that have another. It is 0 for a dropped pool. */
+    /**
+     * Returns the size that the spec asks for, by pool, for the pools that have another. It is 0 for a dropped pool.
+     */
     private Map<String, Integer> wrongSizes() {
         Map<String, Integer> wanted = new LinkedHashMap<>();
         input.spec().masternodes().forEach(pool -> wanted.put(pool.name(), pool.replicas()));
@@ -147,18 +141,13 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
         return input.spec().masternodes().stream()
                 .filter(pool -> size(pool.name()) != pool.replicas())
                 .flatMap(pool ->
-                        AdmissionPolicy.refusal(
-                                input.spec().chain(),
-                                pool.tier(),
-                                size(pool.name()) < pool.replicas())
+                        AdmissionPolicy.refusal(input.spec().chain(), pool.tier(), size(pool.name()) < pool.replicas())
                                 .stream())
                 .findFirst()
                 .or(() ->
                         input.roster().leaving().stream()
                                 .flatMap(one ->
-                                        AdmissionPolicy.refusal(
-                                                input.spec().chain(), one.tier(), false)
-                                                .stream())
+                                        AdmissionPolicy.refusal(input.spec().chain(), one.tier(), false).stream())
                                 .findFirst());
     }
 }

@@ -47,8 +47,7 @@ record SeatConditions(Network network, Instant now) {
 
     private ConditionResult seated(List<Masternode> standbys) {
         ConditionType type = ConditionType.SEATED;
-        List<Masternode> newcomers =
-                standbys.stream().filter(one -> !standby(one).unseated()).toList();
+        List<Masternode> newcomers = standbys.stream().filter(one -> !standby(one).unseated()).toList();
         int taken = network.quorum().members();
         if (standbys.isEmpty()) {
 
@@ -126,17 +125,14 @@ record SeatConditions(Network network, Instant now) {
         return yes(
                 type,
                 ConditionReason.AS_EXPECTED,
-                "%d seats tolerate %s"
-                        .formatted(taken, MessageText.count((taken - 1) / 3, "faulty voter")));
+                "%d seats tolerate %s".formatted(taken, MessageText.count((taken - 1) / 3, "faulty voter")));
     }
 
     /** Voters that are down, and for longer than a restart takes: no own node counts them as active. */
     private List<String> absentVoters() {
         Stream<String> own =
-                network.matching(one ->
-                                network.isVoter(one) && network.liveness(one) == NodeLiveness.DOWN)
-                        .filter(one ->
-                                network.nodeId(one).filter(network.activity()::isActive).isEmpty())
+                network.matching(one -> network.isVoter(one) && network.liveness(one) == NodeLiveness.DOWN)
+                        .filter(one -> network.nodeId(one).filter(network.activity()::isActive).isEmpty())
                         .filter(one -> !isStarting(one))
                         .map(Masternode::name);
         Stream<String> others =

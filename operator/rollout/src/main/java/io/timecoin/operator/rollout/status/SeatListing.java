@@ -36,10 +36,7 @@ final class SeatListing {
         }
         Map<String, String> own =
                 network.matching(network::isStandby)
-                        .collect(
-                                Collectors.toMap(
-                                        one -> network.nodeId(one).orElseThrow(),
-                                        Masternode::name));
+                        .collect(Collectors.toMap(one -> network.nodeId(one).orElseThrow(), Masternode::name));
         List<StandbyStatus> all =
                 network.seats().standbys().stream()
                         .map(one -> toStatus(network, one, own, endorsed))
@@ -55,10 +52,7 @@ final class SeatListing {
 
     /** Builds one entry; {@code own} maps the node IDs of the network's standbys to their names. */
     private static StandbyStatus toStatus(
-            Network network,
-            Seats.Standby standby,
-            Map<String, String> own,
-            List<String> endorsed) {
+            Network network, Seats.Standby standby, Map<String, String> own, List<String> endorsed) {
         boolean here = own.containsKey(standby.nodeId());
         return new StandbyStatus(
                 standby.nodeId(),

@@ -42,10 +42,7 @@ public final class StatusBuilder {
                 TimeNetworkStatus.builder()
                         .observedGeneration(generation)
                         .phase(Phases.of(context))
-                        .version(
-                                context.stable()
-                                        .map(stable -> version(network, stable))
-                                        .orElse(null))
+                        .version(context.stable().map(stable -> version(network, stable)).orElse(null))
                         .image(context.stable().map(Revision::image).orElse(null))
                         .masternodes(count(context))
                         .connections(matrix.counts())
@@ -72,14 +69,9 @@ public final class StatusBuilder {
                         .history(context.history().records())
                         .members(Members.of(context))
                         .conditions(
-                                ConditionEvaluator.evaluate(
-                                                context, wait, scaling, hibernated, matrix)
-                                        .stream()
+                                ConditionEvaluator.evaluate(context, wait, scaling, hibernated, matrix).stream()
                                         .map(result ->
-                                                result.condition(
-                                                        context.input().previous(),
-                                                        generation,
-                                                        context.now()))
+                                                result.condition(context.input().previous(), generation, context.now()))
                                         .toList())
                         .build();
         return Kstatus.addTo(status, context.input().previous(), context.input().now());
@@ -100,10 +92,7 @@ public final class StatusBuilder {
 
     private static MasternodeCounts count(ReconcileContext context) {
         Network network = context.network();
-        int desired =
-                context.input().spec().masternodes().stream()
-                        .mapToInt(MasternodePool::replicas)
-                        .sum();
+        int desired = context.input().spec().masternodes().stream().mapToInt(MasternodePool::replicas).sum();
         int ready = network.count(Masternode::ready);
         return new MasternodeCounts(
                 desired,

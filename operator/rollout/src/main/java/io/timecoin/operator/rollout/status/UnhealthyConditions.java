@@ -15,9 +15,9 @@ public final class UnhealthyConditions {
     }
 
     /**
-     * Returns the conditions that name a risk or a passing state rather than a fault. They never make a network unhealthy:
-     * {@code MasternodesSpread} is always False on a single-node cluster, and a chain that catches up or fills its disks
-     * still serves its users.
+     * Returns the conditions that name a risk or a passing state rather than a fault. They never make a network
+     * unhealthy: {@code MasternodesSpread} is always False on a single-node cluster, and a chain that catches up or
+     * fills its disks still serves its users.
      */
     public static List<Condition> warnings(TimeNetworkStatus status) {
         return status.conditions().stream().filter(UnhealthyConditions::isWarning).toList();
@@ -42,9 +42,7 @@ public final class UnhealthyConditions {
             return false;
         }
         ConditionStatus healthy =
-                ConditionType.DEGRADED.matches(condition)
-                        ? ConditionStatus.FALSE
-                        : ConditionStatus.TRUE;
+                ConditionType.DEGRADED.matches(condition) ? ConditionStatus.FALSE : ConditionStatus.TRUE;
         return healthy.matches(condition);
     }
 }

@@ -27,9 +27,7 @@ record VersionCondition(ReconcileContext context, Network network) {
             network.statusOf(masternode)
                     .map(NodeStatus::version)
                     .ifPresent(version ->
-                            byVersion
-                                    .computeIfAbsent(version, _ -> new ArrayList<>())
-                                    .add(masternode.name()));
+                            byVersion.computeIfAbsent(version, _ -> new ArrayList<>()).add(masternode.name()));
         }
         List<String> foreign = versionMismatches();
         if (!foreign.isEmpty()) {
@@ -37,16 +35,14 @@ record VersionCondition(ReconcileContext context, Network network) {
         }
         List<String> lines =
                 byVersion.entrySet().stream()
-                        .map(entry ->
-                                entry.getKey() + " on " + MessageText.abbreviate(entry.getValue()))
+                        .map(entry -> entry.getKey() + " on " + MessageText.abbreviate(entry.getValue()))
                         .toList();
         return switch (byVersion.size()) {
             case 0 -> unknown(type, ConditionReason.NO_ANSWER, "no masternode answers");
             case 1 ->
                     mixedBuilds()
                             .map(builds -> no(type, ConditionReason.VERSION_SKEW, builds))
-                            .orElseGet(
-                                    () -> yes(type, ConditionReason.AS_EXPECTED, lines.getFirst()));
+                            .orElseGet(() -> yes(type, ConditionReason.AS_EXPECTED, lines.getFirst()));
             default -> no(type, ConditionReason.VERSION_SKEW, String.join("; ", lines));
         };
     }
@@ -57,8 +53,7 @@ record VersionCondition(ReconcileContext context, Network network) {
         for (Masternode masternode : network.masternodes()) {
             imageOf(masternode)
                     .ifPresent(revision ->
-                            byImage.computeIfAbsent(revision.image(), _ -> new ArrayList<>())
-                                    .add(masternode));
+                            byImage.computeIfAbsent(revision.image(), _ -> new ArrayList<>()).add(masternode));
         }
         return byImage.entrySet().stream()
                 .flatMap(image ->
@@ -74,8 +69,7 @@ record VersionCondition(ReconcileContext context, Network network) {
     private List<String> versionMismatches() {
         return network.masternodes().stream()
                 .flatMap(masternode ->
-                        imageOf(masternode).stream()
-                                .flatMap(revision -> skew(masternode, revision).stream()))
+                        imageOf(masternode).stream().flatMap(revision -> skew(masternode, revision).stream()))
                 .toList();
     }
 
@@ -89,8 +83,7 @@ record VersionCondition(ReconcileContext context, Network network) {
     }
 
     private Optional<Revision> imageOf(Masternode masternode) {
-        Optional<Revision> changing =
-                context.rollout().map(now -> Revision.of(now.revision(), now.image()));
+        Optional<Revision> changing = context.rollout().map(now -> Revision.of(now.revision(), now.image()));
         return Stream.of(context.stable(), changing)
                 .flatMap(Optional::stream)
                 .filter(revision -> masternode.runs(revision.id()))

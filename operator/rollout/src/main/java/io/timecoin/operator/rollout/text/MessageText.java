@@ -19,9 +19,7 @@ public final class MessageText {
     /** Joins the first few names with commas, and counts the rest. */
     public static String abbreviate(List<String> names) {
         String shown = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
-        return names.size() <= MAX_NAMES
-                ? shown
-                : shown + " and " + (names.size() - MAX_NAMES) + " more";
+        return names.size() <= MAX_NAMES ? shown : shown + " and " + (names.size() - MAX_NAMES) + " more";
     }
 
     /** Formats a duration in seconds with one decimal, or from two minutes on in minutes and seconds. */

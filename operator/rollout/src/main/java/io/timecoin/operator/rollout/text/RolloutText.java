@@ -14,8 +14,7 @@ public final class RolloutText {
 
     /** Names the change, such as {@code time-node:1.6.1} or {@code the change of masternodes[free].resources}. */
     public static String change(RolloutStatus rollout) {
-        List<String> others =
-                rollout.changes().stream().filter(path -> !path.equals(IMAGE)).toList();
+        List<String> others = rollout.changes().stream().filter(path -> !path.equals(IMAGE)).toList();
         if (others.isEmpty()) {
             return rollout.image();
         }
@@ -36,8 +35,7 @@ public final class RolloutText {
 
     /** Counts some of a network's nodes. They are called masternodes unless the network has only full nodes. */
     public static String nodes(TimeNetworkSpec spec, int count) {
-        boolean onlyFollows =
-                spec.masternodes().stream().allMatch(pool -> pool.tier() == Tier.NONE);
+        boolean onlyFollows = spec.masternodes().stream().allMatch(pool -> pool.tier() == Tier.NONE);
         return MessageText.count(count, onlyFollows ? "full node" : "masternode");
     }
 }

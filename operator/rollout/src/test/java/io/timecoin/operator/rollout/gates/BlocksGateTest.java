@@ -31,15 +31,10 @@ class BlocksGateTest extends GateFixture {
         Instant weekAgo = now.minus(Duration.ofDays(7));
         List.of("gold-0", "silver-0", "bronze-0", "free-0")
                 .forEach(name ->
-                        editStatus(
-                                name,
-                                status ->
-                                        status.withObject("/chain")
-                                                .put("headTime", weekAgo.toString())));
+                        editStatus(name, status -> status.withObject("/chain").put("headTime", weekAgo.toString())));
         long backlog = 300_000;
 
-        baseline =
-                Optional.of(new GateBaseline(now.minusSeconds(10), height() - 10, backlog, 0, 0));
+        baseline = Optional.of(new GateBaseline(now.minusSeconds(10), height() - 10, backlog, 0, 0));
         assertThat(evaluate().problem()).isEmpty();
 
         baseline = Optional.of(new GateBaseline(now.minusSeconds(10), height() - 2, backlog, 0, 0));
@@ -67,9 +62,7 @@ class BlocksGateTest extends GateFixture {
     void ignoresSignaturesIfSignedByUpgradedIsOff() {
         spec =
                 Networks.withRollout(
-                        spec,
-                        rollout ->
-                                rollout.withObject("/gates/blocks").put("signedByUpgraded", false));
+                        spec, rollout -> rollout.withObject("/gates/blocks").put("signedByUpgraded", false));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> sawSign(name, "gold-0", 0));
 
         assertThat(evaluate().isPassed()).isTrue();
@@ -90,8 +83,7 @@ class BlocksGateTest extends GateFixture {
         assertThat(evaluate().isPassed()).isTrue();
 
         sawHeartbeat("bronze-0", Instant.EPOCH);
-        assertFails(
-                "blocks: heartbeat of gold-0 since its start known to 2 masternodes, expected 3");
+        assertFails("blocks: heartbeat of gold-0 since its start known to 2 masternodes, expected 3");
     }
 
     @Test
@@ -106,9 +98,7 @@ class BlocksGateTest extends GateFixture {
                                     .withObject("/trusted")
                                     .put("height", 0)
                                     .put("hash", "a".repeat(64));
-                            tree.withObject("/rollout/gates/blocks")
-                                    .put("when", "EveryWave")
-                                    .put("minAdvance", 3);
+                            tree.withObject("/rollout/gates/blocks").put("when", "EveryWave").put("minAdvance", 3);
                         });
 
         assertThat(evaluate().problem().orElseThrow()).contains("the next is due at");

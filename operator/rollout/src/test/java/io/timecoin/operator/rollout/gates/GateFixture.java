@@ -26,7 +26,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Fixture: a healthy network of four, with ways to alter one masternode's reported state. The gates evaluate gold-0. */
+/**
+ * Fixture: a healthy network of four, with ways to alter one masternode's reported state. The gates evaluate gold-0.
+ */
 abstract class GateFixture {
 
     TimeNetworkSpec spec = Networks.spec(Networks.FOUR);
@@ -45,10 +47,7 @@ abstract class GateFixture {
         masternodes = scenario.network.observe().masternodes();
         registration = scenario.network.observe().registrations();
         now = scenario.network.now();
-        baseline =
-                Optional.of(
-                        new GateBaseline(
-                                now.minusSeconds(10), scenario.network.height() - 2, 0, 0, 0));
+        baseline = Optional.of(new GateBaseline(now.minusSeconds(10), scenario.network.height() - 2, 0, 0, 0));
     }
 
     GateReport evaluate() {
@@ -106,9 +105,7 @@ abstract class GateFixture {
                     ObjectNode tree = (ObjectNode) StatusCodec.toTree(one.status().orElseThrow());
                     change.accept(tree);
                     String instance = one.instance().orElseThrow().id();
-                    return withHealth(
-                            one,
-                            new Health.Answered(StatusCodec.parse(tree.toString()), now, instance));
+                    return withHealth(one, new Health.Answered(StatusCodec.parse(tree.toString()), now, instance));
                 });
     }
 
@@ -118,10 +115,7 @@ abstract class GateFixture {
 
     void disconnect(String name, String other) {
         editStatus(
-                name,
-                status ->
-                        status.withArray("peers")
-                                .removeIf(peer -> peer.path("name").asText().equals(other)));
+                name, status -> status.withArray("peers").removeIf(peer -> peer.path("name").asText().equals(other)));
     }
 
     void sawSign(String name, String other, long height) {

@@ -19,30 +19,21 @@ class HandshakesGateTest extends GateFixture {
 
     @Test
     void failsOnADuplicateConnection() {
-        editStatus(
-                "gold-0",
-                status ->
-                        status.withArray("peers").add(status.withArray("peers").get(0).deepCopy()));
+        editStatus("gold-0", status -> status.withArray("peers").add(status.withArray("peers").get(0).deepCopy()));
 
         assertFails("handshakes: gold-0: 2 connections with silver-0, expected 1");
     }
 
     @Test
     void matchesPeersByIdNotByName() {
-        editStatus(
-                "gold-0",
-                status ->
-                        status.withArray("peers")
-                                .forEach(peer -> ((ObjectNode) peer).put("name", "?")));
+        editStatus("gold-0", status -> status.withArray("peers").forEach(peer -> ((ObjectNode) peer).put("name", "?")));
 
         assertThat(evaluate().isPassed()).isTrue();
     }
 
     @Test
     void requiresNoConnectionToAMasternodeThatIsDown() {
-        change(
-                "silver-0",
-                one -> withContainer(withInstance(one, null), new ContainerState.Stopped("gone")));
+        change("silver-0", one -> withContainer(withInstance(one, null), new ContainerState.Stopped("gone")));
         disconnect("gold-0", "silver-0");
 
         assertThat(evaluate().passes(GateName.HANDSHAKES)).isTrue();
@@ -52,19 +43,12 @@ class HandshakesGateTest extends GateFixture {
     void failsIfAHandshakeFailedSinceTheBaseline() {
         editStatus("gold-0", status -> status.withObject("/handshakes").put("failed", 1));
 
-        assertFails(
-                "handshakes: 1 of 4 failed since "
-                        + now.minusSeconds(10)
-                        + ", expected 100% to complete");
+        assertFails("handshakes: 1 of 4 failed since " + now.minusSeconds(10) + ", expected 100% to complete");
     }
 
     @Test
     void toleratesFailedHandshakesWithinMinSuccess() {
-        spec =
-                Networks.withRollout(
-                        spec,
-                        rollout ->
-                                rollout.withObject("/gates/handshakes").put("minSuccess", "75%"));
+        spec = Networks.withRollout(spec, rollout -> rollout.withObject("/gates/handshakes").put("minSuccess", "75%"));
         editStatus("gold-0", status -> status.withObject("/handshakes").put("failed", 1));
 
         assertThat(evaluate().passes(GateName.HANDSHAKES)).isTrue();
@@ -73,11 +57,7 @@ class HandshakesGateTest extends GateFixture {
     @Test
     void ignoresHandshakesThatFailedWithUnknownPeers() {
         editStatus(
-                "gold-0",
-                status ->
-                        status.withObject("/handshakes")
-                                .put("failed", 50)
-                                .put("failedWithStrangers", 50));
+                "gold-0", status -> status.withObject("/handshakes").put("failed", 50).put("failedWithStrangers", 50));
 
         assertThat(evaluate().isPassed()).isTrue();
     }
@@ -85,15 +65,8 @@ class HandshakesGateTest extends GateFixture {
     @Test
     void unknownPeersDoNotHideAFailedDialOfAMasternode() {
         editStatus(
-                "gold-0",
-                status ->
-                        status.withObject("/handshakes")
-                                .put("failed", 51)
-                                .put("failedWithStrangers", 50));
+                "gold-0", status -> status.withObject("/handshakes").put("failed", 51).put("failedWithStrangers", 50));
 
-        assertFails(
-                "handshakes: 1 of 4 failed since "
-                        + now.minusSeconds(10)
-                        + ", expected 100% to complete");
+        assertFails("handshakes: 1 of 4 failed since " + now.minusSeconds(10) + ", expected 100% to complete");
     }
 }

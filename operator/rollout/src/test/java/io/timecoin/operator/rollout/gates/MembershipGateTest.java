@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 class MembershipGateTest extends GateFixture {
     @Test
     void failsIfNodesDisagreeOnTheActiveCount() {
-        editStatus(
-                "silver-0", status -> status.withObject("/consensus").put("activeMasternodes", 3));
+        editStatus("silver-0", status -> status.withObject("/consensus").put("activeMasternodes", 3));
 
         assertFails("membership: silver-0 counts 3 active masternodes, gold-0 counts 4");
         assertBlames("silver-0", "gold-0");
@@ -18,10 +17,8 @@ class MembershipGateTest extends GateFixture {
 
     @Test
     void failsIfFewerMasternodesAreActiveThanLive() {
-        masternodes.forEach(one ->
-                editStatus(
-                        one.name(),
-                        status -> status.withObject("/consensus").put("activeMasternodes", 3)));
+        masternodes.forEach(
+                one -> editStatus(one.name(), status -> status.withObject("/consensus").put("activeMasternodes", 3)));
 
         assertFails("membership: gold-0 counts 3 active masternodes, expected 4");
     }
@@ -32,8 +29,7 @@ class MembershipGateTest extends GateFixture {
         editStatus("gold-0", status -> status.withObject("/consensus").put("activeMasternodes", 3));
         assertThat(evaluate().passes(GateName.MEMBERSHIP)).isTrue();
 
-        editStatus(
-                "silver-0", status -> status.withObject("/consensus").put("activeMasternodes", 2));
+        editStatus("silver-0", status -> status.withObject("/consensus").put("activeMasternodes", 2));
         assertFails("membership: silver-0 counts 2 active masternodes, gold-0 counts 3");
     }
 }

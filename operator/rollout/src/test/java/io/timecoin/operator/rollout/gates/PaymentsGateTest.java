@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** When the payments gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class PaymentsGateTest extends GateFixture {
 
-    private static final String NO_PROBE =
-            "payments: no other masternode saw gold-0 approve the probe since its start";
+    private static final String NO_PROBE = "payments: no other masternode saw gold-0 approve the probe since its start";
 
     @Test
     void failsUntilAnotherMasternodeSeesTheProbeApproved() {
@@ -43,8 +42,7 @@ class PaymentsGateTest extends GateFixture {
     @Test
     void requiresRealApprovalsFromAnImageWithoutTheProbe() {
         saw("silver-0", "silver-0", "lastApproval", now);
-        assertFails(
-                "payments: no other masternode saw gold-0 approve any of the recent payments since its start");
+        assertFails("payments: no other masternode saw gold-0 approve any of the recent payments since its start");
 
         saw("silver-0", "gold-0", "lastApproval", now);
         assertThat(evaluate().isPassed()).isTrue();

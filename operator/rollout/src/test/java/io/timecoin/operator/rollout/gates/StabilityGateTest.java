@@ -28,8 +28,7 @@ class StabilityGateTest extends GateFixture {
 
     @Test
     void failsIfTheBaselineIsYoungerThanStableFor() {
-        baseline =
-                baseline.map(from -> new GateBaseline(now.minusSeconds(3), from.height(), 0, 0, 0));
+        baseline = baseline.map(from -> new GateBaseline(now.minusSeconds(3), from.height(), 0, 0, 0));
 
         assertFails("stability: undisturbed for 3.0s, expected 4.0s");
     }

@@ -84,8 +84,7 @@ class VersionGateTest extends GateFixture {
                         withContainer(
                                 withInstance(one, instance(one, 3)),
                                 new ContainerState.Waiting(
-                                        ContainerState.CRASH_LOOP
-                                                + ": it ended last with exit code 2 (Error)")));
+                                        ContainerState.CRASH_LOOP + ": it ended last with exit code 2 (Error)")));
 
         assertFailsPermanently(
                 "version: gold-0 is in a crash loop: 3 restarts; it ended last with exit code 2 (Error)");
@@ -106,9 +105,7 @@ class VersionGateTest extends GateFixture {
 
     @Test
     void aContainerThatIsBeingCreatedIsNoProblem() {
-        change(
-                "gold-0",
-                one -> withContainer(one, new ContainerState.Waiting("ContainerCreating")));
+        change("gold-0", one -> withContainer(one, new ContainerState.Waiting("ContainerCreating")));
 
         assertFails("version: gold-0 is starting: ContainerCreating");
     }
@@ -143,12 +140,9 @@ class VersionGateTest extends GateFixture {
         checked = Set.of(silent, crashing);
         change(silent, one -> withHealth(one, new Health.Unreachable("timed out")));
         change(crashing, one -> withInstance(one, instance(one, 3)));
-        change(
-                crashing,
-                one -> withContainer(one, new ContainerState.Waiting(ContainerState.CRASH_LOOP)));
+        change(crashing, one -> withContainer(one, new ContainerState.Waiting(ContainerState.CRASH_LOOP)));
 
-        assertThat(evaluate().permanentFailure().orElseThrow())
-                .contains(crashing + " is in a crash loop");
+        assertThat(evaluate().permanentFailure().orElseThrow()).contains(crashing + " is in a crash loop");
     }
 
     @Test
@@ -161,9 +155,7 @@ class VersionGateTest extends GateFixture {
 
     @Test
     void failsIfTheImageDoesNotAnswerAsAMasternode() {
-        change(
-                "gold-0",
-                one -> withHealth(one, new Health.NotAMasternode("GET /status answers HTTP 404")));
+        change("gold-0", one -> withHealth(one, new Health.NotAMasternode("GET /status answers HTTP 404")));
 
         assertFails(
                 "version: gold-0 runs time-node:1.0.0, which does not answer as a masternode does: GET /status answers HTTP 404; is that the image of a masternode?");
@@ -176,8 +168,7 @@ class VersionGateTest extends GateFixture {
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
 
         assertThat(evaluate().isOnlyUnknown()).isTrue();
-        assertThat(evaluate().problem())
-                .contains("version: gold-0 does not answer: connection refused");
+        assertThat(evaluate().problem()).contains("version: gold-0 does not answer: connection refused");
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
 
         assertFails(
@@ -186,9 +177,7 @@ class VersionGateTest extends GateFixture {
 
     @Test
     void reportsATimeoutAsASlowNodeNotAWrongImage() {
-        change(
-                "gold-0",
-                one -> withHealth(one, new Health.Unreachable("no answer within 1 s", true)));
+        change("gold-0", one -> withHealth(one, new Health.Unreachable("no answer within 1 s", true)));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
 
@@ -212,9 +201,7 @@ class VersionGateTest extends GateFixture {
         change("gold-0", one -> withHealth(one, new Health.Unreachable("connection refused")));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
-        change(
-                "free-0",
-                one -> withHealth(one, new Health.Unreachable("no answer within 1 s", true)));
+        change("free-0", one -> withHealth(one, new Health.Unreachable("no answer within 1 s", true)));
 
         assertFails(
                 "version: gold-0 has not answered since its start, and other nodes are slow; give it more CPU, or run fewer nodes on its machine");
@@ -235,14 +222,7 @@ class VersionGateTest extends GateFixture {
     void ignoresAnAnswerFromAnEarlierInstance() {
         change(
                 "gold-0",
-                one ->
-                        withInstance(
-                                one,
-                                new Instance(
-                                        "younger",
-                                        Revision.of(spec).id(),
-                                        now.minusSeconds(1),
-                                        0)));
+                one -> withInstance(one, new Instance("younger", Revision.of(spec).id(), now.minusSeconds(1), 0)));
 
         assertThat(evaluate().isOnlyUnknown()).isTrue();
     }

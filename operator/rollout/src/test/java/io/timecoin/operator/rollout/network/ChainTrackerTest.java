@@ -34,8 +34,7 @@ class ChainTrackerTest {
         Optional<ChainStatus> known = Optional.empty();
         List<String> counts = new ArrayList<>();
         for (String poll : polls.split("; ", -1)) {
-            ChainStatus next =
-                    ChainTracker.update(network(poll), known, Duration.ofSeconds(2), NOW).status();
+            ChainStatus next = ChainTracker.update(network(poll), known, Duration.ofSeconds(2), NOW).status();
             counts.add(Long.toString(next.missedSlots()));
             known = Optional.of(next);
         }
@@ -46,9 +45,7 @@ class ChainTrackerTest {
     private static Network network(String poll) {
         List<String> counts = List.of(poll.split(" ", -1));
         List<Masternode> masternodes =
-                IntStream.range(0, counts.size())
-                        .mapToObj(i -> masternode("gold-" + i, counts.get(i)))
-                        .toList();
+                IntStream.range(0, counts.size()).mapToObj(i -> masternode("gold-" + i, counts.get(i))).toList();
         return Network.of(new Observation(masternodes, NOW), NOW);
     }
 

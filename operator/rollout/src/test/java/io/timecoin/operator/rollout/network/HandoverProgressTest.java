@@ -41,8 +41,6 @@ class HandoverProgressTest {
                         true,
                         Optional.empty(),
                         Health.fromResponse(STATUS, NOW, "pod"));
-        return HandoverProgress.of(
-                        Network.of(new Observation(List.of(former), NOW), NOW), departure)
-                .orElseThrow();
+        return HandoverProgress.of(Network.of(new Observation(List.of(former), NOW), NOW), departure).orElseThrow();
     }
 }

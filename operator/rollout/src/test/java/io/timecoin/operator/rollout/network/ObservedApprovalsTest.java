@@ -17,12 +17,10 @@ class ObservedApprovalsTest {
         "181, null, true",
         "180, null, false"
     })
-    void aProbeIsOverdueOnceAWitnessHasSeenNoneForThreeMinutes(
-            int uptime, String lastProbe, boolean overdue) {
+    void aProbeIsOverdueOnceAWitnessHasSeenNoneForThreeMinutes(int uptime, String lastProbe, boolean overdue) {
         NodeStatus subject = status("aa", 600, "null");
 
-        ObservedApprovals seen =
-                new ObservedApprovals(List.of(subject, status("bb", uptime, lastProbe)));
+        ObservedApprovals seen = new ObservedApprovals(List.of(subject, status("bb", uptime, lastProbe)));
 
         assertThat(seen.isOverdue(subject)).isEqualTo(overdue);
     }

@@ -41,16 +41,13 @@ class RevisionTest {
                 tree -> tree.withArray("peers").addObject().put("address", "seed.example:24100"),
                 tree -> tree.withObject("/rollout").put("paused", true),
                 tree -> tree.withObject("/rollout").put("maxUnavailable", 1),
-                tree ->
-                        tree.withArray("masternodes")
-                                .insert(0, tree.withArray("masternodes").remove(3)));
+                tree -> tree.withArray("masternodes").insert(0, tree.withArray("masternodes").remove(3)));
     }
 
     @ParameterizedTest
     @MethodSource("needARestart")
     void fieldsThatNodesRunChangeTheRevision(Consumer<ObjectNode> change) {
-        assertThat(Revision.of(Networks.edit(SPEC, change)).id())
-                .isNotEqualTo(Revision.of(SPEC).id());
+        assertThat(Revision.of(Networks.edit(SPEC, change)).id()).isNotEqualTo(Revision.of(SPEC).id());
     }
 
     @ParameterizedTest
@@ -61,8 +58,7 @@ class RevisionTest {
 
     @Test
     void theVersionIsTheTag() {
-        assertThat(Revision.of(Networks.withImage(SPEC, "registry:5000/time-node:1.2.3")).version())
-                .isEqualTo("1.2.3");
+        assertThat(Revision.of(Networks.withImage(SPEC, "registry:5000/time-node:1.2.3")).version()).isEqualTo("1.2.3");
     }
 
     @Test

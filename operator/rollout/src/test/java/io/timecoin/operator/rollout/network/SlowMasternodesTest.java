@@ -72,7 +72,6 @@ class SlowMasternodesTest {
                                         one.equivalentRevisions(),
                                         false));
         return Network.of(
-                new Observation(Stream.concat(Stream.of(first), others).toList(), network.now()),
-                network.now());
+                new Observation(Stream.concat(Stream.of(first), others).toList(), network.now()), network.now());
     }
 }

@@ -66,8 +66,7 @@ class PlannerTest {
     void maxUnavailableNarrowsAWaveAndNeverWidensIt(int masternodes, String most, String widths) {
         Network network = look(gold(masternodes));
 
-        List<List<String>> waves =
-                Planner.plan(network, RolloutScope.of(NEW), limits(RolloutStrategy.PARALLEL, most));
+        List<List<String>> waves = Planner.plan(network, RolloutScope.of(NEW), limits(RolloutStrategy.PARALLEL, most));
 
         assertThat(widths(waves)).isEqualTo(widths);
     }
@@ -85,11 +84,7 @@ class PlannerTest {
     void reserveNarrowsAWaveButNeverBelowOne(int masternodes, int reserve, String widths) {
         Network network = look(gold(masternodes));
         WaveLimits limits =
-                new WaveLimits(
-                        RolloutStrategy.PARALLEL,
-                        new MaxUnavailable.Quorum(),
-                        Optional.of(reserve),
-                        0);
+                new WaveLimits(RolloutStrategy.PARALLEL, new MaxUnavailable.Quorum(), Optional.of(reserve), 0);
 
         assertThat(widths(Planner.plan(network, RolloutScope.of(NEW), limits))).isEqualTo(widths);
     }
@@ -107,11 +102,7 @@ class PlannerTest {
     void canariesGoBeforeTheFirstWave(int masternodes, int canary, String widths) {
         Network network = look(gold(masternodes));
         WaveLimits limits =
-                new WaveLimits(
-                        RolloutStrategy.PARALLEL,
-                        new MaxUnavailable.Quorum(),
-                        Optional.empty(),
-                        canary);
+                new WaveLimits(RolloutStrategy.PARALLEL, new MaxUnavailable.Quorum(), Optional.empty(), canary);
 
         assertThat(widths(Planner.plan(network, RolloutScope.of(NEW), limits))).isEqualTo(widths);
     }
@@ -119,10 +110,7 @@ class PlannerTest {
     @Test
     void oneByOneRestartsOneNodeInANetworkOfAnySize() {
         List<List<String>> waves =
-                Planner.plan(
-                        look(gold(30)),
-                        RolloutScope.of(NEW),
-                        limits(RolloutStrategy.ONE_BY_ONE, "Quorum"));
+                Planner.plan(look(gold(30)), RolloutScope.of(NEW), limits(RolloutStrategy.ONE_BY_ONE, "Quorum"));
 
         assertThat(waves).hasSize(30).allMatch(wave -> wave.size() == 1);
     }
@@ -130,10 +118,7 @@ class PlannerTest {
     @Test
     void allAtOnceRestartsEveryNode() {
         List<List<String>> waves =
-                Planner.plan(
-                        look(gold(7)),
-                        RolloutScope.of(NEW),
-                        limits(RolloutStrategy.ALL_AT_ONCE, "Quorum"));
+                Planner.plan(look(gold(7)), RolloutScope.of(NEW), limits(RolloutStrategy.ALL_AT_ONCE, "Quorum"));
 
         assertThat(widths(waves)).isEqualTo("7");
     }
@@ -147,11 +132,7 @@ class PlannerTest {
         network.add("bronze-0", "bronze", Tier.BRONZE, Optional.empty());
 
         assertThat(Planner.plan(look(started(network)), RolloutScope.of(NEW), PARALLEL))
-                .containsExactly(
-                        List.of("free-0"),
-                        List.of("bronze-0"),
-                        List.of("silver-0"),
-                        List.of("gold-0"));
+                .containsExactly(List.of("free-0"), List.of("bronze-0"), List.of("silver-0"), List.of("gold-0"));
     }
 
     @Test
@@ -163,10 +144,7 @@ class PlannerTest {
         }
 
         assertThat(Planner.plan(look(started(network)), RolloutScope.of(NEW), PARALLEL))
-                .containsExactly(
-                        List.of("gold-0", "gold-2"),
-                        List.of("gold-1", "gold-3"),
-                        List.of("gold-4", "gold-5"));
+                .containsExactly(List.of("gold-0", "gold-2"), List.of("gold-1", "gold-3"), List.of("gold-4", "gold-5"));
     }
 
     @Test
@@ -186,8 +164,7 @@ class PlannerTest {
         FakeNetwork network = gold(4);
         network.stop("gold-2");
 
-        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
-                .containsExactly("gold-2");
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst()).containsExactly("gold-2");
     }
 
     @Test
@@ -196,8 +173,7 @@ class PlannerTest {
         network.assign("gold-2", NEW);
         network.stop("gold-2");
 
-        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
-                .isEmpty();
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst()).isEmpty();
     }
 
     @Test
@@ -205,8 +181,7 @@ class PlannerTest {
         FakeNetwork network = gold(7);
         network.assign("gold-0", NEW);
 
-        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
-                .containsExactly("gold-1");
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst()).containsExactly("gold-1");
     }
 
     @Test
@@ -214,8 +189,7 @@ class PlannerTest {
         FakeNetwork network = gold(4);
         network.names().forEach(name -> network.hide(name, true));
 
-        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
-                .isEmpty();
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst()).isEmpty();
     }
 
     @Test
@@ -223,8 +197,7 @@ class PlannerTest {
         FakeNetwork network = gold(4);
         network.hide("gold-3", true);
 
-        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
-                .containsExactly("gold-3");
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst()).containsExactly("gold-3");
     }
 
     @Test
@@ -234,10 +207,7 @@ class PlannerTest {
 
     private static WaveLimits limits(RolloutStrategy strategy, String most) {
         boolean number = most.chars().allMatch(Character::isDigit);
-        MaxUnavailable limit =
-                number
-                        ? new MaxUnavailable.Count(Integer.parseInt(most))
-                        : MaxUnavailable.parse(most);
+        MaxUnavailable limit = number ? new MaxUnavailable.Count(Integer.parseInt(most)) : MaxUnavailable.parse(most);
         return new WaveLimits(strategy, limit, Optional.empty(), 0);
     }
 
@@ -264,8 +234,6 @@ class PlannerTest {
     }
 
     private static String widths(List<List<String>> waves) {
-        return waves.stream()
-                .map(wave -> Integer.toString(wave.size()))
-                .collect(Collectors.joining(","));
+        return waves.stream().map(wave -> Integer.toString(wave.size())).collect(Collectors.joining(","));
     }
 }

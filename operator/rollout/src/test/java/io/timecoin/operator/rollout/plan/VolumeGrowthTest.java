@@ -36,8 +36,7 @@ class VolumeGrowthTest {
                 new VolumeGrowth.Volume(100 * GIB, max * GIB, Optional.empty())
                         .decide(disk(100 * GIB, free * GIB, GIB, perDay * GIB / DAY), START);
 
-        assertThat(decision instanceof VolumeGrowth.Grow(long bytes) ? bytes / GIB : 100)
-                .isEqualTo(size);
+        assertThat(decision instanceof VolumeGrowth.Grow(long bytes) ? bytes / GIB : 100).isEqualTo(size);
     }
 
     @Test
@@ -67,8 +66,7 @@ class VolumeGrowthTest {
 
     @Test
     void aNodeThatAlwaysReportsNoSpaceCausesOneStep() {
-        assertThat(sizesInAYear((capacity, _) -> disk(capacity, 0, 9 * GIB, 0)))
-                .containsExactly(20L);
+        assertThat(sizesInAYear((capacity, _) -> disk(capacity, 0, 9 * GIB, 0))).containsExactly(20L);
     }
 
     @Test
@@ -83,8 +81,7 @@ class VolumeGrowthTest {
         DiskUsage full = disk(20 * GIB, 0, 20 * GIB, 0);
 
         assertThat(grown.decide(full, START.plusSeconds(899))).isEqualTo(new VolumeGrowth.NotDue());
-        assertThat(grown.decide(full, START.plusSeconds(900)))
-                .isEqualTo(new VolumeGrowth.Grow(40 * GIB));
+        assertThat(grown.decide(full, START.plusSeconds(900))).isEqualTo(new VolumeGrowth.Grow(40 * GIB));
     }
 
     /** Returns the sizes in GiB that a volume of 10 GiB takes, given its node's report for a capacity and a time. */
@@ -103,7 +100,6 @@ class VolumeGrowthTest {
     }
 
     private static DiskUsage disk(long total, long free, long data, long bytesPerSecond) {
-        return new DiskUsage(
-                DiskSpace.of(total, free, data, OptionalDouble.of((double) bytesPerSecond)));
+        return new DiskUsage(DiskSpace.of(total, free, data, OptionalDouble.of((double) bytesPerSecond)));
     }
 }

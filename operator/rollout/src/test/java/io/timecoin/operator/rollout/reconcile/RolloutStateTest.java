@@ -49,47 +49,26 @@ class RolloutStateTest {
                         "recordPreflight",
                         "Preflight RestartPreflight",
                         state -> state.recordPreflight(PreflightStep.PASSED, null)),
-                new Transition(
-                        "forgetPreflight",
-                        "Starting Preflight RestartPreflight",
-                        RolloutState::forgetPreflight),
+                new Transition("forgetPreflight", "Starting Preflight RestartPreflight", RolloutState::forgetPreflight),
                 new Transition("excuseNone", "Starting Preflight", state -> state.excuseNone(true)),
-                new Transition(
-                        "startWave", "Wave Hold RollbackWave", state -> state.startWave(ONE, 1)),
+                new Transition("startWave", "Wave Hold RollbackWave", state -> state.startWave(ONE, 1)),
                 new Transition("endWave", IN_PROGRESS, RolloutState::endWave),
                 new Transition("prove", IN_PROGRESS, state -> state.prove(ONE)),
                 new Transition("hold", "Wave", state -> state.hold(ONE)),
                 new Transition("soakSince", "Hold", state -> state.soakSince(NOW)),
                 new Transition("promote", "Hold", RolloutState::promote),
-                new Transition(
-                        "enterFinalGate", "Wave Hold RollbackWave", RolloutState::enterFinalGate),
-                new Transition(
-                        "returnToWaves",
-                        "FinalGate RollbackFinalGate",
-                        RolloutState::returnToWaves),
-                new Transition(
-                        "startDeadline",
-                        IN_PROGRESS,
-                        state -> state.startDeadline(Duration.ofMinutes(1))),
+                new Transition("enterFinalGate", "Wave Hold RollbackWave", RolloutState::enterFinalGate),
+                new Transition("returnToWaves", "FinalGate RollbackFinalGate", RolloutState::returnToWaves),
+                new Transition("startDeadline", IN_PROGRESS, state -> state.startDeadline(Duration.ofMinutes(1))),
                 new Transition("suspend", IN_PROGRESS, RolloutState::suspend),
                 new Transition("waitFor", IN_PROGRESS, state -> state.waitFor(CAUSE)),
                 new Transition("fail", FORWARD, state -> state.fail(CAUSE)),
-                new Transition(
-                        "failAgain", BACK, state -> state.failAgain("the rollback failed", CAUSE)),
+                new Transition("failAgain", BACK, state -> state.failAgain("the rollback failed", CAUSE)),
                 new Transition("abort", IN_PROGRESS + FAILED, state -> state.abort("a request")),
-                new Transition(
-                        "rollBack",
-                        IN_PROGRESS + FAILED + "RolledBack",
-                        state -> state.rollBack(ONE, ONE)),
+                new Transition("rollBack", IN_PROGRESS + FAILED + "RolledBack", state -> state.rollBack(ONE, ONE)),
                 new Transition("restartOnStable", BACK, state -> state.restartOnStable(ONE)),
-                new Transition(
-                        "complete",
-                        FORWARD + FAILED + "Complete RolledBack",
-                        RolloutState::complete),
-                new Transition(
-                        "endRolledBack",
-                        BACK + "Starting Preflight Failed",
-                        RolloutState::endRolledBack),
+                new Transition("complete", FORWARD + FAILED + "Complete RolledBack", RolloutState::complete),
+                new Transition("endRolledBack", BACK + "Starting Preflight Failed", RolloutState::endRolledBack),
                 new Transition("endFailedInPlace", FORWARD, RolloutState::endFailedInPlace),
                 new Transition("endFailed", IN_PROGRESS, RolloutState::endFailed),
                 new Transition("finalizeUpgrade", "Complete", RolloutState::finalizeUpgrade),
@@ -140,8 +119,7 @@ class RolloutStateTest {
     }
 
     private static RolloutStatus.Builder at(RolloutStep step) {
-        return RolloutStatus.builder("next", "time-node:1.1.0", step, NOW)
-                .strategy(RolloutStrategy.PARALLEL);
+        return RolloutStatus.builder("next", "time-node:1.1.0", step, NOW).strategy(RolloutStrategy.PARALLEL);
     }
 
     private static PreflightStatus runningOn(@Nullable String revision) {

@@ -24,26 +24,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The annotation that aborts a rollout. */
 class AbortTest {
-    private static final TimeNetworkSpec HOLDING =
-            CanaryHoldTest.holding(Networks.spec(Networks.FOUR), "0s", "Manual");
+    private static final TimeNetworkSpec HOLDING = CanaryHoldTest.holding(Networks.spec(Networks.FOUR), "0s", "Manual");
     private static final String STABLE = Revision.of(HOLDING).id();
 
     @ParameterizedTest
     @CsvSource({"Rollback, false", "Pause, false", "Rollback, true"})
     void aHeldChangeOfSettingsReturnsToTheStableRevision(String onFailure, boolean paused) {
         Scenario scenario = heldSetting();
-        scenario.edit(tree ->
-                        tree.withObject("/rollout")
-                                .put("onFailure", onFailure)
-                                .put("paused", paused))
-                .tick();
+        scenario.edit(tree -> tree.withObject("/rollout").put("onFailure", onFailure).put("paused", paused)).tick();
 
         abort(scenario).tick();
         scenario.annotate(Map.of()).runUntil(RolloutStep.ROLLED_BACK);
         scenario.run(Duration.ofSeconds(20));
 
-        assertThat(scenario.network.names())
-                .allMatch(name -> scenario.network.revisionOf(name).equals(STABLE));
+        assertThat(scenario.network.names()).allMatch(name -> scenario.network.revisionOf(name).equals(STABLE));
         assertThat(scenario.network.starts("gold-0")).isEqualTo(1);
         assertThat(FailureTest.condition(scenario, "Stalled").getMessage())
                 .isEqualTo(
@@ -55,9 +49,7 @@ class AbortTest {
     @Test
     void aRolloutThatAFailurePausedCanBeAborted() {
         Scenario scenario =
-                Scenario.running(
-                        Networks.withRollout(
-                                HOLDING, rollout -> rollout.put("onFailure", "Pause")));
+                Scenario.running(Networks.withRollout(HOLDING, rollout -> rollout.put("onFailure", "Pause")));
         scenario.upgrade("time-node:1.1.0", Behaviour.CRASHES).runUntil(RolloutStep.PAUSED);
 
         abort(scenario).runUntil(RolloutStep.ROLLED_BACK);
@@ -111,23 +103,15 @@ class AbortTest {
         TimeNetworkStatus later =
                 held.toBuilder()
                         .history(List.of(held.history().getFirst().withRules(2)))
-                        .chain(
-                                chain.withMasternodes(
-                                        4, 0, List.of(), new RulesStatus(3, null, List.of())))
+                        .chain(chain.withMasternodes(4, 0, List.of(), new RulesStatus(3, null, List.of())))
                         .build();
 
         assertThat(AbortAnnotation.refusal(held)).isEmpty();
-        assertThat(AbortAnnotation.refusal(later))
-                .get()
-                .asString()
-                .contains("knows rule sets up to 2");
+        assertThat(AbortAnnotation.refusal(later)).get().asString().contains("knows rule sets up to 2");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        AbortAnnotation.ANNOTATION + ", ABORT_REFUSED",
-        Promotions.ANNOTATION + ", PROMOTION_IGNORED"
-    })
+    @CsvSource({AbortAnnotation.ANNOTATION + ", ABORT_REFUSED", Promotions.ANNOTATION + ", PROMOTION_IGNORED"})
     void aValueThatNamesAnotherRevisionIsReportedOnce(String annotation, EventReason event) {
         Scenario scenario = heldSetting();
 
@@ -143,17 +127,12 @@ class AbortTest {
     private static Scenario heldSetting() {
         Scenario scenario = Scenario.running(HOLDING).comparingTemplates();
         scenario.edit(tree ->
-                tree.withArray("/masternodes/3/env")
-                        .addObject()
-                        .put("name", "TIME_LOG_LEVEL")
-                        .put("value", "debug"));
-        scenario.runUntil(
-                Duration.ofMinutes(1), _ -> Promotions.hold(scenario.rollout()).isPresent());
+                tree.withArray("/masternodes/3/env").addObject().put("name", "TIME_LOG_LEVEL").put("value", "debug"));
+        scenario.runUntil(Duration.ofMinutes(1), _ -> Promotions.hold(scenario.rollout()).isPresent());
         return scenario;
     }
 
     private static Scenario abort(Scenario scenario) {
-        return scenario.annotate(
-                AbortAnnotation.ANNOTATION, AbortAnnotation.valueFor(scenario.rollout()));
+        return scenario.annotate(AbortAnnotation.ANNOTATION, AbortAnnotation.valueFor(scenario.rollout()));
     }
 }

@@ -43,8 +43,7 @@ class BadChangeTest {
                                                 .boxed()
                                                 .flatMap(away ->
                                                         Stream.of(Behaviour.values())
-                                                                .filter(kind ->
-                                                                        kind != Behaviour.GOOD)
+                                                                .filter(kind -> kind != Behaviour.GOOD)
                                                                 .map(kind ->
                                                                         Arguments.of(
                                                                                 interval, size,
@@ -58,8 +57,7 @@ class BadChangeTest {
         ObservedRollout rollout = new ObservedRollout(voters(size, interval));
 
         rollout.whileAway(
-                IntStream.rangeClosed(1, away).mapToObj(i -> "gold-" + i).toList(),
-                () -> rollout.upgrade(kind));
+                IntStream.rangeClosed(1, away).mapToObj(i -> "gold-" + i).toList(), () -> rollout.upgrade(kind));
 
         assertContained(rollout, size / 3);
     }
@@ -70,10 +68,7 @@ class BadChangeTest {
                 new ObservedRollout(
                         Networks.withRollout(
                                 voters(10, "10m"),
-                                tree ->
-                                        tree.put("canary", 1)
-                                                .put("reserve", 1)
-                                                .put("progressDeadline", "30m")));
+                                tree -> tree.put("canary", 1).put("reserve", 1).put("progressDeadline", "30m")));
 
         assertContained(rollout.upgrade(Behaviour.NEVER_SIGNS), 1);
         assertThat(rollout.scenario.rollout().failedMasternodes()).containsExactly("gold-0");
@@ -144,8 +139,7 @@ class BadChangeTest {
     void aSoakDoesNotPromoteWhatAVoterGotWhileItWasAway() {
         ObservedRollout rollout =
                 new ObservedRollout(
-                        Networks.withRollout(
-                                voters(4, "2s"), tree -> tree.put("canary", 1).put("soak", "20m")));
+                        Networks.withRollout(voters(4, "2s"), tree -> tree.put("canary", 1).put("soak", "20m")));
 
         rollout.whileAway(List.of("gold-2"), () -> rollout.upgrade(Behaviour.NEVER_SIGNS));
 
@@ -154,21 +148,12 @@ class BadChangeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            names = {
-                "NEVER_SIGNS",
-                "NEVER_APPROVES",
-                "NEVER_SYNCS",
-                "CRASHES",
-                "HANGS",
-                "CANNOT_HANDSHAKE"
-            })
+    @EnumSource(names = {"NEVER_SIGNS", "NEVER_APPROVES", "NEVER_SYNCS", "CRASHES", "HANGS", "CANNOT_HANDSHAKE"})
     void theOnlyChangedVoterIsGatedWhenItsHostReturns(Behaviour kind) {
         ObservedRollout rollout = fourPools("2s");
 
         rollout.whileAway(
-                List.of("gold-0"),
-                () -> rollout.scenario.apply(withSetting(rollout.scenario.spec(), 0), kind));
+                List.of("gold-0"), () -> rollout.scenario.apply(withSetting(rollout.scenario.spec(), 0), kind));
 
         assertContained(rollout, 1);
     }
@@ -205,9 +190,7 @@ class BadChangeTest {
     @EnumSource(names = {"NEVER_SIGNS", "CRASHES"})
     void votersThatWereDownWhenTheirWaveWasPlannedAreGatedOneAfterTheOther(Behaviour kind) {
         ObservedRollout rollout =
-                new ObservedRollout(
-                        Networks.withRollout(
-                                voters(7, "2s"), tree -> tree.put("maxUnavailable", 1)));
+                new ObservedRollout(Networks.withRollout(voters(7, "2s"), tree -> tree.put("maxUnavailable", 1)));
         List<String> stopped = List.of("gold-5", "gold-6");
         stopped.forEach(rollout.network::stopByOwner);
         rollout.upgrade(kind).until(() -> rollout.scenario.rollout().upgrading().equals(stopped));
@@ -221,12 +204,10 @@ class BadChangeTest {
     @Test
     void aBadSettingOfALaterPoolNeedsItsOwnBlock() {
         ObservedRollout rollout = fourPools("10m");
-        TimeNetworkSpec edited =
-                withSetting(Networks.withImage(rollout.scenario.spec(), NEXT), 1, 2);
+        TimeNetworkSpec edited = withSetting(Networks.withImage(rollout.scenario.spec(), NEXT), 1, 2);
         rollout.scenario.apply(edited, Behaviour.GOOD);
         List.of("bronze", "silver")
-                .forEach(pool ->
-                        rollout.network.define(Revision.of(edited), pool, Behaviour.NEVER_SIGNS));
+                .forEach(pool -> rollout.network.define(Revision.of(edited), pool, Behaviour.NEVER_SIGNS));
 
         assertContained(rollout, 2);
         assertThat(rollout.scenario.rollout().failedMasternodes()).containsExactly("bronze-0");
@@ -248,13 +229,10 @@ class BadChangeTest {
 
     @ParameterizedTest
     @CsvSource({"1, NEVER_SIGNS, ROLLED_BACK", "3, NEVER_SIGNS, ROLLED_BACK", "3, GOOD, COMPLETE"})
-    void standbysThatAreAboutToBeSeatedCountAsVoters(
-            int standbys, Behaviour kind, RolloutStep end) {
+    void standbysThatAreAboutToBeSeatedCountAsVoters(int standbys, Behaviour kind, RolloutStep end) {
         ObservedRollout rollout =
                 new ObservedRollout(
-                        Networks.edit(
-                                voters(4, "10m"),
-                                tree -> tree.withObject("/chain").put("admission", "Free")));
+                        Networks.edit(voters(4, "10m"), tree -> tree.withObject("/chain").put("admission", "Free")));
         FakeSeats seats = rollout.network.seats;
         rollout.network.admitMasternodes();
         seats.byMotion = true;
@@ -274,9 +252,7 @@ class BadChangeTest {
         rollout.scenario.operator.runPreflights(
                 _ -> Optional.of(new PreflightResult.Pulling(Optional.of("denied"), false)));
 
-        rollout.upgrade(Behaviour.GOOD)
-                .run(Duration.ofMinutes(3))
-                .whileAway(List.of("gold-1", "gold-2"), () -> {});
+        rollout.upgrade(Behaviour.GOOD).run(Duration.ofMinutes(3)).whileAway(List.of("gold-1", "gold-2"), () -> {});
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(rollout.mostChanged()).isZero();
@@ -334,9 +310,7 @@ class BadChangeTest {
 
     static ObservedRollout afterShortHalt(String onFailure, Behaviour kind) {
         ObservedRollout rollout =
-                new ObservedRollout(
-                        Networks.withRollout(
-                                voters(4, "2s"), tree -> tree.put("onFailure", onFailure)));
+                new ObservedRollout(Networks.withRollout(voters(4, "2s"), tree -> tree.put("onFailure", onFailure)));
         return rollout.whileAway(List.of("gold-1", "gold-2"), () -> rollout.upgrade(kind));
     }
 
@@ -357,8 +331,7 @@ class BadChangeTest {
 
     static ObservedRollout fourPools(String interval) {
         ObservedRollout rollout =
-                new ObservedRollout(
-                        ObservedRollout.withDefaults(Networks.spec(Networks.FOUR), interval));
+                new ObservedRollout(ObservedRollout.withDefaults(Networks.spec(Networks.FOUR), interval));
         rollout.scenario.comparingTemplates();
         return rollout;
     }

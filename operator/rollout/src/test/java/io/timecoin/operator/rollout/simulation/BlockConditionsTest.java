@@ -25,13 +25,11 @@ class BlockConditionsTest {
     @Test
     void blocksAreNotReportedAsAdvancingBeforeTheFirst() {
         Scenario scenario = Scenario.fresh(FOUR);
-        List.of("silver-0", "bronze-0", "free-0")
-                .forEach(name -> scenario.network.breakHost(name, true));
+        List.of("silver-0", "bronze-0", "free-0").forEach(name -> scenario.network.breakHost(name, true));
 
         for (int second = 0; second < 30; second++) {
             scenario.tick();
-            assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus())
-                    .isNotEqualTo("True");
+            assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus()).isNotEqualTo("True");
         }
     }
 
@@ -44,14 +42,7 @@ class BlockConditionsTest {
         Instant start = scenario.rollout().startedAt();
         ChainStatus neverMet =
                 ChainStatus.ofHead(
-                        chain.height(),
-                        chain.headHash(),
-                        chain.lastBlockTime(),
-                        chain.advancedAt(),
-                        4,
-                        3,
-                        start,
-                        0);
+                        chain.height(), chain.headHash(), chain.lastBlockTime(), chain.advancedAt(), 4, 3, start, 0);
 
         Decision decision =
                 Rollout.decide(
@@ -70,8 +61,7 @@ class BlockConditionsTest {
         Instant before = scenario.network.now();
         scenario.network.skewClocks(Duration.ofMinutes(2));
         scenario.run(Duration.ofSeconds(20));
-        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus())
-                .isEqualTo("True");
+        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus()).isEqualTo("True");
 
         scenario.network.skewClocks(Duration.ZERO);
         scenario.run(Duration.ofSeconds(20));
@@ -82,8 +72,7 @@ class BlockConditionsTest {
                 .isBetween(before.plusSeconds(135), before.plusSeconds(145));
         assertThat(FailureTest.condition(scenario, "Degraded").getStatus()).isEqualTo("True");
         scenario.run(Duration.ofMinutes(2));
-        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus())
-                .isEqualTo("True");
+        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus()).isEqualTo("True");
     }
 
     @Test
@@ -104,8 +93,7 @@ class BlockConditionsTest {
                 .asString()
                 .contains("behind the clock", "it needs about", "timenet down --data");
         scenario.run(Duration.ofMinutes(6));
-        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getReason())
-                .isEqualTo("AsExpected");
+        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getReason()).isEqualTo("AsExpected");
         assertThat(requireNonNull(scenario.status().chain()).catchUp()).isNull();
     }
 
@@ -129,7 +117,6 @@ class BlockConditionsTest {
         scenario.run(Duration.ofMinutes(1));
 
         assertThat(scenario.eventMessages(EventReason.MEMBERS_SILENT))
-                .containsExactly(
-                        "blocks are advancing, but these live masternodes sign none: gold-0");
+                .containsExactly("blocks are advancing, but these live masternodes sign none: gold-0");
     }
 }

@@ -19,8 +19,7 @@ class BuildsTest {
     @ParameterizedTest
     @CsvSource({
         "cc40e74d, 0f7cba31, False", "cc40e74d, cc40e74d-dirty, False", "v1.2.0, v1.2.1, False",
-        "cc40e74d, CC40E74D1b2c, True", "cc40e74d, v1.1.0-90-gcc40e74, True",
-                "cc40e74d, v1.2.0, True",
+        "cc40e74d, CC40E74D1b2c, True", "cc40e74d, v1.1.0-90-gcc40e74, True", "cc40e74d, v1.2.0, True",
         "cc40e74d, unknown, True", "cc40e74d, '', True"
     })
     void aFirstStartOnlyWarnsAndOnlyOfAnotherCommit(String most, String other, String match) {
@@ -37,8 +36,7 @@ class BuildsTest {
 
         scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.ROLLED_BACK);
 
-        assertThat(scenario.rollout().failure())
-                .contains("commit 0f7cba31 on free-0; commit cc40e74d on bronze-0");
+        assertThat(scenario.rollout().failure()).contains("commit 0f7cba31 on free-0; commit cc40e74d on bronze-0");
         assertThat(scenario.network.starts("silver-0")).isEqualTo(1);
     }
 
@@ -58,9 +56,7 @@ class BuildsTest {
         Scenario scenario = Scenario.running(FOUR);
         scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        report(scenario, "cc40e74d", "0f7cba31")
-                .upgrade(FOUR.image(), Behaviour.GOOD)
-                .runUntil(RolloutStep.COMPLETE);
+        report(scenario, "cc40e74d", "0f7cba31").upgrade(FOUR.image(), Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
         assertThat(FailureTest.condition(scenario, "VersionsMatch").getStatus()).isEqualTo("False");
     }
@@ -70,19 +66,14 @@ class BuildsTest {
         Scenario scenario = report(Scenario.running(FOUR), "cc40e74d", "0f7cba31");
         scenario.network.names().forEach(scenario.network::stop);
 
-        scenario.run(Duration.ofMinutes(1))
-                .upgrade(NEW, Behaviour.GOOD)
-                .runUntil(RolloutStep.COMPLETE);
+        scenario.run(Duration.ofMinutes(1)).upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(FailureTest.condition(scenario, "VersionsMatch").getMessage())
-                .contains("commit 0f7cba31 on free-0");
+        assertThat(FailureTest.condition(scenario, "VersionsMatch").getMessage()).contains("commit 0f7cba31 on free-0");
     }
 
     /** Has free-0 report one commit, and the others another. */
     private static Scenario report(Scenario scenario, String most, String ofFree) {
-        scenario.network
-                .nodes()
-                .forEach(node -> node.commit = node.name.equals("free-0") ? ofFree : most);
+        scenario.network.nodes().forEach(node -> node.commit = node.name.equals("free-0") ? ofFree : most);
         return scenario;
     }
 }

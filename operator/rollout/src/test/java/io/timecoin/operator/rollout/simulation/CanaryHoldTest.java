@@ -32,12 +32,8 @@ class CanaryHoldTest {
 
         assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
         assertThat(upgraded(scenario)).containsExactly("free-0");
-        assertThat(scenario.rollout().gates())
-                .extracting(GateStatus::name)
-                .hasSize(8)
-                .contains("blocks");
-        assertThat(FailureTest.condition(scenario, "Reconciling").getReason())
-                .isEqualTo("AwaitingPromotion");
+        assertThat(scenario.rollout().gates()).extracting(GateStatus::name).hasSize(8).contains("blocks");
+        assertThat(FailureTest.condition(scenario, "Reconciling").getReason()).isEqualTo("AwaitingPromotion");
 
         promote(scenario).runUntil(RolloutStep.COMPLETE);
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_HELD)).hasSize(1);
@@ -52,8 +48,7 @@ class CanaryHoldTest {
         pause(scenario, false).run(Duration.ofMinutes(2));
         assertThat(upgraded(scenario)).hasSize(1);
 
-        assertThat(scenario.everySecond().runUntil(RolloutStep.COMPLETE))
-                .isGreaterThan(Duration.ofMinutes(1));
+        assertThat(scenario.everySecond().runUntil(RolloutStep.COMPLETE)).isGreaterThan(Duration.ofMinutes(1));
     }
 
     @ParameterizedTest
@@ -86,9 +81,7 @@ class CanaryHoldTest {
         Scenario scenario = held(holding(FOUR, "0s", "Manual"));
         promote(scenario).runUntil(RolloutStep.COMPLETE);
         scenario.upgrade(OLD, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
-        assertThat(scenario.eventMessages(EventReason.ROLLOUT_HELD))
-                .as("going back does not hold")
-                .hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_HELD)).as("going back does not hold").hasSize(1);
 
         scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofMinutes(2));
 
@@ -109,8 +102,7 @@ class CanaryHoldTest {
     void anEditOfAnotherPoolKeepsTheCanary() {
         Scenario scenario = held(holding(FOUR, "0s", "Manual")).comparingTemplates();
 
-        scenario.edit(tree -> tree.withObject("/masternodes/0/labels").put("ticket", "1"))
-                .run(Duration.ofSeconds(30));
+        scenario.edit(tree -> tree.withObject("/masternodes/0/labels").put("ticket", "1")).run(Duration.ofSeconds(30));
 
         assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
         assertThat(scenario.rollout().upgrading()).containsExactly("free-0");
@@ -124,10 +116,7 @@ class CanaryHoldTest {
         Scenario scenario = held(holding(FOUR, "0s", "Manual"));
         promote(scenario).runUntil(RolloutStep.COMPLETE);
 
-        scenario.edit(tree ->
-                        tree.put("image", OLD)
-                                .withObject("/masternodes/0/labels")
-                                .put("ticket", "1"))
+        scenario.edit(tree -> tree.put("image", OLD).withObject("/masternodes/0/labels").put("ticket", "1"))
                 .run(Duration.ofMinutes(1));
 
         assertThat(upgraded(scenario)).containsExactly("free-0");
@@ -154,16 +143,12 @@ class CanaryHoldTest {
     @Test
     void anRpcNodeIsTheCanaryIfTheOnlyChangedVoterIsDown() {
         Scenario scenario =
-                Scenario.running(holding(RpcPoolTest.withRpcPool("Closed", 2), "0s", "Manual"))
-                        .comparingTemplates();
+                Scenario.running(holding(RpcPoolTest.withRpcPool("Closed", 2), "0s", "Manual")).comparingTemplates();
         scenario.network.breakHost("gold-0", true);
         scenario.run(Duration.ofSeconds(5));
 
         scenario.edit(tree ->
-                List.of(0, 4)
-                        .forEach(pool ->
-                                tree.withObject("/masternodes/" + pool + "/labels")
-                                        .put("ticket", "1")));
+                List.of(0, 4).forEach(pool -> tree.withObject("/masternodes/" + pool + "/labels").put("ticket", "1")));
         scenario.run(Duration.ofSeconds(30));
 
         assertThat(upgraded(scenario)).containsExactly("rpc-0");
@@ -181,16 +166,14 @@ class CanaryHoldTest {
 
     @Test
     void anRpcNodeThatGoesAheadWhileVotersDoNotAnswerIsTheOnlyOneAmongTheCanaries() {
-        Scenario scenario =
-                Scenario.running(holding(RpcPoolTest.withRpcPool("Closed", 2), "0s", "Manual"));
+        Scenario scenario = Scenario.running(holding(RpcPoolTest.withRpcPool("Closed", 2), "0s", "Manual"));
         List<String> silent = List.of("gold-0", "silver-0");
         silent.forEach(name -> scenario.network.hide(name, true));
         scenario.upgrade(NEW, Behaviour.GOOD).tick();
         assertThat(scenario.rollout().upgrading()).containsExactly("rpc-0");
 
         silent.forEach(name -> scenario.network.hide(name, false));
-        scenario.runUntil(
-                Duration.ofMinutes(2), _ -> Promotions.hold(scenario.rollout()).isPresent());
+        scenario.runUntil(Duration.ofMinutes(2), _ -> Promotions.hold(scenario.rollout()).isPresent());
 
         assertThat(upgraded(scenario)).containsExactlyInAnyOrder("free-0", "rpc-0");
     }
@@ -198,26 +181,20 @@ class CanaryHoldTest {
     @Test
     void anRpcNodeThatIsStillRestartingCountsAsTheOneAmongTheCanaries() {
         TimeNetworkSpec spec = holding(RpcPoolTest.withRpcPool("Closed", 3), "0s", "Manual");
-        Scenario scenario =
-                Scenario.running(Networks.withRollout(spec, rollout -> rollout.put("canary", 2)));
+        Scenario scenario = Scenario.running(Networks.withRollout(spec, rollout -> rollout.put("canary", 2)));
         scenario.network.breakHost("rpc-0", true);
         // Keeps its old Pod, as one that is still terminating does.
         scenario.network.need("rpc-0", true);
 
         scenario.upgrade(NEW, Behaviour.GOOD)
-                .runUntil(
-                        Duration.ofMinutes(2),
-                        _ -> Promotions.hold(scenario.rollout()).isPresent());
+                .runUntil(Duration.ofMinutes(2), _ -> Promotions.hold(scenario.rollout()).isPresent());
 
-        assertThat(upgraded(scenario))
-                .contains("free-0", "bronze-0")
-                .doesNotContain("rpc-1", "rpc-2");
+        assertThat(upgraded(scenario)).contains("free-0", "bronze-0").doesNotContain("rpc-1", "rpc-2");
     }
 
     @Test
     void thePlanNamesTheHoldAndCountsTheSoak() {
-        Scenario scenario =
-                Scenario.running(holding(FOUR, "1h", "Manual")).upgrade(NEW, Behaviour.GOOD);
+        Scenario scenario = Scenario.running(holding(FOUR, "1h", "Manual")).upgrade(NEW, Behaviour.GOOD);
 
         ChangePlan plan =
                 Forecast.of(
@@ -243,8 +220,7 @@ class CanaryHoldTest {
 
     private static Scenario held(TimeNetworkSpec spec) {
         Scenario scenario = Scenario.running(spec).upgrade(NEW, Behaviour.GOOD);
-        scenario.runUntil(
-                Duration.ofMinutes(2), _ -> Promotions.hold(scenario.rollout()).isPresent());
+        scenario.runUntil(Duration.ofMinutes(2), _ -> Promotions.hold(scenario.rollout()).isPresent());
         return scenario;
     }
 
@@ -254,8 +230,7 @@ class CanaryHoldTest {
 
     private static Scenario pause(Scenario scenario, boolean paused) {
         return scenario.apply(
-                Networks.withRollout(scenario.spec(), rollout -> rollout.put("paused", paused)),
-                Behaviour.GOOD);
+                Networks.withRollout(scenario.spec(), rollout -> rollout.put("paused", paused)), Behaviour.GOOD);
     }
 
     private static String reason(Scenario scenario) {

@@ -29,9 +29,7 @@ final class Caretaker {
 
     void followTheConditions() {
         Duration blocks =
-                world.network
-                        .interval()
-                        .multipliedBy((long) BLOCKS_PER_MASTERNODE * world.network.names().size());
+                world.network.interval().multipliedBy((long) BLOCKS_PER_MASTERNODE * world.network.names().size());
         world.reconcile();
         assertThat(world.passUntil(PATIENCE.plus(blocks), this::actOnConditions))
                 .withFailMessage("every wait has a deadline, or names what to do")
@@ -61,8 +59,7 @@ final class Caretaker {
         } else if (advice.contains("timenet promote")) {
             owner.promote();
         } else if (advice.contains(ReconcileInput.CONFIRMED_SIZE)) {
-            int size =
-                    scenario.spec().masternodes().stream().mapToInt(MasternodePool::replicas).sum();
+            int size = scenario.spec().masternodes().stream().mapToInt(MasternodePool::replicas).sum();
             owner.annotate(ReconcileInput.CONFIRMED_SIZE, Integer.toString(size));
         } else if (advice.contains("correct or revert it")
                 || advice.contains("change the spec")
@@ -76,8 +73,7 @@ final class Caretaker {
                     });
         }
         // With three voters, none can leave and none can restart while one is dead.
-        boolean hasNoSpareSeat =
-                world.network.quorum().members() == DeregistrationChecks.MIN_VOTERS;
+        boolean hasNoSpareSeat = world.network.quorum().members() == DeregistrationChecks.MIN_VOTERS;
         if (advice.contains("timenet recover")
                 || advice.contains("a chain needs")
                 || (hasNoSpareSeat && advice.contains("bring them back"))) {

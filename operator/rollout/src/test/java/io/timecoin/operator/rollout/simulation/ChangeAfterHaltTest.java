@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class ChangeAfterHaltTest {
     private static final String CORRECTED = "time-node:1.2.0";
     private static final List<String> AWAY = List.of("gold-0", "silver-0");
-    private static final TimeNetworkSpec FOUR =
-            ObservedRollout.withDefaults(ScalingTest.admitting("Free"), "2s");
+    private static final TimeNetworkSpec FOUR = ObservedRollout.withDefaults(ScalingTest.admitting("Free"), "2s");
 
     @Test
     void aCorrectionTakesTheUnprovenVotersBeforeOneThatIsRolledBackAlready() {
@@ -37,8 +36,7 @@ class ChangeAfterHaltTest {
                 AWAY,
                 () -> {
                     rollout.upgrade(Behaviour.GOOD);
-                    rollout.network.define(
-                            Revision.of(rollout.scenario.spec()), "gold", Behaviour.NEVER_SIGNS);
+                    rollout.network.define(Revision.of(rollout.scenario.spec()), "gold", Behaviour.NEVER_SIGNS);
                 });
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.PAUSED);
         long missed = rollout.network.missedSlots();
@@ -56,8 +54,7 @@ class ChangeAfterHaltTest {
         rollout.whileAway(AWAY, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.PAUSED);
 
-        rollout.scenario.edit(tree ->
-                tree.put("image", CORRECTED).withObject("/masternodes/0").put("name", "main"));
+        rollout.scenario.edit(tree -> tree.put("image", CORRECTED).withObject("/masternodes/0").put("name", "main"));
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(rollout.network.isMember("main-0")).isTrue();
@@ -80,14 +77,10 @@ class ChangeAfterHaltTest {
         ObservedRollout rollout = new ObservedRollout(FOUR).upgrade(Behaviour.GOOD).untilChanged(3);
         FakeNetwork network = rollout.until(() -> rollout.network.live() == 4).network;
         List<String> changed = rollout.changed();
-        rollout.scenario.annotate(
-                AbortAnnotation.ANNOTATION, rollout.scenario.rollout().revision());
+        rollout.scenario.annotate(AbortAnnotation.ANNOTATION, rollout.scenario.rollout().revision());
         rollout.until(() -> rollout.changed().size() < changed.size());
         String restarting =
-                changed.stream()
-                        .filter(name -> !rollout.changed().contains(name))
-                        .findFirst()
-                        .orElseThrow();
+                changed.stream().filter(name -> !rollout.changed().contains(name)).findFirst().orElseThrow();
 
         network.node(restarting).upAt = network.now().plusSeconds(40);
         network.breakHost(rollout.changed().getFirst(), true);

@@ -72,23 +72,18 @@ class DeletedMasternodesTest {
     private static Scenario in(State state) {
         boolean holds = state == State.HOLD || state == State.HIBERNATED_IN_HOLD;
         Scenario scenario =
-                Scenario.admitting(holds ? CanaryHoldTest.holding(OPEN, "0s", "Manual") : OPEN)
-                        .comparingTemplates();
+                Scenario.admitting(holds ? CanaryHoldTest.holding(OPEN, "0s", "Manual") : OPEN).comparingTemplates();
         switch (state) {
             case IDLE ->
-                    scenario.edit(tree ->
-                                    tree.withObject("/masternodes/0/labels").put("team", "pay"))
+                    scenario.edit(tree -> tree.withObject("/masternodes/0/labels").put("team", "pay"))
                             .runUntil(RolloutStep.COMPLETE);
             case WAVE -> scenario.upgrade(NEW, Behaviour.GOOD).runUntilWave(2);
-            case HOLD, HIBERNATED_IN_HOLD ->
-                    scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(30));
+            case HOLD, HIBERNATED_IN_HOLD -> scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(30));
             case PAUSED -> {
                 scenario.upgrade(NEW, Behaviour.GOOD).runUntilWave(2);
                 scenario.edit(tree -> tree.withObject("/rollout").put("paused", true));
             }
-            case ROLLED_BACK ->
-                    scenario.upgrade(NEW, Behaviour.WRONG_NETWORK)
-                            .runUntil(RolloutStep.ROLLED_BACK);
+            case ROLLED_BACK -> scenario.upgrade(NEW, Behaviour.WRONG_NETWORK).runUntil(RolloutStep.ROLLED_BACK);
             case FAILED ->
                     scenario.edit(tree -> tree.withObject("/rollout").put("onFailure", "Pause"))
                             .upgrade(NEW, Behaviour.WRONG_NETWORK)
@@ -134,9 +129,7 @@ class DeletedMasternodesTest {
     void aLargeNetworkReturnsAlthoughItsStatusOmitsThem() {
         Scenario scenario =
                 Scenario.fresh(
-                        Networks.edit(
-                                Networks.gold(61),
-                                tree -> tree.withObject("/chain").put("admission", "Free")));
+                        Networks.edit(Networks.gold(61), tree -> tree.withObject("/chain").put("admission", "Free")));
         scenario.network.admitMasternodes();
         scenario.runUntil(RolloutStep.COMPLETE);
         Map<String, String> assigned = assignments(scenario);
@@ -149,8 +142,7 @@ class DeletedMasternodesTest {
     }
 
     private static Map<String, String> assignments(Scenario scenario) {
-        return scenario.network.nodes().stream()
-                .collect(Collectors.toMap(node -> node.name, node -> node.assigned));
+        return scenario.network.nodes().stream().collect(Collectors.toMap(node -> node.name, node -> node.assigned));
     }
 
     private static int starts(Scenario scenario) {

@@ -34,9 +34,7 @@ class DepartureTest {
         assertThat(scenario.network.isMember("gold-4")).isFalse();
         assertThat(scenario.network.names()).contains("gold-4");
         assertThat(scaled(scenario).getMessage())
-                .contains(
-                        "the lock handover: 2 voters have taken over, 3 must",
-                        DeregistrationChecks.FORCE);
+                .contains("the lock handover: 2 voters have taken over, 3 must", DeregistrationChecks.FORCE);
 
         scenario.network.seats.withoutLocks.remove("gold-1");
         assertThat(scenario.run(A_WHILE).network.names()).doesNotContain("gold-4");
@@ -62,8 +60,7 @@ class DepartureTest {
         scenario.scale(0, 5).run(A_WHILE);
 
         assertThat(deregistered(scenario)).isEmpty();
-        assertThat(scaled(scenario).getMessage())
-                .contains("3 of the other 5 voters are live, and a block needs 4");
+        assertThat(scaled(scenario).getMessage()).contains("3 of the other 5 voters are live, and a block needs 4");
 
         scenario.network.start("gold-0");
         assertThat(scenario.run(A_WHILE).network.names()).doesNotContain("gold-5");
@@ -190,9 +187,7 @@ class DepartureTest {
 
     private static Scenario running(int own, int others, boolean byMotion) {
         TimeNetworkSpec spec =
-                Networks.edit(
-                        Networks.gold(own),
-                        tree -> tree.withObject("/chain").put("admission", "Free"));
+                Networks.edit(Networks.gold(own), tree -> tree.withObject("/chain").put("admission", "Free"));
         Scenario scenario = Scenario.fresh(spec);
         scenario.network.admitMasternodes();
         scenario.network.seats.byMotion = byMotion;
@@ -206,9 +201,7 @@ class DepartureTest {
     }
 
     private static Scenario deregister(Scenario scenario, boolean wanted) {
-        return scenario.apply(
-                Networks.edit(scenario.spec(), tree -> tree.put("deregistered", wanted)),
-                Behaviour.GOOD);
+        return scenario.apply(Networks.edit(scenario.spec(), tree -> tree.put("deregistered", wanted)), Behaviour.GOOD);
     }
 
     private static List<String> deregistered(Scenario scenario) {

@@ -39,11 +39,8 @@ class DiskConditionTest {
         "1000, 50, 1, 0, AsExpected",
         "1000, 1, 0, 0, DiskAlmostFull"
     })
-    void theReasonFollowsFromTheSpaceAndTheRate(
-            long total, long free, long data, double perDay, String reason) {
-        report(
-                "gold-0",
-                DiskSpace.of(total * GIGABYTE, free * GIGABYTE, data * GIGABYTE, rate(perDay)));
+    void theReasonFollowsFromTheSpaceAndTheRate(long total, long free, long data, double perDay, String reason) {
+        report("gold-0", DiskSpace.of(total * GIGABYTE, free * GIGABYTE, data * GIGABYTE, rate(perDay)));
 
         assertThat(reason()).isEqualTo(reason);
     }
@@ -85,8 +82,7 @@ class DiskConditionTest {
 
     @ParameterizedTest
     @CsvSource({"9, 14, 16, 0, DiskAlmostFull", "27, 41, 43, 2, DiskFillingUp"})
-    void aWarningEndsOnlyWellBeyondItsLimit(
-            double begins, double lasts, double ends, double perDay, String reason) {
+    void aWarningEndsOnlyWellBeyondItsLimit(double begins, double lasts, double ends, double perDay, String reason) {
         report("gold-0", withFree(begins, rate(perDay)));
         report("gold-0", withFree(lasts, rate(perDay)));
         assertThat(reason()).isEqualTo(reason);

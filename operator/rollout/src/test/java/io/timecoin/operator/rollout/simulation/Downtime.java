@@ -50,9 +50,7 @@ final class Downtime {
             boolean isAway = node.hostBroken || node.stopped || node.unschedulable;
             if (ledger.isLive(node) || halts.isAllAtOnce()) {
                 excused.remove(node.name);
-            } else if (!ledger.isTouched(node)
-                    && !ledger.runsChange(node)
-                    && (isAtRest || isAway)) {
+            } else if (!ledger.isTouched(node) && !ledger.runsChange(node) && (isAtRest || isAway)) {
                 excused.add(node.name);
             }
             hasCrashed |= node.crashesOn.test(node.running) && !excused.contains(node.name);
@@ -86,8 +84,7 @@ final class Downtime {
 
     /** A wave that begins on a healthy network has a new deadline. */
     void restarting(List<Restart> restarts) {
-        if (restarts.stream().anyMatch(one -> one.wasLive() && one.node().tier != Tier.NONE)
-                && !isInTrouble()) {
+        if (restarts.stream().anyMatch(one -> one.wasLive() && one.node().tier != Tier.NONE) && !isInTrouble()) {
             reset();
         }
     }

@@ -28,10 +28,7 @@ class EarlierOperatorTest {
 
     @Test
     void itsFirstWaveStillNeedsABlock() {
-        ObservedRollout rollout =
-                new ObservedRollout(voters(4, "10m"))
-                        .upgrade(Behaviour.NEVER_SIGNS)
-                        .untilChanged(1);
+        ObservedRollout rollout = new ObservedRollout(voters(4, "10m")).upgrade(Behaviour.NEVER_SIGNS).untilChanged(1);
 
         storeAsEarlierOperator(rollout, status -> status);
 
@@ -54,9 +51,7 @@ class EarlierOperatorTest {
     @Test
     void aWaveThatItHasFailedIsNoProof() {
         ObservedRollout rollout =
-                new ObservedRollout(
-                        Networks.withRollout(
-                                voters(10, "2s"), tree -> tree.put("onFailure", "Pause")));
+                new ObservedRollout(Networks.withRollout(voters(10, "2s"), tree -> tree.put("onFailure", "Pause")));
         rollout.upgrade(Behaviour.NEVER_SIGNS).toEnd();
 
         storeAsEarlierOperator(rollout, status -> status);
@@ -69,8 +64,7 @@ class EarlierOperatorTest {
 
     @Test
     void theTimeBetweenTheTwoOperatorsDoesNotCount() {
-        ObservedRollout rollout =
-                new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD).untilChanged(2);
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD).untilChanged(2);
 
         storeAsEarlierOperator(rollout, status -> status);
         rollout.network.advance(Duration.ofMinutes(11));
@@ -78,8 +72,7 @@ class EarlierOperatorTest {
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
     }
 
-    private static void storeAsEarlierOperator(
-            ObservedRollout rollout, UnaryOperator<RolloutStatus.Builder> change) {
+    private static void storeAsEarlierOperator(ObservedRollout rollout, UnaryOperator<RolloutStatus.Builder> change) {
         RolloutStatus earlier =
                 change.apply(rollout.scenario.rollout().toBuilder())
                         .proof(null)

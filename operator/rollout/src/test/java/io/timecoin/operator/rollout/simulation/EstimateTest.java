@@ -77,10 +77,7 @@ class EstimateTest {
         TimeNetworkSpec spec =
                 Networks.withRollout(
                         voters(4, "10m"),
-                        rollout ->
-                                rollout.withObject("/gates/blocks")
-                                        .put("when", when)
-                                        .put("minAdvance", minAdvance));
+                        rollout -> rollout.withObject("/gates/blocks").put("when", when).put("minAdvance", minAdvance));
 
         assertTakesItsEstimate(beforeSlot(spec, 300).upgrade(Behaviour.GOOD), WITH_LONG_SLOTS);
     }
@@ -89,8 +86,7 @@ class EstimateTest {
     void poolsWithChangesOfTheirOwnEachWaitForABlock() {
         ObservedRollout rollout = BadChangeTest.fourPools("10m");
 
-        rollout.scenario.apply(
-                BadChangeTest.withSetting(rollout.scenario.spec(), 0, 1, 2), Behaviour.GOOD);
+        rollout.scenario.apply(BadChangeTest.withSetting(rollout.scenario.spec(), 0, 1, 2), Behaviour.GOOD);
 
         assertTakesItsEstimate(rollout, WITH_LONG_SLOTS);
     }

@@ -21,8 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Failed rollouts (rollout-reference.md, Failures). */
 class FailureTest {
     private static final TimeNetworkSpec FOUR =
-            Networks.withRollout(
-                    Networks.spec(Networks.FOUR), rollout -> rollout.put("progressDeadline", "1m"));
+            Networks.withRollout(Networks.spec(Networks.FOUR), rollout -> rollout.put("progressDeadline", "1m"));
 
     @ParameterizedTest
     @CsvSource(
@@ -38,8 +37,7 @@ class FailureTest {
                     WRONG_VERSION    | version: free-0 reports version 0.9.9, expected 1.0.1
                     NEVER_SIGNS      | blocks: no other masternode saw free-0 sign a block above height
                     """)
-    void badImageFailsTheFirstWaveAndRollsBackWithoutMissingASlot(
-            Behaviour behaviour, String reason) {
+    void badImageFailsTheFirstWaveAndRollsBackWithoutMissingASlot(Behaviour behaviour, String reason) {
         Scenario scenario = Scenario.running(FOUR);
         long missedBefore = scenario.network.missedSlots();
 
@@ -65,42 +63,34 @@ class FailureTest {
     @Test
     void unpullableImageRollsBackAtTheDeadline() {
         Scenario scenario = Scenario.running(FOUR).everySecond();
-        scenario.network.loseImage(
-                Revision.of(Networks.withImage(scenario.spec(), "time-node:1.0.1")));
+        scenario.network.loseImage(Revision.of(Networks.withImage(scenario.spec(), "time-node:1.0.1")));
 
-        Duration took =
-                scenario.upgrade("time-node:1.0.1", Behaviour.GOOD)
-                        .runUntil(RolloutStep.ROLLED_BACK);
+        Duration took = scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.ROLLED_BACK);
 
         assertThat(took).isGreaterThan(Duration.ofMinutes(1));
-        assertThat(scenario.rollout().failure())
-                .contains("version: free-0 does not start: ImagePullBackOff");
+        assertThat(scenario.rollout().failure()).contains("version: free-0 does not start: ImagePullBackOff");
     }
 
     @Test
     void aFailedRevisionIsNotTriedAgainUntilTheSpecChanges() {
         Scenario scenario = Scenario.running(FOUR);
-        scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION)
-                .runUntil(RolloutStep.ROLLED_BACK);
+        scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION).runUntil(RolloutStep.ROLLED_BACK);
         int actions = scenario.operator.actions().size();
 
         scenario.run(Duration.ofMinutes(5));
 
         assertThat(scenario.operator.actions()).hasSize(actions);
         assertThat(scenario.status().history()).hasSize(2);
-        assertThat(scenario.status().history().getFirst().outcome())
-                .isEqualTo(RolloutOutcome.ROLLED_BACK);
+        assertThat(scenario.status().history().getFirst().outcome()).isEqualTo(RolloutOutcome.ROLLED_BACK);
     }
 
     @Test
     void restartAtTriesAFailedImageAgain() {
         Scenario scenario = Scenario.running(FOUR);
-        scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION)
-                .runUntil(RolloutStep.ROLLED_BACK);
+        scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION).runUntil(RolloutStep.ROLLED_BACK);
 
         scenario.apply(
-                        Networks.withRollout(
-                                scenario.spec(), rollout -> rollout.put("restartAt", "again")),
+                        Networks.withRollout(scenario.spec(), rollout -> rollout.put("restartAt", "again")),
                         Behaviour.GOOD)
                 .runUntil(RolloutStep.COMPLETE);
 
@@ -111,8 +101,7 @@ class FailureTest {
     @Test
     void changeRevertedAfterItsRollbackNeedsNoRolloutAndCanBeRetried() {
         Scenario scenario = Scenario.running(FOUR);
-        scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION)
-                .runUntil(RolloutStep.ROLLED_BACK);
+        scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION).runUntil(RolloutStep.ROLLED_BACK);
         int actions = scenario.operator.actions().size();
 
         scenario.apply(FOUR, Behaviour.GOOD).run(Duration.ofSeconds(30));
@@ -128,8 +117,7 @@ class FailureTest {
 
     @Test
     void withPauseNothingMoreIsReplacedUntilTheSpecChanges() {
-        TimeNetworkSpec spec =
-                Networks.withRollout(FOUR, rollout -> rollout.put("onFailure", "Pause"));
+        TimeNetworkSpec spec = Networks.withRollout(FOUR, rollout -> rollout.put("onFailure", "Pause"));
         Scenario scenario = Scenario.running(spec);
 
         scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION).runUntil(RolloutStep.PAUSED);
@@ -138,8 +126,7 @@ class FailureTest {
         assertThat(scenario.status().phase()).isEqualTo(Phase.PAUSED);
         assertThat(condition(scenario, "Degraded").getStatus()).isEqualTo("True");
         assertThat(condition(scenario, "Degraded").getMessage()).contains("reports version 0.9.9");
-        assertThat(scenario.network.revisionOf("free-0"))
-                .isEqualTo(Revision.of(scenario.spec()).id());
+        assertThat(scenario.network.revisionOf("free-0")).isEqualTo(Revision.of(scenario.spec()).id());
 
         scenario.upgrade("time-node:1.0.2", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
@@ -160,16 +147,11 @@ class FailureTest {
     @Test
     void quorumLostForAMinuteFailsTheRollout() {
         Scenario scenario =
-                Scenario.running(
-                        Networks.withRollout(
-                                FOUR, rollout -> rollout.put("progressDeadline", "30m")));
+                Scenario.running(Networks.withRollout(FOUR, rollout -> rollout.put("progressDeadline", "30m")));
         scenario.upgrade("time-node:1.0.1", Behaviour.HANGS);
         scenario.runUntil(
                 Duration.ofMinutes(1),
-                _ ->
-                        scenario.network
-                                .revisionOf("free-0")
-                                .equals(Revision.of(scenario.spec()).id()));
+                _ -> scenario.network.revisionOf("free-0").equals(Revision.of(scenario.spec()).id()));
 
         scenario.network.breakHost("gold-0", true);
         scenario.runUntil(
@@ -177,8 +159,7 @@ class FailureTest {
                         ? RolloutStep.ROLLED_BACK
                         : RolloutStep.ROLLING_BACK);
 
-        assertThat(scenario.rollout().failure())
-                .contains("quorum: 2 of 4 masternodes live, needs 3");
+        assertThat(scenario.rollout().failure()).contains("quorum: 2 of 4 masternodes live, needs 3");
         assertThat(scenario.eventMessages(EventReason.QUORUM_LOST)).hasSize(1);
     }
 
@@ -214,8 +195,7 @@ class FailureTest {
 
     @ParameterizedTest
     @CsvSource({"1, True, AsExpected, False", "2, False, PaymentsStopped, True"})
-    void paymentsThatNoLongerBecomeFinalAreDetected(
-            int silent, String isFinal, String reason, String degraded) {
+    void paymentsThatNoLongerBecomeFinalAreDetected(int silent, String isFinal, String reason, String degraded) {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.define(Revision.of(FOUR), Behaviour.NEVER_APPROVES);
         scenario.network.names().stream().limit(silent).forEach(scenario.network::start);
@@ -256,8 +236,7 @@ class FailureTest {
     @Test
     void aRollbackThatFailedEndsOnceTheNetworkIsHealthy() {
         Scenario scenario = Scenario.running(FOUR);
-        scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION)
-                .runUntil(RolloutStep.ROLLING_BACK);
+        scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION).runUntil(RolloutStep.ROLLING_BACK);
         scenario.network.breakHost("free-0", true);
         scenario.runUntil(RolloutStep.FAILED);
 

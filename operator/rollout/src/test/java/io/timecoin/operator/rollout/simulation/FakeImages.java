@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What each revision of a {@link FakeNetwork} does to the nodes that run it. A pool's own entry overrides the revision's. */
+/**
+ * What each revision of a {@link FakeNetwork} does to the nodes that run it. A pool's own entry overrides the
+ * revision's.
+ */
 final class FakeImages {
     private record Key(String revision, Optional<String> pool) {}
 
@@ -28,13 +31,10 @@ final class FakeImages {
         node.imageMissing = defect.equals(Optional.of(Defect.UNPULLABLE));
         node.version = versions.getOrDefault(node.running, "");
         node.behaviour =
-                node.crashesOn.test(node.running)
-                        ? Behaviour.CRASHES
-                        : find(behaviours, node).orElse(Behaviour.GOOD);
+                node.crashesOn.test(node.running) ? Behaviour.CRASHES : find(behaviours, node).orElse(Behaviour.GOOD);
         node.proposes = !defect.equals(Optional.of(Defect.NEVER_PROPOSES));
         node.unschedulable =
-                node.unschedulableOn.test(node.running)
-                        || defect.equals(Optional.of(Defect.UNSCHEDULABLE));
+                node.unschedulableOn.test(node.running) || defect.equals(Optional.of(Defect.UNSCHEDULABLE));
     }
 
     private static <T> Optional<T> find(Map<Key, T> traits, FakeNode node) {

@@ -23,9 +23,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A network of masternodes in virtual time. They restart, handshake, decide blocks while they have a quorum, and report their status. Each
- * revision defines how its nodes behave. With several owners, a masternode's name is prefixed with its owner and a slash, which the nodes
- * do not report.
+ * A network of masternodes in virtual time. They restart, handshake, decide blocks while they have a quorum, and report
+ * their status. Each revision defines how its nodes behave. With several owners, a masternode's name is prefixed with
+ * its owner and a slash, which the nodes do not report.
  */
 public final class FakeNetwork {
     private static final Duration COMMIT = Duration.ofMillis(100);
@@ -170,7 +170,9 @@ public final class FakeNetwork {
         }
     }
 
-    /** The masternode begins to rebuild its data. Only time in which it runs counts, and a restart loses no progress. */
+    /**
+     * The masternode begins to rebuild its data. Only time in which it runs counts, and a restart loses no progress.
+     */
     void rebuild(String name, Duration length) {
         node(name).beginRebuild(length);
     }
@@ -278,9 +280,7 @@ public final class FakeNetwork {
 
     /** Marks these revisions as equivalent for this pool. */
     public void runAlike(String pool, Set<String> revisions) {
-        nodes.values().stream()
-                .filter(node -> node.pool.equals(pool))
-                .forEach(node -> node.alike = revisions);
+        nodes.values().stream().filter(node -> node.pool.equals(pool)).forEach(node -> node.alike = revisions);
     }
 
     Collection<FakeNode> nodes() {
@@ -427,10 +427,7 @@ public final class FakeNetwork {
     /** Masternodes stop one at a time. On a halted chain they stop without asking. */
     private void letOneGo() {
         if (asks && (live() == 0 || live() > quorum().votes())) {
-            nodes.values().stream()
-                    .filter(node -> node.waitsToStop && !node.needed)
-                    .findFirst()
-                    .ifPresent(this::begin);
+            nodes.values().stream().filter(node -> node.waitsToStop && !node.needed).findFirst().ifPresent(this::begin);
         }
     }
 
@@ -438,8 +435,7 @@ public final class FakeNetwork {
     public Observation observeThoseOf(String owner) {
         Map<String, String> ids = new LinkedHashMap<>();
         List<Masternode> own = new ArrayList<>();
-        known().filter(node ->
-                        node.name.startsWith(owner) && node.name.indexOf('/', owner.length()) < 0)
+        known().filter(node -> node.name.startsWith(owner) && node.name.indexOf('/', owner.length()) < 0)
                 .forEach(node -> {
                     ids.put(node.ownName(), node.nodeId);
                     own.add(masternode(node));
@@ -528,8 +524,7 @@ public final class FakeNetwork {
 
     /** Whether a block that is due would come. */
     boolean canDecide() {
-        return signers().size() >= quorum().votes()
-                && voters().stream().anyMatch(voter -> voter.proposes);
+        return signers().size() >= quorum().votes() && voters().stream().anyMatch(voter -> voter.proposes);
     }
 
     /** Unseats a silent voter. */
@@ -569,8 +564,7 @@ public final class FakeNetwork {
     }
 
     private Masternode masternode(FakeNode node) {
-        return new FakeObserver(
-                        nodes.values(), members, seats, quorum().votes(), genesis, interval, now)
+        return new FakeObserver(nodes.values(), members, seats, quorum().votes(), genesis, interval, now)
                 .masternode(node);
     }
 }

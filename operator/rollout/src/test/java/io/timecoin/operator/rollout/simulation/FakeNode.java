@@ -172,8 +172,7 @@ final class FakeNode {
             return upAt;
         }
         Instant synced = syncedAt.isAfter(now) ? syncedAt : Instant.MAX;
-        Instant rebuilt =
-                isRebuilding(now) && !rebuildIsStuck ? now.plus(rebuildLeft) : Instant.MAX;
+        Instant rebuilt = isRebuilding(now) && !rebuildIsStuck ? now.plus(rebuildLeft) : Instant.MAX;
         return synced.isBefore(rebuilt) ? synced : rebuilt;
     }
 
@@ -194,9 +193,7 @@ final class FakeNode {
     }
 
     boolean canHandshake(Instant now) {
-        return isReachable(now)
-                && behaviour != Behaviour.CANNOT_HANDSHAKE
-                && behaviour != Behaviour.WRONG_NETWORK;
+        return isReachable(now) && behaviour != Behaviour.CANNOT_HANDSHAKE && behaviour != Behaviour.WRONG_NETWORK;
     }
 
     boolean isSynced(Instant now) {
@@ -217,9 +214,7 @@ final class FakeNode {
             return new ContainerState.Waiting("ContainerCreating");
         }
         boolean backingOff = restarts > 0 && !isUp(now);
-        return backingOff
-                ? new ContainerState.Waiting(ContainerState.CRASH_LOOP)
-                : new ContainerState.Running();
+        return backingOff ? new ContainerState.Waiting(ContainerState.CRASH_LOOP) : new ContainerState.Running();
     }
 
     boolean isCrashing() {

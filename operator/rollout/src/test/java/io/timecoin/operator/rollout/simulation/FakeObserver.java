@@ -37,12 +37,7 @@ record FakeObserver(
         Optional<Instance> instance =
                 node.stopped
                         ? Optional.empty()
-                        : Optional.of(
-                                new Instance(
-                                        node.instance(),
-                                        node.running,
-                                        node.startedAt,
-                                        node.restarts));
+                        : Optional.of(new Instance(node.instance(), node.running, node.startedAt, node.restarts));
         return new Masternode(
                 node.ownName(),
                 node.pool,
@@ -72,8 +67,7 @@ record FakeObserver(
             return new Health.Unreachable("connection refused");
         }
         NodeStatus status = withCommit(status(node), node.commit);
-        return new Health.Answered(
-                node.disk.map(status::withDisk).orElse(status), now, node.instance());
+        return new Health.Answered(node.disk.map(status::withDisk).orElse(status), now, node.instance());
     }
 
     private NodeStatus status(FakeNode node) {
@@ -95,9 +89,7 @@ record FakeObserver(
                         0,
                         peers,
                         node.waitsToStop
-                                ? List.of(
-                                        new NodeStatus.WaitingToStop(
-                                                node.nodeId, node.ownName(), now, 1))
+                                ? List.of(new NodeStatus.WaitingToStop(node.nodeId, node.ownName(), now, 1))
                                 : List.of())
                 .withSeats(seats(node));
     }
@@ -119,11 +111,12 @@ record FakeObserver(
     private static NodeStatus withCommit(NodeStatus status, String commit) {
         return commit.isEmpty()
                 ? status
-                : StatusCodec.parse(
-                        ((ObjectNode) StatusCodec.toTree(status)).put("commit", commit).toString());
+                : StatusCodec.parse(((ObjectNode) StatusCodec.toTree(status)).put("commit", commit).toString());
     }
 
-    /** Only voters receive standbys' heartbeats. Without motions, the nodes simulate a release that reports no seats. */
+    /**
+     * Only voters receive standbys' heartbeats. Without motions, the nodes simulate a release that reports no seats.
+     */
     private Seats seats(FakeNode self) {
         if (!seats.byMotion) {
             return Seats.UNTOLD;
@@ -136,8 +129,7 @@ record FakeObserver(
                                         node.nodeId,
                                         node.ownName(),
                                         node.isSynced(now),
-                                        node.isSynced(now)
-                                                && !seats.withoutLocks.contains(node.name),
+                                        node.isSynced(now) && !seats.withoutLocks.contains(node.name),
                                         seats.departing.contains(node.name),
                                         0))
                         .toList();
@@ -147,14 +139,7 @@ record FakeObserver(
                         .map(node -> standby(node, counted.contains(self.name)))
                         .toList();
         return new Seats(
-                true,
-                0,
-                0,
-                voters,
-                standbys,
-                List.of(),
-                0,
-                Optional.ofNullable(seats.frozenUntil.get(self.name)));
+                true, 0, 0, voters, standbys, List.of(), 0, Optional.ofNullable(seats.frozenUntil.get(self.name)));
     }
 
     private Seats.Standby standby(FakeNode node, boolean isSeenByVoter) {
@@ -191,10 +176,7 @@ record FakeObserver(
 
     private NodeStatus.Consensus consensus(FakeNode self) {
         List<NodeStatus.MemberActivity> members =
-                nodes.stream()
-                        .filter(node -> counted.contains(node.name))
-                        .map(node -> activity(self, node))
-                        .toList();
+                nodes.stream().filter(node -> counted.contains(node.name)).map(node -> activity(self, node)).toList();
         int active = (int) members.stream().filter(NodeStatus.MemberActivity::active).count();
         return new NodeStatus.Consensus(active, members.size(), quorum, self.height + 1, members);
     }
@@ -212,8 +194,8 @@ record FakeObserver(
     }
 
     /**
-     * A voter sends a heartbeat to each new peer and then at intervals, even if it is not synced or signs no block. A node
-     * remembers those that it has received since its own start.
+     * A voter sends a heartbeat to each new peer and then at intervals, even if it is not synced or signs no block. A
+     * node remembers those that it has received since its own start.
      */
     private Optional<Instant> lastHeartbeat(FakeNode self, FakeNode other) {
         if (self != other && !self.canHandshake(now)) {
@@ -223,10 +205,7 @@ record FakeObserver(
             return Optional.of(other.heardAt).filter(self.upAt::isBefore);
         }
         long period =
-                Math.clamp(
-                        interval.toMillis() * BLOCKS_PER_HEARTBEAT,
-                        MIN_HEARTBEAT_MILLIS,
-                        MAX_HEARTBEAT_MILLIS);
+                Math.clamp(interval.toMillis() * BLOCKS_PER_HEARTBEAT, MIN_HEARTBEAT_MILLIS, MAX_HEARTBEAT_MILLIS);
         long connected = now.toEpochMilli() - connectedAt(self, other).toEpochMilli();
         return Optional.of(now.minusMillis(connected % period));
     }
@@ -247,8 +226,7 @@ record FakeObserver(
 
     private NodeStatus.Peer peer(FakeNode self, FakeNode other) {
         Instant since = connectedAt(self, other);
-        return new NodeStatus.Peer(
-                other.nodeId, other.ownName(), seconds(since), other.height, other.version, 1, 0);
+        return new NodeStatus.Peer(other.nodeId, other.ownName(), seconds(since), other.height, other.version, 1, 0);
     }
 
     private double seconds(Instant since) {

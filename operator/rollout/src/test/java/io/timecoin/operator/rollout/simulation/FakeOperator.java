@@ -31,12 +31,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * A minimal platform around the rollout core. It is stateless: the status goes through JSON after each step, as if another process took
- * over. It checks the core's guarantees at each action.
+ * A minimal platform around the rollout core. It is stateless: the status goes through JSON after each step, as if
+ * another process took over. It checks the core's guarantees at each action.
  */
 public final class FakeOperator {
-    private static final JsonMapper JSON =
-            JsonMapper.builder().addModule(new JavaTimeModule()).build();
+    private static final JsonMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
     private final FakeNetwork network;
     private final String owner;
@@ -86,9 +85,7 @@ public final class FakeOperator {
                 network.observeThoseOf(owner)
                         .withWorkloads(
                                 new Workloads(
-                                        preflight.map(_ -> network.restartRequest()),
-                                        missingObjects(),
-                                        lastCopies));
+                                        preflight.map(_ -> network.restartRequest()), missingObjects(), lastCopies));
         return new Read(
                 stored,
                 storedVersion,
@@ -114,8 +111,7 @@ public final class FakeOperator {
         return missing;
     }
 
-    private Map<String, PreflightResult> results(
-            Function<String, Optional<PreflightResult>> check) {
+    private Map<String, PreflightResult> results(Function<String, Optional<PreflightResult>> check) {
         Map<String, PreflightResult> results = new TreeMap<>();
         Preflight.running(stored).stream()
                 .flatMap(running -> running.pools().stream())
@@ -155,8 +151,7 @@ public final class FakeOperator {
     }
 
     private static boolean endsRollout(RolloutEvent event) {
-        return event.reason() == EventReason.ROLLOUT_COMPLETE
-                || event.reason() == EventReason.ROLLED_BACK;
+        return event.reason() == EventReason.ROLLOUT_COMPLETE || event.reason() == EventReason.ROLLED_BACK;
     }
 
     public void act(Read read, Decision decision) {
@@ -179,10 +174,7 @@ public final class FakeOperator {
                     network.assign(owner + name, revision, atOnce);
                 }
                 case Action.Recreate(String name, String revision) ->
-                        network.recreate(
-                                owner + name,
-                                revision,
-                                Hibernation.isHibernated(decision.status(), name));
+                        network.recreate(owner + name, revision, Hibernation.isHibernated(decision.status(), name));
                 case Action.Register(String name) -> {
                     checkIntent(read, name);
                     network.change(owner + name, true);
@@ -206,11 +198,7 @@ public final class FakeOperator {
     private static boolean stops(Action action) {
         return switch (action) {
             case Action.Assign _, Action.DeleteStuck _, Action.Terminate _, Action.Remove _ -> true;
-            case Action.Recreate _,
-                    Action.FinalizeUpgrade _,
-                    Action.Register _,
-                    Action.Deregister _ ->
-                    false;
+            case Action.Recreate _, Action.FinalizeUpgrade _, Action.Register _, Action.Deregister _ -> false;
         };
     }
 
@@ -253,10 +241,7 @@ public final class FakeOperator {
     }
 
     public List<String> messages(EventReason reason) {
-        return events.stream()
-                .filter(event -> event.reason() == reason)
-                .map(RolloutEvent::message)
-                .toList();
+        return events.stream().filter(event -> event.reason() == reason).map(RolloutEvent::message).toList();
     }
 
     /** Only the spec and a chain that has really halted allow a restart that the quorum cannot spare. */
@@ -266,9 +251,7 @@ public final class FakeOperator {
         }
         boolean isReturn = !revision.equals(Revision.of(spec.orElseThrow()).id());
         boolean isExempt = isReturn ? halts.allowAnyReturn() : halts.allowAnyChange();
-        if (!isExempt
-                && network.isLive(owner + name)
-                && network.live() <= network.quorum().votes()) {
+        if (!isExempt && network.isLive(owner + name) && network.live() <= network.quorum().votes()) {
             violations.add(name + " was taken although quorum could not spare it");
         }
     }

@@ -11,13 +11,10 @@ import java.util.stream.Collectors;
 /** The templates that a platform stores for each revision, and the equivalences that it reports from them. */
 final class FakeRevisions {
     /** What the masternodes of a pool run. */
-    record Template(
-            String image, Map<String, String> labels, Object env, Optional<String> restartAt) {
+    record Template(String image, Map<String, String> labels, Object env, Optional<String> restartAt) {
         /** Whether it differs in nothing but {@code restartAt}. */
         boolean runsLike(Template other) {
-            return image.equals(other.image)
-                    && labels.equals(other.labels)
-                    && env.equals(other.env);
+            return image.equals(other.image) && labels.equals(other.labels) && env.equals(other.env);
         }
     }
 
@@ -33,11 +30,9 @@ final class FakeRevisions {
     /** Stores a spec's revision. A dropped pool that still has masternodes keeps its settings, with the new image. */
     void store(TimeNetworkSpec spec, boolean isStable) {
         restartAt = Optional.ofNullable(spec.rollout().restartAt());
-        Map<String, Template> pools =
-                templates.computeIfAbsent(Revision.of(spec).id(), _ -> new HashMap<>());
+        Map<String, Template> pools = templates.computeIfAbsent(Revision.of(spec).id(), _ -> new HashMap<>());
         for (MasternodePool pool : spec.masternodes()) {
-            pools.put(
-                    pool.name(), new Template(spec.image(), pool.labels(), pool.env(), restartAt));
+            pools.put(pool.name(), new Template(spec.image(), pool.labels(), pool.env(), restartAt));
         }
         if (!isStable) {
             network.nodes()
@@ -47,10 +42,7 @@ final class FakeRevisions {
                                             pools.putIfAbsent(
                                                     node.pool,
                                                     new Template(
-                                                            spec.image(),
-                                                            old.labels(),
-                                                            old.env(),
-                                                            old.restartAt()))));
+                                                            spec.image(), old.labels(), old.env(), old.restartAt()))));
         }
     }
 
@@ -62,8 +54,7 @@ final class FakeRevisions {
                                 known.image(),
                                 known.labels(),
                                 known.env(),
-                                known.restartAt()
-                                        .filter(value -> restartAt.equals(Optional.of(value)))));
+                                known.restartAt().filter(value -> restartAt.equals(Optional.of(value)))));
     }
 
     private Optional<Template> stored(String revision, String pool) {
@@ -85,8 +76,7 @@ final class FakeRevisions {
             Optional<Template> own = assignedTo(node);
             node.alike =
                     templates.keySet().stream()
-                            .filter(revision ->
-                                    own.isPresent() && of(revision, node.pool).equals(own))
+                            .filter(revision -> own.isPresent() && of(revision, node.pool).equals(own))
                             .collect(Collectors.toSet());
         }
     }

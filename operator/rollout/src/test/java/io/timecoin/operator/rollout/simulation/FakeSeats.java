@@ -46,9 +46,7 @@ final class FakeSeats {
         Optional<String> next =
                 standbys.stream()
                         .filter(name -> !stalled && !unseated.contains(name) && isAtHead.test(name))
-                        .filter(name ->
-                                voters.stream().filter(voter -> endorses(voter, name)).count()
-                                        >= quorum)
+                        .filter(name -> voters.stream().filter(voter -> endorses(voter, name)).count() >= quorum)
                         .findFirst();
         next.ifPresent(standbys::remove);
         return next;

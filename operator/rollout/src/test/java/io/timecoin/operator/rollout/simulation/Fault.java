@@ -46,8 +46,7 @@ record Fault(String name, Behaviour behaviour, Optional<Defect> defect) {
     /** The fault of its image, or else that of its pool's settings. */
     static Optional<Fault> of(FakeRevisions.Template template) {
         String label = template.labels().get(LABEL);
-        return ofImage(template.image())
-                .or(() -> ALL.stream().filter(fault -> fault.name.equals(label)).findFirst());
+        return ofImage(template.image()).or(() -> ALL.stream().filter(fault -> fault.name.equals(label)).findFirst());
     }
 
     /** Makes a pool's nodes show this fault on a revision. */

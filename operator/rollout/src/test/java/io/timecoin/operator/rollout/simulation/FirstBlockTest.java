@@ -32,8 +32,7 @@ class FirstBlockTest {
 
     @ParameterizedTest
     @CsvSource({"1, 2", "2, 2", "3, 3"})
-    void thatBlockCountsTowardsMinAdvanceButOneMustFollowTheLastRestart(
-            int minAdvance, int blocks) {
+    void thatBlockCountsTowardsMinAdvanceButOneMustFollowTheLastRestart(int minAdvance, int blocks) {
         ObservedRollout rollout = withBlockGate(gate -> gate.put("minAdvance", minAdvance));
         long before = rollout.network.height();
 
@@ -47,8 +46,7 @@ class FirstBlockTest {
         ObservedRollout rollout = BadChangeTest.fourPools("10m");
         long before = rollout.network.height();
 
-        rollout.scenario.apply(
-                BadChangeTest.withSetting(rollout.scenario.spec(), 0), Behaviour.GOOD);
+        rollout.scenario.apply(BadChangeTest.withSetting(rollout.scenario.spec(), 0), Behaviour.GOOD);
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(rollout.network.height() - before).isEqualTo(2);
@@ -66,8 +64,7 @@ class FirstBlockTest {
                                 }));
         long before = rollout.network.height();
 
-        rollout.scenario.apply(
-                BadChangeTest.withSetting(rollout.scenario.spec(), 0, 1, 2, 3), Behaviour.GOOD);
+        rollout.scenario.apply(BadChangeTest.withSetting(rollout.scenario.spec(), 0, 1, 2, 3), Behaviour.GOOD);
 
         assertThat(rollout.untilChanged(3).network.height() - before).isEqualTo(1);
         assertThat(rollout.untilChanged(4).network.height() - before).isEqualTo(2);
@@ -124,8 +121,7 @@ class FirstBlockTest {
 
     private static ObservedRollout withBlockGate(Consumer<ObjectNode> change) {
         return new ObservedRollout(
-                Networks.withRollout(
-                        voters(4, "10m"), tree -> change.accept(tree.withObject("/gates/blocks"))));
+                Networks.withRollout(voters(4, "10m"), tree -> change.accept(tree.withObject("/gates/blocks"))));
     }
 
     private static long blocksUntilAllAreChanged(ObservedRollout rollout) {

@@ -118,8 +118,7 @@ class ForecastTest {
         assertThat(plan.created()).containsExactly("gold-1", "gold-2");
         assertThat(plan.removed()).containsExactly("free-0");
         assertThat(steps(plan))
-                .containsExactly(
-                        "gold-1 JOINING", "gold-2 JOINING", "free-0 LEAVING", "free-0 REMOVING")
+                .containsExactly("gold-1 JOINING", "gold-2 JOINING", "free-0 LEAVING", "free-0 REMOVING")
                 .isEqualTo(seen.steps());
         assertThat(plan.steps().getLast().members()).isEqualTo(scenario.network.quorum().members());
         assertThat(plan.permanent())
@@ -145,9 +144,7 @@ class ForecastTest {
     @ValueSource(ints = {4, 7, 64})
     void theStatusAloneGivesTheSamePlan(int masternodes) {
         TimeNetworkSpec before =
-                Networks.edit(
-                        FOUR,
-                        tree -> tree.withObject("/masternodes/0").put("replicas", masternodes - 3));
+                Networks.edit(FOUR, tree -> tree.withObject("/masternodes/0").put("replicas", masternodes - 3));
         Scenario scenario = Scenario.admitting(before);
         assertThat(planByStatus(scenario, before).hasChanges()).isFalse();
 
@@ -215,8 +212,7 @@ class ForecastTest {
         few.confirm(2);
         assertThat(steps(plan(few))).containsExactly("silver-0 LEAVING", "silver-0 REMOVING");
         assertThat(plan(few).held())
-                .containsExactly(
-                        "a network never has fewer than three masternodes: gold-0 cannot leave");
+                .containsExactly("a network never has fewer than three masternodes: gold-0 cannot leave");
         assertThat(follow(few).steps()).containsExactly("silver-0 LEAVING", "silver-0 REMOVING");
     }
 
@@ -226,12 +222,10 @@ class ForecastTest {
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntilWave(2);
         scenario.apply(
                 Networks.withRollout(
-                        Networks.withImage(FOUR, "time-node:1.0.2"),
-                        rollout -> rollout.put("paused", true)),
+                        Networks.withImage(FOUR, "time-node:1.0.2"), rollout -> rollout.put("paused", true)),
                 Behaviour.GOOD);
         scenario.run(Duration.ofSeconds(20));
-        List<List<String>> shown =
-                scenario.status().plan().stream().map(wave -> wave.masternodes()).toList();
+        List<List<String>> shown = scenario.status().plan().stream().map(wave -> wave.masternodes()).toList();
         PendingChange pending = requireNonNull(scenario.status().pending());
         assertThat(pending.restarted()).isNotEmpty().isEqualTo(plan(scenario).restarted());
         assertThat(pending.spare()).hasSameSizeAs(scenario.status().plan());
@@ -289,8 +283,7 @@ class ForecastTest {
     }
 
     private static TimeNetworkSpec asleep(String... names) {
-        return Networks.edit(
-                FOUR, tree -> List.of(names).forEach(tree.withArray("/hibernate")::add));
+        return Networks.edit(FOUR, tree -> List.of(names).forEach(tree.withArray("/hibernate")::add));
     }
 
     private static ChangePlan plan(Scenario scenario) {
@@ -298,21 +291,18 @@ class ForecastTest {
     }
 
     private static ChangePlan plan(Scenario scenario, Observation observed) {
-        return Forecast.of(
-                scenario.resource(), observed, scenario.status(), scenario.network.now(), false);
+        return Forecast.of(scenario.resource(), observed, scenario.status(), scenario.network.now(), false);
     }
 
     /** The plan computed from the stored status alone. */
     private static ChangePlan planByStatus(Scenario scenario, TimeNetworkSpec before) {
         TimeNetwork known = Networks.resource(before);
         known.setStatus(scenario.status());
-        return plan(
-                scenario, StoredObservation.of(known, scenario.resource(), scenario.network.now()));
+        return plan(scenario, StoredObservation.of(known, scenario.resource(), scenario.network.now()));
     }
 
     private static void assertAbout(ChangePlan plan, Duration took) {
-        assertThat(plan.estimate().orElseThrow().time())
-                .isBetween(took.dividedBy(2), took.multipliedBy(2));
+        assertThat(plan.estimate().orElseThrow().time()).isBetween(took.dividedBy(2), took.multipliedBy(2));
     }
 
     private static List<String> steps(ChangePlan plan) {

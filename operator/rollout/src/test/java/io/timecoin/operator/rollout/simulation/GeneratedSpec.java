@@ -63,8 +63,7 @@ final class GeneratedSpec {
     }
 
     private static void rollout(Dice dice, ObjectNode rollout) {
-        String strategy =
-                dice.oneIn(6) ? dice.pick("OneByOne", "OneByOne", "AllAtOnce") : "Parallel";
+        String strategy = dice.oneIn(6) ? dice.pick("OneByOne", "OneByOne", "AllAtOnce") : "Parallel";
         rollout.put("strategy", strategy)
                 .put("progressDeadline", dice.pick("1m", "1m", "2m", "10m"))
                 .put("onFailure", dice.oneIn(4) ? "Pause" : "Rollback")
@@ -85,9 +84,7 @@ final class GeneratedSpec {
     }
 
     private static void gates(Dice dice, ObjectNode gates) {
-        gates.put("samples", 1 + dice.below(2))
-                .withObject("/handshakes")
-                .put("stableFor", dice.pick("1s", "4s"));
+        gates.put("samples", 1 + dice.below(2)).withObject("/handshakes").put("stableFor", dice.pick("1s", "4s"));
         gates.withObject("/blocks")
                 .put("when", dice.oneIn(4) ? dice.pick("EveryWave", "Final") : "Auto")
                 .put("minAdvance", 1 + dice.below(2))

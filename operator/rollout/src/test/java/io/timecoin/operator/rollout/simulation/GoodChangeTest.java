@@ -22,8 +22,7 @@ class GoodChangeTest {
     void theDeadlineStandsStillWhileTheOperatorIsAway(String deadline) {
         ObservedRollout rollout =
                 new ObservedRollout(
-                        Networks.withRollout(
-                                voters(4, "2s"), tree -> tree.put("progressDeadline", deadline)));
+                        Networks.withRollout(voters(4, "2s"), tree -> tree.put("progressDeadline", deadline)));
         rollout.upgrade(Behaviour.GOOD).untilChanged(2);
 
         rollout.network.advance(Duration.ofMinutes(11));
@@ -33,8 +32,7 @@ class GoodChangeTest {
 
     @Test
     void aSlowOperatorStillReachesTheDeadlineOfABadChange() {
-        ObservedRollout rollout =
-                new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.NEVER_SIGNS).untilChanged(1);
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.NEVER_SIGNS).untilChanged(1);
 
         for (int reconciles = 0; reconciles < 25; reconciles++) {
             rollout.network.advance(Duration.ofMinutes(2));
@@ -57,11 +55,7 @@ class GoodChangeTest {
     void itDoesNotWaitForASecondOne() {
         ObservedRollout rollout = new ObservedRollout(voters(4, "2s"));
         rollout.network.rebuildAtNextStart("gold-0", Duration.ofSeconds(20));
-        rollout.upgrade(Behaviour.GOOD)
-                .untilChanged(1)
-                .until(() -> rollout.network.isLive("gold-0"))
-                .scenario
-                .tick();
+        rollout.upgrade(Behaviour.GOOD).untilChanged(1).until(() -> rollout.network.isLive("gold-0")).scenario.tick();
 
         rollout.network.rebuild("gold-0", Duration.ofMinutes(25));
         rollout.run(Duration.ofMinutes(11));
@@ -71,8 +65,7 @@ class GoodChangeTest {
 
     @Test
     void norForOneThatBeginsAgainAndAgain() {
-        ObservedRollout rollout =
-                new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD).untilChanged(1);
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD).untilChanged(1);
 
         for (int attempts = 0; attempts < 6; attempts++) {
             rollout.network.rebuild("gold-0", Duration.ofMinutes(25));
@@ -167,8 +160,7 @@ class GoodChangeTest {
         ObservedRollout rollout =
                 new ObservedRollout(
                         Networks.withRollout(
-                                voters(4, "2s"),
-                                tree -> tree.put("canary", 2).put("promotion", "Manual")));
+                                voters(4, "2s"), tree -> tree.put("canary", 2).put("promotion", "Manual")));
         rollout.network.crashOn("gold-0", Revision.of(rollout.scenario.spec()).id()::equals);
         rollout.run(Duration.ofSeconds(30))
                 .upgrade(Behaviour.GOOD)
@@ -187,8 +179,7 @@ class GoodChangeTest {
         ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
         rollout.network.skewClocks(Duration.ofSeconds(-130));
 
-        assertThat(rollout.run(Duration.ofMinutes(25)).upgrade(Behaviour.GOOD).toEnd())
-                .isEqualTo(RolloutStep.COMPLETE);
+        assertThat(rollout.run(Duration.ofMinutes(25)).upgrade(Behaviour.GOOD).toEnd()).isEqualTo(RolloutStep.COMPLETE);
     }
 
     @Test
@@ -212,8 +203,7 @@ class GoodChangeTest {
 
     @Test
     void blocksThatAnOutageDelaysAreNotBlamedOnTheChange() {
-        ObservedRollout rollout =
-                new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD).untilChanged(1);
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD).untilChanged(1);
         rollout.run(Duration.ofSeconds(10)).network.breakHost("gold-2", true);
         rollout.network.breakHost("gold-3", true);
 

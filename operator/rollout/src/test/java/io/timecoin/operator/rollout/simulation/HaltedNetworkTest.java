@@ -35,8 +35,7 @@ class HaltedNetworkTest {
         assertThat(scenario.rollout().strategy()).isEqualTo(RolloutStrategy.ALL_AT_ONCE);
         assertThat(scenario.rollout().wave()).isEqualTo(1);
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_STARTED).getLast())
-                .isEqualTo(
-                        "time-node:1.0.1 rolls out to 4 masternodes all at once: the chain has halted already");
+                .isEqualTo("time-node:1.0.1 rolls out to 4 masternodes all at once: the chain has halted already");
         assertThat(scenario.eventMessages(EventReason.QUORUM_REGAINED)).hasSize(1);
     }
 
@@ -100,13 +99,9 @@ class HaltedNetworkTest {
         Scenario scenario = upgradedWithTwoLost(Behaviour.GOOD).run(Duration.ofMinutes(20));
 
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
-        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason())
-                .isEqualTo("QuorumLost");
-        assertThat(scenario.network.revisionOf("free-0"))
-                .isEqualTo(Revision.of(scenario.spec()).id());
-        assertThat(scenario.network.names())
-                .as("nothing is removed while the chain lists it")
-                .hasSize(4);
+        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason()).isEqualTo("QuorumLost");
+        assertThat(scenario.network.revisionOf("free-0")).isEqualTo(Revision.of(scenario.spec()).id());
+        assertThat(scenario.network.names()).as("nothing is removed while the chain lists it").hasSize(4);
     }
 
     @Test
@@ -115,9 +110,7 @@ class HaltedNetworkTest {
         String id = (scenario.network.height() + 1) + "-" + "ab".repeat(32);
 
         scenario.apply(
-                        Networks.edit(
-                                scenario.spec(),
-                                tree -> tree.withArray("/recovery/accepted").add(id)),
+                        Networks.edit(scenario.spec(), tree -> tree.withArray("/recovery/accepted").add(id)),
                         Behaviour.GOOD)
                 .tick();
 
@@ -131,8 +124,7 @@ class HaltedNetworkTest {
     @Test
     @Tag("slow")
     void anImageThatIsWrongItselfIsStillRolledBackOnAHaltedChain() {
-        Scenario scenario =
-                upgradedWithTwoLost(Behaviour.WRONG_VERSION).run(Duration.ofMinutes(20));
+        Scenario scenario = upgradedWithTwoLost(Behaviour.WRONG_VERSION).run(Duration.ofMinutes(20));
 
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isNotEmpty();
         assertThat(scenario.network.revisionOf("free-0")).isEqualTo(Revision.of(FOUR).id());

@@ -43,8 +43,7 @@ final class Halts {
         }
         Duration interval = network.interval();
         Duration late = interval.compareTo(MAX_LATENESS) < 0 ? interval : MAX_LATENESS;
-        boolean isOverdue =
-                !now.isBefore(network.decidedAt().plus(interval).plus(late).plus(ROUNDS_GRACE));
+        boolean isOverdue = !now.isBefore(network.decidedAt().plus(interval).plus(late).plus(ROUNDS_GRACE));
         if (isOverdue || (network.live() == 0 && lacksQuorumFor(QUORUM_GRACE, now))) {
             haltedAt = now;
         }

@@ -30,21 +30,17 @@ class HibernatedNodesTest {
         assertThat(scenario.network.isLive("gold-0")).isFalse();
         assertThat(scenario.network.missedSlots()).isEqualTo(missed);
         assertThat(scenario.status().phase()).isEqualTo(Phase.RUNNING);
-        assertThat(condition(scenario, "Hibernated"))
-                .isEqualTo("True AsExpected: hibernated: gold-0");
+        assertThat(condition(scenario, "Hibernated")).isEqualTo("True AsExpected: hibernated: gold-0");
         assertThat(condition(scenario, "Degraded")).startsWith("False AsExpected");
-        assertThat(condition(scenario, "HandshakesHealthy"))
-                .isEqualTo("True AsExpected: 3/3 connections");
+        assertThat(condition(scenario, "HandshakesHealthy")).isEqualTo("True AsExpected: 3/3 connections");
         assertThat(condition(scenario, "Ready"))
-                .isEqualTo(
-                        "True AsExpected: quorum: 3 of 4 masternodes live, needs 3; gold-0 (hibernated)");
+                .isEqualTo("True AsExpected: quorum: 3 of 4 masternodes live, needs 3; gold-0 (hibernated)");
 
         scenario.apply(FOUR, Behaviour.GOOD).run(Duration.ofSeconds(20));
 
         assertThat(scenario.status().hibernated()).isEmpty();
         assertThat(scenario.network.isLive("gold-0")).isTrue();
-        assertThat(scenario.status().conditions())
-                .allMatch(condition -> condition.getReason().equals("AsExpected"));
+        assertThat(scenario.status().conditions()).allMatch(condition -> condition.getReason().equals("AsExpected"));
         assertThat(scenario.status().history()).hasSize(1);
     }
 
@@ -52,8 +48,7 @@ class HibernatedNodesTest {
     void nodeDoesNotHibernateWhileTheQuorumNeedsIt() {
         Scenario scenario = Scenario.running(FOUR);
 
-        scenario.apply(asleep(FOUR, "gold-0", "free-0", "lead-7"), Behaviour.GOOD)
-                .run(Duration.ofSeconds(20));
+        scenario.apply(asleep(FOUR, "gold-0", "free-0", "lead-7"), Behaviour.GOOD).run(Duration.ofSeconds(20));
 
         assertThat(scenario.status().hibernated()).containsExactly("gold-0");
         assertThat(condition(scenario, "Hibernated"))
@@ -101,8 +96,7 @@ class HibernatedNodesTest {
     }
 
     private static TimeNetworkSpec asleep(TimeNetworkSpec spec, String... names) {
-        return Networks.edit(
-                spec, tree -> List.of(names).forEach(tree.withArray("/hibernate")::add));
+        return Networks.edit(spec, tree -> List.of(names).forEach(tree.withArray("/hibernate")::add));
     }
 
     private static String condition(Scenario scenario, String type) {
@@ -114,7 +108,6 @@ class HibernatedNodesTest {
     }
 
     private static String words(Condition condition) {
-        return "%s %s: %s"
-                .formatted(condition.getStatus(), condition.getReason(), condition.getMessage());
+        return "%s %s: %s".formatted(condition.getStatus(), condition.getReason(), condition.getMessage());
     }
 }

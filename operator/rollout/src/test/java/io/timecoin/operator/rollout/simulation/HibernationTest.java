@@ -69,10 +69,8 @@ class HibernationTest {
         scenario.runUntil(Duration.ofMinutes(1), status -> status.phase() != Phase.WAKING);
 
         assertThat(scenario.status().phase()).isEqualTo(Phase.RUNNING);
-        assertThat(scenario.network.height())
-                .isGreaterThanOrEqualTo(height + NIGHT.dividedBy(Duration.ofSeconds(2)));
-        assertThat(conditions(scenario.status()).values())
-                .allMatch(one -> one.endsWith("AsExpected"));
+        assertThat(scenario.network.height()).isGreaterThanOrEqualTo(height + NIGHT.dividedBy(Duration.ofSeconds(2)));
+        assertThat(conditions(scenario.status()).values()).allMatch(one -> one.endsWith("AsExpected"));
         assertThat(scenario.eventMessages(EventReason.AWAKE))
                 .containsExactly("quorum: 4 of 4 masternodes live, needs 3");
         assertThat(warnings(scenario)).isEmpty();
@@ -86,8 +84,7 @@ class HibernationTest {
 
         scenario.apply(asleep(next), Behaviour.GOOD).run(Duration.ofSeconds(5));
 
-        assertThat(conditions(scenario.status()))
-                .containsEntry("RolloutComplete", "False Hibernated");
+        assertThat(conditions(scenario.status())).containsEntry("RolloutComplete", "False Hibernated");
         assertThat(scenario.status().plan()).hasSize(4);
 
         scenario.apply(next, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
@@ -122,8 +119,7 @@ class HibernationTest {
         assertThat(scenario.status().phase()).isEqualTo(Phase.HIBERNATED);
         assertThat(scenario.operator.actions()).isEmpty();
 
-        scenario.apply(FOUR, Behaviour.GOOD)
-                .runUntil(Duration.ofMinutes(2), status -> status.phase() == Phase.RUNNING);
+        scenario.apply(FOUR, Behaviour.GOOD).runUntil(Duration.ofMinutes(2), status -> status.phase() == Phase.RUNNING);
     }
 
     @Test

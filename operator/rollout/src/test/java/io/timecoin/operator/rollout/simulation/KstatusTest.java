@@ -25,8 +25,7 @@ class KstatusTest {
     void aNewNetworkIsReconcilingUntilItRuns() {
         Scenario scenario = Scenario.fresh(FOUR);
 
-        assertThat(summariesUntil(scenario, RolloutStep.COMPLETE))
-                .containsExactly("Reconciling InProgress");
+        assertThat(summariesUntil(scenario, RolloutStep.COMPLETE)).containsExactly("Reconciling InProgress");
         assertThat(summary(scenario.status())).isEmpty();
     }
 
@@ -34,8 +33,7 @@ class KstatusTest {
     void aRolloutIsReconcilingUntilItsFinalGateHasPassed() {
         Scenario scenario = Scenario.running(FOUR).upgrade("time-node:2.0.0", Behaviour.GOOD);
 
-        assertThat(summariesUntil(scenario, RolloutStep.COMPLETE))
-                .containsExactly("Reconciling InProgress");
+        assertThat(summariesUntil(scenario, RolloutStep.COMPLETE)).containsExactly("Reconciling InProgress");
         assertThat(summary(scenario.status())).isEmpty();
     }
 
@@ -44,17 +42,11 @@ class KstatusTest {
         Scenario scenario = Scenario.running(FOUR).upgrade("time-node:2.0.0", Behaviour.GOOD);
         scenario.runUntilWave(2);
 
-        scenario.apply(
-                Networks.withRollout(scenario.spec(), rollout -> rollout.put("paused", true)),
-                Behaviour.GOOD);
+        scenario.apply(Networks.withRollout(scenario.spec(), rollout -> rollout.put("paused", true)), Behaviour.GOOD);
         scenario.run(Duration.ofMinutes(1));
 
         assertThat(summary(scenario.status())).isEqualTo("Reconciling Paused");
-        assertThat(
-                        ConditionType.ROLLOUT_COMPLETE
-                                .findIn(scenario.status())
-                                .orElseThrow()
-                                .getMessage())
+        assertThat(ConditionType.ROLLOUT_COMPLETE.findIn(scenario.status()).orElseThrow().getMessage())
                 .endsWith(
                         ": the rollout is paused; to resume it, run timenet resume, or set spec.rollout.paused to false");
         assertThat(UnhealthyConditions.of(scenario.status()))
@@ -86,8 +78,7 @@ class KstatusTest {
         assertThat(summary(scenario.run(Duration.ofMinutes(1)).status())).isEmpty();
 
         scenario.network.breakHost("silver-0", true);
-        assertThat(summary(scenario.run(Duration.ofMinutes(1)).status()))
-                .isEqualTo("Stalled QuorumLost");
+        assertThat(summary(scenario.run(Duration.ofMinutes(1)).status())).isEqualTo("Stalled QuorumLost");
     }
 
     @Test

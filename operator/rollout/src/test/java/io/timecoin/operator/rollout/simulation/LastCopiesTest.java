@@ -30,12 +30,8 @@ class LastCopiesTest {
                                         .withObject("/rollout")
                                         .put("strategy", "AllAtOnce")),
                 Named.of("hibernation", tree -> tree.put("hibernated", true)),
-                Named.of(
-                        "a hibernated masternode",
-                        tree -> tree.putArray("hibernate").add("gold-0")),
-                Named.of(
-                        "a scale-down",
-                        tree -> tree.withObject("/masternodes/3").put("replicas", 0)));
+                Named.of("a hibernated masternode", tree -> tree.putArray("hibernate").add("gold-0")),
+                Named.of("a scale-down", tree -> tree.withObject("/masternodes/3").put("replicas", 0)));
     }
 
     @ParameterizedTest
@@ -59,15 +55,13 @@ class LastCopiesTest {
         Scenario scenario =
                 Scenario.running(
                         Networks.withRollout(
-                                Networks.spec(Networks.FOUR),
-                                rollout -> rollout.put("progressDeadline", "30s")));
+                                Networks.spec(Networks.FOUR), rollout -> rollout.put("progressDeadline", "30s")));
         scenario.upgrade("time-node:1.1.0", Behaviour.GOOD).runUntilWave(1);
         scenario.operator.lastCopies = Optional.of(ADVICE);
 
         scenario.run(Duration.ofMinutes(1));
 
-        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason())
-                .isEqualTo("VolumeLost");
+        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason()).isEqualTo("VolumeLost");
         scenario.operator.lastCopies = Optional.empty();
         scenario.runUntil(RolloutStep.COMPLETE);
         assertThat(scenario.operator.violations()).isEmpty();

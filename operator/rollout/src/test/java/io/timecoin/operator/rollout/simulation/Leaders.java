@@ -8,7 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-/** The operator's processes. They may be away, be killed before they store or act, or decide on a stale read as a second leader. */
+/**
+ * The operator's processes. They may be away, be killed before they store or act, or decide on a stale read as a second
+ * leader.
+ */
 final class Leaders {
     private static final Duration OLDEST_READ = Duration.ofSeconds(4);
 
@@ -21,11 +24,7 @@ final class Leaders {
     private Instant awayUntil = Instant.EPOCH;
     private boolean areUpToDate;
 
-    Leaders(
-            Dice dice,
-            Scenario scenario,
-            RolloutProperties properties,
-            Consumer<Decision> onStored) {
+    Leaders(Dice dice, Scenario scenario, RolloutProperties properties, Consumer<Decision> onStored) {
         this.dice = dice;
         this.scenario = scenario;
         this.properties = properties;
@@ -80,7 +79,6 @@ final class Leaders {
                 properties.act(read, decision);
             }
         }
-        return !decision.events().isEmpty()
-                || decision.actions().stream().anyMatch(Action.Assign.class::isInstance);
+        return !decision.events().isEmpty() || decision.actions().stream().anyMatch(Action.Assign.class::isInstance);
     }
 }

@@ -32,9 +32,7 @@ class LeavingTest {
     @Test
     void delayedShutdownDoesNotCountTowardsTheDeadline() {
         Scenario scenario =
-                Scenario.running(
-                        Networks.withRollout(
-                                SIX, rollout -> rollout.put("progressDeadline", "1m")));
+                Scenario.running(Networks.withRollout(SIX, rollout -> rollout.put("progressDeadline", "1m")));
         scenario.network.names().forEach(name -> scenario.network.need(name, true));
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).run(Duration.ofMinutes(3));
@@ -54,8 +52,7 @@ class LeavingTest {
     @Test
     void restartedNodeIsGatedWhileOthersOfItsWaveDelayShutdown() {
         Scenario scenario = Scenario.running(SIX);
-        scenario.upgrade("time-node:1.0.1", Behaviour.CRASHES)
-                .runUntil(Duration.ofMinutes(1), LeavingTest::namesAWave);
+        scenario.upgrade("time-node:1.0.1", Behaviour.CRASHES).runUntil(Duration.ofMinutes(1), LeavingTest::namesAWave);
         List<String> wave = scenario.rollout().upgrading();
         assertThat(wave).hasSize(2);
         scenario.network.need(wave.getLast(), true);
@@ -77,13 +74,9 @@ class LeavingTest {
                         .map(one -> one.name().equals("gold-1") ? deleted(one) : one)
                         .toList();
 
-        Decision decision =
-                Rollout.decide(
-                        scenario.resource(), new Observation(seen, now), scenario.status(), now);
+        Decision decision = Rollout.decide(scenario.resource(), new Observation(seen, now), scenario.status(), now);
 
-        assertThat(decision.events())
-                .extracting(RolloutEvent::reason)
-                .doesNotContain(EventReason.QUORUM_LOST);
+        assertThat(decision.events()).extracting(RolloutEvent::reason).doesNotContain(EventReason.QUORUM_LOST);
         assertThat(decision.status().conditions())
                 .filteredOn(condition -> condition.getType().equals("Ready"))
                 .extracting(Condition::getStatus)
@@ -125,8 +118,7 @@ class LeavingTest {
                         tree -> tree.withObject("/rollout").put("strategy", "AllAtOnce"));
         String revision = Revision.of(next).id();
         Scenario scenario = Scenario.running(SIX);
-        scenario.apply(next, Behaviour.GOOD)
-                .runUntil(Duration.ofMinutes(1), LeavingTest::namesAWave);
+        scenario.apply(next, Behaviour.GOOD).runUntil(Duration.ofMinutes(1), LeavingTest::namesAWave);
         scenario.network
                 .names()
                 .forEach(name -> {
@@ -152,15 +144,11 @@ class LeavingTest {
         Map<Boolean, List<String>> stopped =
                 scenario.operator.actions().stream()
                         .skip(before)
-                        .flatMap(action ->
-                                action instanceof Action.Assign assign
-                                        ? Stream.of(assign)
-                                        : Stream.of())
+                        .flatMap(action -> action instanceof Action.Assign assign ? Stream.of(assign) : Stream.of())
                         .collect(
                                 Collectors.partitioningBy(
                                         Action.Assign::atOnce,
-                                        Collectors.mapping(
-                                                Action.Assign::masternode, Collectors.toList())));
+                                        Collectors.mapping(Action.Assign::masternode, Collectors.toList())));
         assertThat(stopped.get(true)).hasSize(2).isEqualTo(stopped.get(false));
     }
 }

@@ -84,10 +84,7 @@ final class Ledger {
 
     /** Whether the masternode is assigned an image or settings that have not completed. */
     boolean runsChange(FakeNode node) {
-        return scenario.revisions
-                .assignedTo(node)
-                .filter(own -> !isStable(own, node.pool))
-                .isPresent();
+        return scenario.revisions.assignedTo(node).filter(own -> !isStable(own, node.pool)).isPresent();
     }
 
     boolean isLive(FakeNode node) {
@@ -102,9 +99,7 @@ final class Ledger {
     boolean isWanted(String name) {
         TimeNetworkSpec spec = scenario.spec();
         return spec.masternodes().stream()
-                .anyMatch(pool ->
-                        spec.ordinals(pool)
-                                .anyMatch(ordinal -> name.equals(pool.name() + "-" + ordinal)));
+                .anyMatch(pool -> spec.ordinals(pool).anyMatch(ordinal -> name.equals(pool.name() + "-" + ordinal)));
     }
 
     /** The faults of a revision, over all of its pools. */

@@ -22,8 +22,7 @@ class LostMasternodesTest {
     private static final String LOST = "silver-0";
     private static final TimeNetworkSpec FOUR =
             Networks.edit(
-                    Networks.spec(Networks.FOUR),
-                    tree -> tree.withObject("/rollout").put("progressDeadline", "1m"));
+                    Networks.spec(Networks.FOUR), tree -> tree.withObject("/rollout").put("progressDeadline", "1m"));
     private static final TimeNetworkSpec SEVEN =
             Networks.edit(FOUR, tree -> tree.withObject("/masternodes/0").put("replicas", 4));
 
@@ -33,16 +32,12 @@ class LostMasternodesTest {
 
         scenario.run(Duration.ofMinutes(4));
 
-        assertThat(scenario.eventMessages(EventReason.MASTERNODE_LOST))
-                .singleElement()
-                .asString()
-                .contains(LOST);
+        assertThat(scenario.eventMessages(EventReason.MASTERNODE_LOST)).singleElement().asString().contains(LOST);
         assertThat(scenario.rollout().lostMasternodes()).containsExactly(LOST);
         assertThat(scenario.eventMessages(EventReason.WAVE_STARTED))
                 .filteredOn(wave -> wave.contains(LOST + " to " + NEW))
                 .containsExactly(scenario.eventMessages(EventReason.WAVE_STARTED).getLast());
-        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason())
-                .isEqualTo("MasternodesDown");
+        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason()).isEqualTo("MasternodesDown");
         scenario.network.breakHost(LOST, false);
         scenario.runUntil(RolloutStep.COMPLETE);
         assertThat(scenario.operator.violations()).isEmpty();
@@ -53,9 +48,7 @@ class LostMasternodesTest {
         Scenario scenario = Scenario.running(FOUR).upgrade(NEW, Behaviour.GOOD);
         scenario.runUntil(
                 Duration.ofMinutes(1),
-                status ->
-                        scenario.network.starts("free-0") == 2
-                                && scenario.network.isLive("free-0"));
+                status -> scenario.network.starts("free-0") == 2 && scenario.network.isLive("free-0"));
         scenario.network.breakHost(LOST, true);
 
         scenario.run(Duration.ofMinutes(4));
@@ -72,9 +65,7 @@ class LostMasternodesTest {
     @EnumSource(names = {"CRASHES", "CANNOT_HANDSHAKE"})
     void aBadImageStillFailsAndTheRollbackDoesNotWaitForIt(Behaviour image) {
         Scenario scenario =
-                loseHostInFirstWave(
-                        Networks.edit(SEVEN, tree -> tree.withObject("/rollout").put("canary", 1)),
-                        image);
+                loseHostInFirstWave(Networks.edit(SEVEN, tree -> tree.withObject("/rollout").put("canary", 1)), image);
 
         scenario.runUntil(RolloutStep.ROLLED_BACK);
 
@@ -85,8 +76,7 @@ class LostMasternodesTest {
     @Test
     void aCrashIsNotExcused() {
         Scenario scenario = Scenario.running(SEVEN).comparingTemplates();
-        scenario.edit(tree -> tree.withObject("/masternodes/0/labels").put("team", "pay"))
-                .runUntilWave(1);
+        scenario.edit(tree -> tree.withObject("/masternodes/0/labels").put("team", "pay")).runUntilWave(1);
 
         scenario.network.node(LOST).behaviour = Behaviour.CRASHES;
         scenario.runUntil(RolloutStep.ROLLED_BACK);
@@ -169,10 +159,7 @@ class LostMasternodesTest {
     @Test
     void noFurtherRestartExcusesAVoterThatAnEarlierOneBroke() {
         Scenario scenario =
-                Scenario.running(
-                        Networks.edit(
-                                SEVEN,
-                                tree -> tree.withObject("/rollout").put("maxUnavailable", 1)));
+                Scenario.running(Networks.edit(SEVEN, tree -> tree.withObject("/rollout").put("maxUnavailable", 1)));
         scenario.operator.runPreflights(_ -> Optional.of(new PreflightResult.Passed()));
         scenario.network.define(Revision.of(SEVEN), Behaviour.CRASHES);
         scenario.network.names().forEach(scenario.network::wantRestart);
@@ -202,10 +189,7 @@ class LostMasternodesTest {
 
         scenario.run(Duration.ofMinutes(2));
 
-        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED))
-                .singleElement()
-                .asString()
-                .contains("quorum");
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).singleElement().asString().contains("quorum");
     }
 
     private static Scenario loseHostInFirstWave(TimeNetworkSpec spec, Behaviour image) {

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What happens to a network without its owner: hosts and nodes fail, the operator is away, and other tools delete objects. */
+/**
+ * What happens to a network without its owner: hosts and nodes fail, the operator is away, and other tools delete
+ * objects.
+ */
 final class Mishaps {
     static final String SAVE_THE_CHAIN = "save the chain";
 
@@ -59,19 +62,10 @@ final class Mishaps {
     /** Any number of hosts, for one reconcile, for minutes, or until somebody repairs them. */
     private void outage() {
         int tolerance = network.quorum().faultTolerance();
-        int size =
-                dice.pick(
-                        1,
-                        1,
-                        1,
-                        tolerance,
-                        tolerance,
-                        tolerance + 1,
-                        1 + dice.below(network.names().size()));
+        int size = dice.pick(1, 1, 1, tolerance, tolerance, tolerance + 1, 1 + dice.below(network.names().size()));
         List<String> names = dice.some(size, network.names());
         Optional<Duration> length =
-                Optional.of(dice.seconds(2, 6, 12, 20, 20, 45, 70, 200, 700, 2_400))
-                        .filter(_ -> !dice.oneIn(6));
+                Optional.of(dice.seconds(2, 6, 12, 20, 20, 45, 70, 200, 700, 2_400)).filter(_ -> !dice.oneIn(6));
         Duration sync = dice.seconds(0, 0, 0, 5);
         world.note("outage of %s for %s".formatted(names, length));
         world.properties.harmed();
@@ -90,12 +84,7 @@ final class Mishaps {
         }
         boolean crashes = dice.oneIn(2);
         Predicate<String> revisions =
-                id ->
-                        !isCurable
-                                || scenario.revisions
-                                        .of(id, node.pool)
-                                        .filter(own.get()::runsLike)
-                                        .isPresent();
+                id -> !isCurable || scenario.revisions.of(id, node.pool).filter(own.get()::runsLike).isPresent();
         world.note(
                 "%s %s, %s"
                         .formatted(
@@ -160,8 +149,7 @@ final class Mishaps {
     }
 
     private void prune() {
-        String revision =
-                dice.oneIn(2) ? Revision.of(world.ledger.stable()).id() : scenario.revision();
+        String revision = dice.oneIn(2) ? Revision.of(world.ledger.stable()).id() : scenario.revision();
         world.note("pruning of " + revision);
         scenario.operator.pruned.add(revision);
     }
@@ -200,9 +188,7 @@ final class Mishaps {
         boolean wasAssigned =
                 scenario.operator.actions().stream()
                         .skip(before)
-                        .anyMatch(action ->
-                                action instanceof Action.Assign
-                                        && action.masternode().equals(node.name));
+                        .anyMatch(action -> action instanceof Action.Assign && action.masternode().equals(node.name));
         if (world.ledger.isWanted(node.name) && !wasAssigned) {
             assertThat(scenario.revisions.assignedTo(node))
                     .as("the template of the recreated %s", node.name)

@@ -22,17 +22,12 @@ class MissingObjectTest {
         scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(30));
         scenario.operator.pruned.add(stable);
 
-        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision())
-                .run(Duration.ofMinutes(12));
+        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision()).run(Duration.ofMinutes(12));
 
         assertThat(scenario.network.starts("free-0")).isEqualTo(2);
-        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason())
-                .isEqualTo("ObjectMissing");
+        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason()).isEqualTo("ObjectMissing");
         assertThat(scenario.rollout().waitingFor())
-                .startsWith(
-                        "ConfigMap settings-"
-                                + stable
-                                + " does not exist, and free-0 could not start");
+                .startsWith("ConfigMap settings-" + stable + " does not exist, and free-0 could not start");
         scenario.operator.pruned.clear();
         scenario.runUntil(RolloutStep.ROLLED_BACK);
         assertThat(scenario.network.revisionOf("free-0")).isEqualTo(stable);

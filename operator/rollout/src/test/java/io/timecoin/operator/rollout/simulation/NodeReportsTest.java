@@ -65,25 +65,19 @@ class NodeReportsTest {
     @Test
     void aNodeAtTheHeadOfAHaltedChainIsNotSyncing() throws IOException {
         String unready = "{'readiness': {'ready': false, 'reason': 'lacks peers'}}";
-        assertThat(state(decideWhere("gold-0", unready).status(), "gold-0"))
-                .isEqualTo(MemberState.NOT_READY);
+        assertThat(state(decideWhere("gold-0", unready).status(), "gold-0")).isEqualTo(MemberState.NOT_READY);
 
         scenario.network.breakHost("silver-0", true);
         scenario.network.breakHost("bronze-0", true);
         scenario.run(Duration.ofMinutes(1));
 
-        assertThat(state(decideWhere("gold-0", unready).status(), "gold-0"))
-                .isEqualTo(MemberState.CHAIN_HALTED);
-        assertThat(state(decideWhere("gold-0", "{'synced': false}").status(), "gold-0"))
-                .isEqualTo(MemberState.SYNCING);
+        assertThat(state(decideWhere("gold-0", unready).status(), "gold-0")).isEqualTo(MemberState.CHAIN_HALTED);
+        assertThat(state(decideWhere("gold-0", "{'synced': false}").status(), "gold-0")).isEqualTo(MemberState.SYNCING);
     }
 
     @Test
     void aPeerThatFlapsIsNamedInAConditionAndAnEvent() throws IOException {
-        Decision decision =
-                decideWhere(
-                        "gold-0",
-                        "{'flappingPeers': [{'address': '198.51.100.7:24100', 'drops': 3}]}");
+        Decision decision = decideWhere("gold-0", "{'flappingPeers': [{'address': '198.51.100.7:24100', 'drops': 3}]}");
 
         assertThat(UnhealthyConditions.of(decision.status()))
                 .singleElement()
@@ -93,17 +87,14 @@ class NodeReportsTest {
                             .contains("198.51.100.7:24100", "connection lost")
                             .doesNotContain("reference node");
                 });
-        assertThat(decision.events())
-                .extracting(RolloutEvent::reason)
-                .containsExactly(EventReason.PEER_FLAPPING);
+        assertThat(decision.events()).extracting(RolloutEvent::reason).containsExactly(EventReason.PEER_FLAPPING);
     }
 
     @Test
     void onlyAPeerThatIsAReferenceNodeIsCalledOne() throws IOException {
         Decision decision =
                 decideWhere(
-                        "gold-0",
-                        "{'flappingPeers': [{'address': 'new:1'}, {'address': 'old:1', 'reference': true}]}");
+                        "gold-0", "{'flappingPeers': [{'address': 'new:1'}, {'address': 'old:1', 'reference': true}]}");
 
         assertThat(UnhealthyConditions.of(decision.status()))
                 .singleElement()
@@ -113,11 +104,7 @@ class NodeReportsTest {
     }
 
     private static @Nullable MemberState state(TimeNetworkStatus status, String name) {
-        return status.members().stream()
-                .filter(one -> one.pod().equals(name))
-                .findFirst()
-                .orElseThrow()
-                .state();
+        return status.members().stream().filter(one -> one.pod().equals(name)).findFirst().orElseThrow().state();
     }
 
     /** The decision if this masternode's status had these fields, given as JSON with single quotes. */
@@ -126,8 +113,7 @@ class NodeReportsTest {
         JsonMapper json = new JsonMapper();
         ObjectNode status = (ObjectNode) StatusCodec.toTree(answer.status());
         status.setAll((ObjectNode) json.readTree(fields.replace('\'', '"')));
-        return decideWhere(
-                name, Health.fromResponse(status.toString(), answer.takenAt(), answer.instance()));
+        return decideWhere(name, Health.fromResponse(status.toString(), answer.takenAt(), answer.instance()));
     }
 
     private Decision decideWhere(String name, Health health) {
@@ -145,9 +131,7 @@ class NodeReportsTest {
                         one.zone(),
                         health);
         List<Masternode> all =
-                seen.masternodes().stream()
-                        .map(other -> other.name().equals(name) ? changed : other)
-                        .toList();
+                seen.masternodes().stream().map(other -> other.name().equals(name) ? changed : other).toList();
         return Rollout.decide(
                 scenario.resource(),
                 new Observation(all, seen.registrations(), seen.at()),

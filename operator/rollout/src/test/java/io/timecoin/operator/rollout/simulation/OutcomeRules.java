@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks how rollouts end: a good change is not failed, a bad one does not complete, and one that stops the blocks fails soon. */
+/**
+ * Checks how rollouts end: a good change is not failed, a bad one does not complete, and one that stops the blocks
+ * fails soon.
+ */
 final class OutcomeRules {
     /** Two minutes, and the time to the next look. */
     private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(2).plus(Halts.ABSENCE);
@@ -71,9 +74,7 @@ final class OutcomeRules {
         if (!hasRestartedAny && now.isAfter(network.nextSlot().plusSeconds(1))) {
             wereBlocksOnTime = false;
         }
-        if (network.live() == 0
-                || scenario.isSuspended()
-                || now.isAfter(lookedAt.plus(Halts.ABSENCE))) {
+        if (network.live() == 0 || scenario.isSuspended() || now.isAfter(lookedAt.plus(Halts.ABSENCE))) {
             watchedSince = now;
         }
         lookedAt = now;
@@ -81,8 +82,7 @@ final class OutcomeRules {
 
     void restarting(List<Restart> restarts) {
         downtime.restarting(restarts);
-        hasRestartedAny |=
-                restarts.stream().anyMatch(one -> !ledger.isStable(one.to(), one.node().pool));
+        hasRestartedAny |= restarts.stream().anyMatch(one -> !ledger.isStable(one.to(), one.node().pool));
     }
 
     void check(RolloutEvent event) {
@@ -117,8 +117,7 @@ final class OutcomeRules {
     }
 
     private boolean isMistyped() {
-        return scenario.spec().masternodes().stream()
-                .anyMatch(pool -> pool.labels().containsKey(Fault.MISTYPED));
+        return scenario.spec().masternodes().stream().anyMatch(pool -> pool.labels().containsKey(Fault.MISTYPED));
     }
 
     private Optional<Fault> faultOf(FakeNode node) {
@@ -134,9 +133,7 @@ final class OutcomeRules {
     private void noLostHostIsBlamed(String failure) {
         for (FakeNode node : network.nodes()) {
             if (node.hostBroken && downtime.isExcused(node)) {
-                assertThat(failure)
-                        .as("a failure while a host is lost")
-                        .doesNotContain("version: " + node.name + " ");
+                assertThat(failure).as("a failure while a host is lost").doesNotContain("version: " + node.name + " ");
             }
         }
     }
@@ -157,11 +154,7 @@ final class OutcomeRules {
                 assertThat(scenario.revisions.assignedTo(node))
                         .as("%s as the rollout completes", node.name)
                         .isEqualTo(scenario.revisions.of(scenario.revision(), node.pool));
-                assertThat(
-                                faultOf(node)
-                                        .filter(fault ->
-                                                demandsSignatures
-                                                        || !fault.equals(Fault.NEVER_SIGNS)))
+                assertThat(faultOf(node).filter(fault -> demandsSignatures || !fault.equals(Fault.NEVER_SIGNS)))
                         .as("the fault of %s as the rollout completes", node.name)
                         .isEmpty();
             }
@@ -178,11 +171,7 @@ final class OutcomeRules {
                 assertThat(scenario.revisions.assignedTo(node))
                         .as("%s after the rollback", node.name)
                         .isEqualTo(stable);
-                assertThat(
-                                ledger.isLive(node)
-                                        || node.wasDisturbed
-                                        || node.isAiling
-                                        || node.mustRebuild())
+                assertThat(ledger.isLive(node) || node.wasDisturbed || node.isAiling || node.mustRebuild())
                         .as("whether %s is back from its restart after the rollback", node.name)
                         .isTrue();
                 aCoveredRestartIsServed(node);
@@ -215,11 +204,8 @@ final class OutcomeRules {
         if (hasRestartedAny && wereBlocksOnTime) {
             Instant due = network.nextSlot();
             Instant since = due.isAfter(watchedSince) ? due : watchedSince;
-            assertThat(
-                            network.canDecide()
-                                    || network.now().isBefore(since.plus(LONGEST_STANDSTILL)))
-                    .withFailMessage(
-                            "the rollout goes on, with a live quorum and no block since %s", since)
+            assertThat(network.canDecide() || network.now().isBefore(since.plus(LONGEST_STANDSTILL)))
+                    .withFailMessage("the rollout goes on, with a live quorum and no block since %s", since)
                     .isTrue();
         }
     }
@@ -231,31 +217,26 @@ final class OutcomeRules {
         Duration deadline = scenario.spec().rollout().progressDeadline().duration();
         BlockGateSpec gate = scenario.spec().rollout().gates().blocks();
         Duration blocks =
-                network.interval()
-                        .multipliedBy(
-                                gate.when() == BlockGateTiming.EVERY_WAVE ? gate.minAdvance() : 0);
+                network.interval().multipliedBy(gate.when() == BlockGateTiming.EVERY_WAVE ? gate.minAdvance() : 0);
         if (network.now().isAfter(unblockedAt.plus(deadline).plus(GATES).plus(blocks))) {
             assertThat(ConditionType.STALLED.isTrueIn(scenario.status()))
-                    .withFailMessage(
-                            "not Stalled, although a voter has blocked the waves since %s",
-                            unblockedAt)
+                    .withFailMessage("not Stalled, although a voter has blocked the waves since %s", unblockedAt)
                     .isTrue();
         }
     }
 
-    /** Whether nothing else could be the reason for a wait: no live voter has the change, and none is joining or leaving. */
+    /**
+     * Whether nothing else could be the reason for a wait: no live voter has the change, and none is joining or
+     * leaving.
+     */
     private boolean isBlockedByAnUncuredVoter() {
         List<FakeNode> changed = ledger.voters().stream().filter(ledger::runsChange).toList();
         return network.live() == network.quorum().votes()
                 && !changed.isEmpty()
                 && changed.stream()
                         .allMatch(node ->
-                                node.isAiling
-                                        && !node.hostBroken
-                                        && downtime.isExcused(node)
-                                        && !isOutdated(node))
-                && ledger.voters().stream()
-                        .anyMatch(node -> ledger.isLive(node) && isOutdated(node))
+                                node.isAiling && !node.hostBroken && downtime.isExcused(node) && !isOutdated(node))
+                && ledger.voters().stream().anyMatch(node -> ledger.isLive(node) && isOutdated(node))
                 && network.nodes().stream()
                         .allMatch(node ->
                                 ledger.isWanted(node.name)
@@ -267,8 +248,6 @@ final class OutcomeRules {
     }
 
     private boolean isOutdated(FakeNode node) {
-        return !scenario.revisions
-                .assignedTo(node)
-                .equals(scenario.revisions.of(scenario.revision(), node.pool));
+        return !scenario.revisions.assignedTo(node).equals(scenario.revisions.of(scenario.revision(), node.pool));
     }
 }

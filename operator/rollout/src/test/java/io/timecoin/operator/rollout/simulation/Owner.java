@@ -55,18 +55,12 @@ final class Owner {
             case 4, 5 -> edit("a label", tree -> label(tree, "ticket"));
             case 6, 7, 8 -> edit("a bad image", this::badImage);
             case 9, 10 -> edit("a bad setting", this::badSetting);
-            case 11, 12 ->
-                    edit("a new image and a bad setting", both(this::newImage, this::badSetting));
-            case 13 ->
-                    edit(
-                            "a label of each pool and a bad setting",
-                            both(this::labelAll, this::badSetting));
+            case 11, 12 -> edit("a new image and a bad setting", both(this::newImage, this::badSetting));
+            case 13 -> edit("a label of each pool and a bad setting", both(this::labelAll, this::badSetting));
             case 14 -> edit("a mistyped setting", tree -> label(tree, Fault.MISTYPED));
             case 15 -> edit("the size", this::resize);
             case 16 ->
-                    edit(
-                            "the size and the image",
-                            both(this::resize, dice.oneIn(3) ? this::badImage : this::newImage));
+                    edit("the size and the image", both(this::resize, dice.oneIn(3) ? this::badImage : this::newImage));
             case 17 -> edit("restartAt", this::restartAt);
             case 18 -> restart();
             default -> goBack();
@@ -87,13 +81,11 @@ final class Owner {
             case 8 -> edit("a correction", both(this::correct, this::newImage));
             case 9 -> goBack();
             case 10 -> edit("the size", this::resize);
-            default ->
-                    edit("no restartAt", tree -> tree.withObject("/rollout").remove("restartAt"));
+            default -> edit("no restartAt", tree -> tree.withObject("/rollout").remove("restartAt"));
         }
     }
 
-    private static Consumer<ObjectNode> both(
-            Consumer<ObjectNode> first, Consumer<ObjectNode> second) {
+    private static Consumer<ObjectNode> both(Consumer<ObjectNode> first, Consumer<ObjectNode> second) {
         return first.andThen(second);
     }
 
@@ -116,9 +108,7 @@ final class Owner {
     private void badSetting(ObjectNode tree) {
         Fault fault = anyFault();
         if (!fault.equals(Fault.NEVER_PROPOSES)) {
-            pool(tree, dice.below(voterPools().size()))
-                    .withObject("/labels")
-                    .put(Fault.LABEL, fault.name());
+            pool(tree, dice.below(voterPools().size())).withObject("/labels").put(Fault.LABEL, fault.name());
         }
     }
 
@@ -136,18 +126,14 @@ final class Owner {
 
     /** Takes the faults out of the spec, and goes back to the stable image if its own is bad. */
     void correct(ObjectNode tree) {
-        pools(tree)
-                .forEach(pool ->
-                        pool.withObject("/labels").remove(List.of(Fault.MISTYPED, Fault.LABEL)));
+        pools(tree).forEach(pool -> pool.withObject("/labels").remove(List.of(Fault.MISTYPED, Fault.LABEL)));
         if (Fault.ofImage(tree.path("image").asText()).isPresent()) {
             tree.put("image", world.ledger.stable().image());
         }
     }
 
     private List<MasternodePool> voterPools() {
-        return scenario.spec().masternodes().stream()
-                .filter(pool -> pool.tier() != Tier.NONE)
-                .toList();
+        return scenario.spec().masternodes().stream().filter(pool -> pool.tier() != Tier.NONE).toList();
     }
 
     /** Adds or drops a masternode or a pool, or replaces one. It prefers a pool with a dead masternode. */
@@ -157,9 +143,7 @@ final class Owner {
                 IntStream.range(0, pools.size())
                         .filter(i ->
                                 network.nodes().stream()
-                                        .anyMatch(node ->
-                                                node.hostBroken
-                                                        && node.pool.equals(pools.get(i).name())))
+                                        .anyMatch(node -> node.hostBroken && node.pool.equals(pools.get(i).name())))
                         .findFirst()
                         .orElseGet(() -> dice.below(pools.size()));
         int replicas = pools.get(index).replicas();
@@ -192,10 +176,7 @@ final class Owner {
 
     private void restart() {
         List<String> names =
-                network.nodes().stream()
-                        .filter(node -> !node.stopped && dice.oneIn(2))
-                        .map(node -> node.name)
-                        .toList();
+                network.nodes().stream().filter(node -> !node.stopped && dice.oneIn(2)).map(node -> node.name).toList();
         world.note("a restart of " + names);
         names.forEach(network::wantRestart);
     }
@@ -216,11 +197,9 @@ final class Owner {
         scenario.revisions
                 .poolsOf(revision.id())
                 .forEach((pool, template) ->
-                        Fault.of(template)
-                                .ifPresent(fault -> fault.define(network, revision, pool)));
+                        Fault.of(template).ifPresent(fault -> fault.define(network, revision, pool)));
         TimeNetworkSpec stable = world.ledger.stable();
-        if (world.ledger.hasCompleted(next.image())
-                && Revision.of(next, stable.image()).equals(Revision.of(stable))) {
+        if (world.ledger.hasCompleted(next.image()) && Revision.of(next, stable.image()).equals(Revision.of(stable))) {
             world.properties.restartRules.release(revision.id());
         }
         world.note(
@@ -234,9 +213,7 @@ final class Owner {
                                                 pool.name()
                                                         + "="
                                                         + pool.replicas()
-                                                        + (pool.labels().isEmpty()
-                                                                ? ""
-                                                                : new TreeMap<>(pool.labels())))
+                                                        + (pool.labels().isEmpty() ? "" : new TreeMap<>(pool.labels())))
                                         .toList()));
     }
 
@@ -251,8 +228,7 @@ final class Owner {
     private void abort() {
         world.reconcile();
         RolloutStatus rollout = scenario.rollout();
-        boolean hasEnded =
-                rollout.step() == RolloutStep.COMPLETE || rollout.step() == RolloutStep.ROLLED_BACK;
+        boolean hasEnded = rollout.step() == RolloutStep.COMPLETE || rollout.step() == RolloutStep.ROLLED_BACK;
         if (hasEnded
                 || rollout.revision().equals(Revision.of(world.ledger.stable()).id())
                 || !rollout.revision().equals(scenario.revision())) {

@@ -22,13 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PreflightTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
     private static final String NEW = "time-node:1.1.0";
-    private static final PreflightResult REFUSED =
-            new PreflightResult.Failed("p2p.encryption: no such value");
+    private static final PreflightResult REFUSED = new PreflightResult.Failed("p2p.encryption: no such value");
     private static final PreflightResult NO_HOST = new PreflightResult.Delayed("Insufficient cpu");
-    private static final PreflightResult DENIED =
-            new PreflightResult.Pulling(Optional.of("access denied"), false);
-    private static final PreflightResult PULLING =
-            new PreflightResult.Pulling(Optional.empty(), false);
+    private static final PreflightResult DENIED = new PreflightResult.Pulling(Optional.of("access denied"), false);
+    private static final PreflightResult PULLING = new PreflightResult.Pulling(Optional.empty(), false);
 
     @Test
     void aRefusedSettingEndsTheRolloutAtOnceWithNoRestart() {
@@ -107,8 +104,7 @@ class PreflightTest {
         Scenario scenario = checkedBy(Optional.of(DENIED));
 
         scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(590));
-        assertThat(scenario.rollout().waitingFor())
-                .endsWith("the pull of time-node:1.1.0 failed: access denied");
+        assertThat(scenario.rollout().waitingFor()).endsWith("the pull of time-node:1.1.0 failed: access denied");
 
         scenario.run(Duration.ofSeconds(20));
         assertFailedWithoutRestart(scenario, "failed: access denied; gave up after 10m0s");
@@ -139,11 +135,7 @@ class PreflightTest {
     void aPoolThatPassesOrIsSkippedDoesNotEndThePullOfAnother() {
         Scenario scenario = checkedBy(Optional.empty());
         Map<String, PreflightResult> others =
-                Map.of(
-                        "gold",
-                        new PreflightResult.Passed(),
-                        "silver",
-                        new PreflightResult.Skipped("exceeded quota"));
+                Map.of("gold", new PreflightResult.Passed(), "silver", new PreflightResult.Skipped("exceeded quota"));
         scenario.operator.runPreflights(pool -> Optional.of(others.getOrDefault(pool, DENIED)));
 
         scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(610));
@@ -182,14 +174,10 @@ class PreflightTest {
         Scenario scenario = checkedBy(Optional.of(isPulling ? DENIED : NO_HOST));
         scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(10));
 
-        scenario.edit(tree -> tree.withObject("/rollout").put("paused", true))
-                .run(Duration.ofMinutes(11));
-        scenario.edit(tree -> tree.withObject("/rollout").put("paused", false))
-                .run(Duration.ofMinutes(1));
+        scenario.edit(tree -> tree.withObject("/rollout").put("paused", true)).run(Duration.ofMinutes(11));
+        scenario.edit(tree -> tree.withObject("/rollout").put("paused", false)).run(Duration.ofMinutes(1));
 
-        assertThat(scenario.rollout().preflight())
-                .extracting(PreflightStatus::step)
-                .isEqualTo(PreflightStep.RUNNING);
+        assertThat(scenario.rollout().preflight()).extracting(PreflightStatus::step).isEqualTo(PreflightStep.RUNNING);
     }
 
     @Test
@@ -197,8 +185,7 @@ class PreflightTest {
         Scenario scenario = checkedBy(Optional.of(NO_HOST));
         scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(10));
 
-        scenario.edit(tree -> tree.withObject("/rollout").put("progressDeadline", "1h"))
-                .run(Duration.ofMinutes(1));
+        scenario.edit(tree -> tree.withObject("/rollout").put("progressDeadline", "1h")).run(Duration.ofMinutes(1));
 
         assertThat(scenario.eventMessages(EventReason.PREFLIGHT_SKIPPED)).isEmpty();
     }
@@ -217,10 +204,7 @@ class PreflightTest {
 
     @Test
     void anUnchangedImageThatIsPulledAtEveryStartMustBePulled() {
-        Scenario scenario =
-                checkedBy(
-                        Optional.of(
-                                new PreflightResult.Pulling(Optional.of("access denied"), true)));
+        Scenario scenario = checkedBy(Optional.of(new PreflightResult.Pulling(Optional.of("access denied"), true)));
 
         mistype(scenario).run(Duration.ofSeconds(610));
 
@@ -252,8 +236,7 @@ class PreflightTest {
 
     @Test
     void aRefusedEditLeavesTheCanaryOfAHeldRolloutRunning() {
-        Scenario scenario =
-                Scenario.running(CanaryHoldTest.holding(FOUR, "0s", "Manual")).comparingTemplates();
+        Scenario scenario = Scenario.running(CanaryHoldTest.holding(FOUR, "0s", "Manual")).comparingTemplates();
         scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(30));
         scenario.operator.runPreflights(_ -> Optional.of(REFUSED));
 
@@ -328,8 +311,7 @@ class PreflightTest {
     void aRestartDoesNotBringAnAbortedChangeBack() {
         Scenario scenario = checkedBy(Optional.of(new PreflightResult.Passed()));
         scenario.upgrade(NEW, Behaviour.GOOD).runUntilWave(1);
-        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision())
-                .runUntil(RolloutStep.ROLLED_BACK);
+        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision()).runUntil(RolloutStep.ROLLED_BACK);
 
         scenario.network.wantRestart("gold-0");
         scenario.run(Duration.ofMinutes(1));
@@ -343,8 +325,7 @@ class PreflightTest {
         return scenario;
     }
 
-    private static void runWith(
-            Scenario scenario, Optional<PreflightResult> result, Duration time) {
+    private static void runWith(Scenario scenario, Optional<PreflightResult> result, Duration time) {
         scenario.operator.runPreflights(_ -> result);
         scenario.run(time);
     }

@@ -26,11 +26,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No status that a released operator has stored makes the state machine attempt a transition that its phase refuses. */
+/**
+ * No status that a released operator has stored makes the state machine attempt a transition that its phase refuses.
+ */
 class ReleasedStatusesTest {
     private static final Path COMPLETED = Path.of("src/test/resources/released/rollouts.jsonl");
-    private static final JsonMapper JSON =
-            JsonMapper.builder().addModule(new JavaTimeModule()).build();
+    private static final JsonMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
     /** The fields of {@code status.rollout} that each release has added, which those before it do not store. */
     enum Release {
@@ -69,8 +70,7 @@ class ReleasedStatusesTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("completedRollouts")
-    void anUpgradeFollowsTheRolloutThatAReleaseHasCompleted(String stored)
-            throws JsonProcessingException {
+    void anUpgradeFollowsTheRolloutThatAReleaseHasCompleted(String stored) throws JsonProcessingException {
         ObservedRollout rollout = new ObservedRollout(voters(4, "2s"));
         rollout.scenario.operator.replaceRollout(JSON.readValue(stored, RolloutStatus.class));
         rollout.scenario.tick();
@@ -81,15 +81,13 @@ class ReleasedStatusesTest {
     @ParameterizedTest
     @EnumSource(Release.class)
     void aGoodChangeCompletesFromEveryPhase(Release release) {
-        assertThat(takeOverInEveryPhase(release, Behaviour.GOOD))
-                .contains("Preflight", "Wave", "Hold", "Complete");
+        assertThat(takeOverInEveryPhase(release, Behaviour.GOOD)).contains("Preflight", "Wave", "Hold", "Complete");
     }
 
     @ParameterizedTest
     @EnumSource(Release.class)
     void aBadChangeIsRolledBackFromEveryPhase(Release release) {
-        assertThat(takeOverInEveryPhase(release, Behaviour.CRASHES))
-                .contains("Wave", "RollbackWave", "RolledBack");
+        assertThat(takeOverInEveryPhase(release, Behaviour.CRASHES)).contains("Wave", "RollbackWave", "RolledBack");
     }
 
     /** After a downgrade, an operator may have moved on and left behind a preflight or a hold that it does not know. */
@@ -104,9 +102,7 @@ class ReleasedStatusesTest {
                 Release.V1_1.store(rollout.scenario.rollout()).toBuilder()
                         .step(step)
                         .upgrading(List.of())
-                        .preflight(
-                                new PreflightStatus(
-                                        PreflightStep.RUNNING, List.of("gold"), now, null, null))
+                        .preflight(new PreflightStatus(PreflightStep.RUNNING, List.of("gold"), now, null, null))
                         .hold(new HoldStatus(now, now, null))
                         .build());
 
@@ -118,9 +114,7 @@ class ReleasedStatusesTest {
     private static Set<String> takeOverInEveryPhase(Release release, Behaviour behaviour) {
         ObservedRollout rollout =
                 new ObservedRollout(
-                                Networks.withRollout(
-                                        voters(4, "2s"),
-                                        tree -> tree.put("canary", 1).put("soak", "20s")))
+                                Networks.withRollout(voters(4, "2s"), tree -> tree.put("canary", 1).put("soak", "20s")))
                         .upgrade(behaviour);
         rollout.scenario.everySecond().tick();
         Set<String> phases = new HashSet<>();

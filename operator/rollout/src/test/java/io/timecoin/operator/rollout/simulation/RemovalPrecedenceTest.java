@@ -33,11 +33,7 @@ class RemovalPrecedenceTest {
         assertThat(actions(scenario))
                 .startsWith("Deregister free-0")
                 .containsExactlyInAnyOrder(
-                        "Deregister free-0",
-                        "Remove free-0",
-                        "Assign bronze-0",
-                        "Assign silver-0",
-                        "Assign gold-0");
+                        "Deregister free-0", "Remove free-0", "Assign bronze-0", "Assign silver-0", "Assign gold-0");
         assertThat(scenario.operator.violations()).isEmpty();
     }
 
@@ -59,16 +55,14 @@ class RemovalPrecedenceTest {
         "false, Assign spare-0; Register spare-0; Deregister free-0; Remove free-0",
         "true, Assign spare-0; Deregister free-0; Remove free-0; Register spare-0"
     })
-    void aReplacementInANewPoolIsTheCanaryAndJoinsFirstIfTheQuorumDoesNotNeedIt(
-            boolean isDead, String order) {
+    void aReplacementInANewPoolIsTheCanaryAndJoinsFirstIfTheQuorumDoesNotNeedIt(boolean isDead, String order) {
         Scenario scenario = running(CanaryHoldTest.holding(FOUR, "0s", "Manual"), isDead);
 
         replaceFree(scenario, Behaviour.GOOD).run(Duration.ofMinutes(2));
 
         assertThat(actions(scenario)).containsExactly(order.split("; "));
         assertThat(scenario.rollout().upgrading()).containsExactly("spare-0");
-        scenario.annotate(Promotions.ANNOTATION, scenario.rollout().revision())
-                .runUntil(RolloutStep.COMPLETE);
+        scenario.annotate(Promotions.ANNOTATION, scenario.rollout().revision()).runUntil(RolloutStep.COMPLETE);
     }
 
     @ParameterizedTest
@@ -78,37 +72,30 @@ class RemovalPrecedenceTest {
     })
     void aBadReplacementFailsTheRolloutAndTheLiveVoterStays(Behaviour behaviour, String failure) {
         Scenario scenario =
-                running(
-                        Networks.withRollout(
-                                FOUR, rollout -> rollout.put("progressDeadline", "30s")),
-                        false);
+                running(Networks.withRollout(FOUR, rollout -> rollout.put("progressDeadline", "30s")), false);
 
         replaceFree(scenario, behaviour).runUntil(RolloutStep.ROLLED_BACK);
         scenario.run(Duration.ofSeconds(20));
 
         assertThat(scenario.rollout().failure()).startsWith(failure);
         assertThat(actions(scenario)).containsExactly("Assign spare-0");
-        assertThat(FailureTest.condition(scenario, "Scaled").getReason())
-                .isEqualTo("RevisionMissing");
+        assertThat(FailureTest.condition(scenario, "Scaled").getReason()).isEqualTo("RevisionMissing");
     }
 
     @Test
     void aPoolOfSeveralIsNotReplacedWithoutAPromotion() {
         Scenario scenario = running(CanaryHoldTest.holding(FOUR, "0s", "Manual"), false);
 
-        scenario.edit(tree ->
-                        tree.withObject("/masternodes/3").put("name", "spare").put("replicas", 2))
+        scenario.edit(tree -> tree.withObject("/masternodes/3").put("name", "spare").put("replicas", 2))
                 .run(Duration.ofMinutes(1));
 
         assertThat(actions(scenario)).containsExactly("Assign spare-0", "Register spare-0");
-        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason())
-                .isEqualTo("AwaitingPromotion");
+        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason()).isEqualTo("AwaitingPromotion");
     }
 
     @Test
     void aReplacementThatHasStartedJoinsAlthoughTheRemovalIsWithdrawn() {
-        Scenario scenario =
-                running(CanaryHoldTest.holding(FOUR, "1s", "Automatic"), false).scale(3, 0);
+        Scenario scenario = running(CanaryHoldTest.holding(FOUR, "1s", "Automatic"), false).scale(3, 0);
         scenario.edit(tree ->
                 tree.put("image", NEW)
                         .withArray("/masternodes")
@@ -120,9 +107,7 @@ class RemovalPrecedenceTest {
 
         scenario.scale(3, 1).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(actions(scenario))
-                .startsWith("Assign spare-0", "Register spare-0")
-                .contains("Assign free-0");
+        assertThat(actions(scenario)).startsWith("Assign spare-0", "Register spare-0").contains("Assign free-0");
     }
 
     @Test
@@ -164,10 +149,7 @@ class RemovalPrecedenceTest {
         return scenario.apply(
                 Networks.edit(
                         scenario.spec(),
-                        tree ->
-                                tree.put("image", NEW)
-                                        .withObject("/masternodes/3")
-                                        .put("name", "spare")),
+                        tree -> tree.put("image", NEW).withObject("/masternodes/3").put("name", "spare")),
                 behaviour);
     }
 
@@ -176,18 +158,14 @@ class RemovalPrecedenceTest {
         scenario.network.breakHost("free-0", isFreeDead);
         Instant checked = scenario.network.now().plusSeconds(10);
         scenario.operator.runPreflights(_ ->
-                scenario.network.now().isAfter(checked)
-                        ? Optional.of(new PreflightResult.Passed())
-                        : Optional.empty());
+                scenario.network.now().isAfter(checked) ? Optional.of(new PreflightResult.Passed()) : Optional.empty());
         scenario.run(Duration.ofSeconds(5)).operator.actions().clear();
         return scenario;
     }
 
     private static List<String> actions(Scenario scenario) {
         return scenario.operator.actions().stream()
-                .filter(action ->
-                        !(action instanceof Action.FinalizeUpgrade
-                                || action instanceof Action.DeleteStuck))
+                .filter(action -> !(action instanceof Action.FinalizeUpgrade || action instanceof Action.DeleteStuck))
                 .map(action -> action.getClass().getSimpleName() + " " + action.masternode())
                 .distinct()
                 .toList();

@@ -19,8 +19,7 @@ class RequeuePolicyTest {
     private static final TimeNetworkSpec FOUR =
             Networks.withRollout(
                     Networks.spec(Networks.FOUR),
-                    rollout ->
-                            rollout.withObject("/gates").put("interval", "2s").put("samples", 2));
+                    rollout -> rollout.withObject("/gates").put("interval", "2s").put("samples", 2));
     private static final Duration INTERVAL = FOUR.rollout().gates().interval().duration();
     private static final Duration STEP = Duration.ofMillis(100);
 
@@ -29,9 +28,7 @@ class RequeuePolicyTest {
     /** Begins just before a slot. */
     private static List<Look> upgrade(String blockInterval) {
         TimeNetworkSpec spec =
-                Networks.edit(
-                        FOUR,
-                        tree -> tree.withObject("/chain").put("blockInterval", blockInterval));
+                Networks.edit(FOUR, tree -> tree.withObject("/chain").put("blockInterval", blockInterval));
         Scenario scenario = Scenario.running(spec);
         Instant slot = scenario.network.nextSlot().plus(spec.chain().blockInterval().duration());
         scenario.network.advance(Duration.between(scenario.network.now(), slot).minusMillis(500));
@@ -39,10 +36,7 @@ class RequeuePolicyTest {
         List<Look> looks = new ArrayList<>();
         for (int look = 0; look < 600; look++) {
             Decision decision = scenario.operator.step(scenario.resource());
-            looks.add(
-                    new Look(
-                            String.valueOf(scenario.rollout().waitingFor()),
-                            decision.recheckAfter()));
+            looks.add(new Look(String.valueOf(scenario.rollout().waitingFor()), decision.recheckAfter()));
             scenario.network.advance(STEP);
         }
         return looks;

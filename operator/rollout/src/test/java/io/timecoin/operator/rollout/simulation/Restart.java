@@ -10,12 +10,7 @@ import java.util.Optional;
  * @param from empty if the masternode has not started yet, or was deleted
  * @param wasLive whether it was live when the operator looked
  */
-record Restart(
-        Action.Assign action,
-        FakeNode node,
-        Optional<Template> from,
-        Template to,
-        boolean wasLive) {
+record Restart(Action.Assign action, FakeNode node, Optional<Template> from, Template to, boolean wasLive) {
     String name() {
         return node.name;
     }

@@ -22,9 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestartAfterRollbackTest {
     private static final String NEW = "time-node:1.1.0";
     private static final TimeNetworkSpec FOUR =
-            Networks.withRollout(
-                    Networks.spec(Networks.FOUR),
-                    rollout -> rollout.put("progressDeadline", "30s"));
+            Networks.withRollout(Networks.spec(Networks.FOUR), rollout -> rollout.put("progressDeadline", "30s"));
 
     private final Scenario scenario = Scenario.running(FOUR);
     private boolean refusesNewImage = true;
@@ -33,13 +31,10 @@ class RestartAfterRollbackTest {
     @BeforeEach
     void runPreflights() {
         scenario.operator.runPreflights(_ -> {
-            boolean isOfStable =
-                    Preflight.running(scenario.status()).orElseThrow().revision() != null;
+            boolean isOfStable = Preflight.running(scenario.status()).orElseThrow().revision() != null;
             boolean isRefused = refusesSecret || (refusesNewImage && !isOfStable);
             return Optional.of(
-                    isRefused
-                            ? new PreflightResult.Failed("unknown setting")
-                            : new PreflightResult.Passed());
+                    isRefused ? new PreflightResult.Failed("unknown setting") : new PreflightResult.Passed());
         });
     }
 
@@ -63,14 +58,11 @@ class RestartAfterRollbackTest {
     void anAbortedRevisionIsNotRetried() {
         refusesNewImage = false;
         scenario.upgrade(NEW, Behaviour.GOOD).runUntilWave(1);
-        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision())
-                .runUntil(RolloutStep.ROLLED_BACK);
+        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision()).runUntil(RolloutStep.ROLLED_BACK);
 
         restart();
 
-        assertThat(scenario.eventMessages(EventReason.WAVE_STARTED))
-                .filteredOn(wave -> wave.contains(NEW))
-                .hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.WAVE_STARTED)).filteredOn(wave -> wave.contains(NEW)).hasSize(1);
         assertRestartedOnStable();
     }
 
@@ -99,8 +91,7 @@ class RestartAfterRollbackTest {
 
         assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.FAILED);
         assertThat(scenario.rollout().failure())
-                .contains(
-                        "then the restart on the stable revision failed: version: free-0 is in a crash loop");
+                .contains("then the restart on the stable revision failed: version: free-0 is in a crash loop");
         assertThat(scenario.network.names())
                 .filteredOn(name -> scenario.network.starts(name) > 1)
                 .containsExactly("free-0");
@@ -112,9 +103,7 @@ class RestartAfterRollbackTest {
         scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.ROLLED_BACK);
         scenario.network.names().forEach(scenario.network::wantRestart);
         RolloutStatus covered =
-                scenario.rollout().toBuilder()
-                        .restartRequest(scenario.network.restartRequest())
-                        .build();
+                scenario.rollout().toBuilder().restartRequest(scenario.network.restartRequest()).build();
 
         assertNothingRestartsFrom(covered);
     }
@@ -124,8 +113,7 @@ class RestartAfterRollbackTest {
     void aRequestThatAnEarlierOperatorLeftUnservedAfterAnAbortRestartsNothingButTheNextOneDoes() {
         scenario.operator.runPreflights(_ -> Optional.empty());
         scenario.upgrade(NEW, Behaviour.GOOD).tick();
-        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision())
-                .runUntil(RolloutStep.ROLLED_BACK);
+        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision()).runUntil(RolloutStep.ROLLED_BACK);
         runPreflights();
         scenario.network.names().forEach(scenario.network::wantRestart);
 
@@ -143,8 +131,7 @@ class RestartAfterRollbackTest {
         scenario.run(Duration.ofSeconds(20));
 
         assertThat(scenario.network.names()).allMatch(name -> scenario.network.starts(name) == 1);
-        assertThat(FailureTest.condition(scenario, "RolloutComplete").getMessage())
-                .endsWith("has not happened");
+        assertThat(FailureTest.condition(scenario, "RolloutComplete").getMessage()).endsWith("has not happened");
     }
 
     private void restart() {
@@ -155,10 +142,8 @@ class RestartAfterRollbackTest {
 
     private void assertRestartedOnStable() {
         assertThat(scenario.network.nodes())
-                .allMatch(
-                        node -> !node.restartWanted && node.running.equals(Revision.of(FOUR).id()));
-        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason())
-                .isEqualTo("RolledBack");
+                .allMatch(node -> !node.restartWanted && node.running.equals(Revision.of(FOUR).id()));
+        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason()).isEqualTo("RolledBack");
         assertThat(scenario.status().failedRevision()).isEqualTo(Revision.of(scenario.spec()).id());
         assertThat(scenario.operator.violations()).isEmpty();
     }

@@ -130,24 +130,18 @@ final class RestartRules {
     private void noWaveIsDown() {
         assertThat(ledger.voters())
                 .filteredOn(node -> takenLive.contains(node.name) && ledger.isWanted(node.name))
-                .filteredOn(node ->
-                        !node.wasDisturbed
-                                && node.restarts == 0
-                                && node.upAt.isAfter(network.now()))
+                .filteredOn(node -> !node.wasDisturbed && node.restarts == 0 && node.upAt.isAfter(network.now()))
                 .extracting(node -> node.name)
                 .as("voters that a wave is restarting during a deregistration")
                 .isEmpty();
     }
 
     private void onlyCanariesRunAnUnpromotedChange() {
-        excepted.removeIf(
-                name -> !network.names().contains(name) || !awaitsPromotion(network.node(name)));
+        excepted.removeIf(name -> !network.names().contains(name) || !awaitsPromotion(network.node(name)));
         List<String> voters =
                 network.nodes().stream()
                         .filter(node ->
-                                node.tier != Tier.NONE
-                                        && awaitsPromotion(node)
-                                        && !excepted.contains(node.name))
+                                node.tier != Tier.NONE && awaitsPromotion(node) && !excepted.contains(node.name))
                         .filter(node -> network.isMember(node.name) || ledger.isWanted(node.name))
                         .map(node -> node.name)
                         .toList();
@@ -159,8 +153,6 @@ final class RestartRules {
     private boolean awaitsPromotion(FakeNode node) {
         Optional<Template> own = scenario.revisions.assignedTo(node);
         return own.isPresent()
-                && released.stream()
-                        .noneMatch(
-                                revision -> scenario.revisions.of(revision, node.pool).equals(own));
+                && released.stream().noneMatch(revision -> scenario.revisions.of(revision, node.pool).equals(own));
     }
 }

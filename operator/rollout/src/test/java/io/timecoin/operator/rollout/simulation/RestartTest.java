@@ -58,19 +58,14 @@ class RestartTest {
     void aChangeOfOnePoolRestartsThatPoolAlone() {
         Scenario scenario = Scenario.running(FOUR);
         TimeNetworkSpec next =
-                Networks.edit(
-                        FOUR,
-                        tree ->
-                                tree.withObject("/masternodes/0/resources/limits")
-                                        .put("memory", "1Gi"));
+                Networks.edit(FOUR, tree -> tree.withObject("/masternodes/0/resources/limits").put("memory", "1Gi"));
         Set<String> both = Set.of(Revision.of(FOUR).id(), Revision.of(next).id());
         List.of("bronze", "silver", "free").forEach(pool -> scenario.network.runAlike(pool, both));
         List<Integer> before = starts(scenario);
 
         scenario.apply(next, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(starts(scenario))
-                .containsExactly(before.get(0) + 1, before.get(1), before.get(2), before.get(3));
+        assertThat(starts(scenario)).containsExactly(before.get(0) + 1, before.get(1), before.get(2), before.get(3));
         assertThat(scenario.rollout().wave()).isEqualTo(1);
     }
 
@@ -78,8 +73,7 @@ class RestartTest {
     @ValueSource(ints = {15, 60})
     void removingRestartAtDuringOrAfterItsRolloutRestartsNothingAsPlanned(int seconds) {
         Scenario scenario = Scenario.running(FOUR).comparingTemplates();
-        scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "monday"))
-                .run(Duration.ofSeconds(seconds));
+        scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "monday")).run(Duration.ofSeconds(seconds));
         List<Integer> before = starts(scenario);
         assertThat(before).contains(2);
         TimeNetwork known = scenario.resource();
@@ -89,10 +83,7 @@ class RestartTest {
 
         Instant now = scenario.network.now();
         Observation stored = StoredObservation.of(known, scenario.resource(), now);
-        assertThat(
-                        Forecast.of(scenario.resource(), stored, scenario.status(), now, false)
-                                .restarted())
-                .isEmpty();
+        assertThat(Forecast.of(scenario.resource(), stored, scenario.status(), now, false).restarted()).isEmpty();
         scenario.runUntil(RolloutStep.COMPLETE);
         assertThat(starts(scenario)).isEqualTo(before);
     }

@@ -26,10 +26,7 @@ class RolloutMessagesTest {
         setPaused(scenario, true);
         assertThat(message(scenario, ConditionType.ROLLOUT_COMPLETE)).contains(RESUME);
         assertThat(scenario.rollout().waitingFor()).contains(RESUME);
-        assertThat(scenario.eventMessages(EventReason.ROLLOUT_SUSPENDED))
-                .singleElement()
-                .asString()
-                .contains(RESUME);
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_SUSPENDED)).singleElement().asString().contains(RESUME);
 
         scenario.annotate(AbortAnnotation.ANNOTATION, AbortAnnotation.valueFor(scenario.rollout()));
         scenario.runUntil(RolloutStep.ROLLED_BACK);
@@ -55,9 +52,7 @@ class RolloutMessagesTest {
     @Test
     void aFailedRolloutNamesRollbackAndDoesNotContinueWhenAPauseEnds() {
         Scenario scenario =
-                Scenario.running(
-                                Networks.withRollout(
-                                        FOUR, rollout -> rollout.put("onFailure", "Pause")))
+                Scenario.running(Networks.withRollout(FOUR, rollout -> rollout.put("onFailure", "Pause")))
                         .upgrade(NEW, Behaviour.CRASHES);
         scenario.runUntil(RolloutStep.PAUSED);
         int waves = scenario.eventMessages(EventReason.WAVE_STARTED).size();
@@ -81,10 +76,8 @@ class RolloutMessagesTest {
         scenario.runUntil(RolloutStep.ROLLED_BACK);
         scenario.run(Duration.ofMinutes(1));
 
-        assertThat(scenario.eventMessages(EventReason.WAVE_STARTED).getLast())
-                .startsWith("rollback wave 1 of 1: ");
-        assertThat(scenario.eventMessages(EventReason.WAVE_PASSED).getLast())
-                .startsWith("rollback wave 1 of 1: ");
+        assertThat(scenario.eventMessages(EventReason.WAVE_STARTED).getLast()).startsWith("rollback wave 1 of 1: ");
+        assertThat(scenario.eventMessages(EventReason.WAVE_PASSED).getLast()).startsWith("rollback wave 1 of 1: ");
         assertThat(message(scenario, ConditionType.DEGRADED)).isEqualTo("no masternode is down");
     }
 

@@ -53,16 +53,14 @@ final class RolloutProperties {
     void watch() {
         spreadRules.watch();
         isUnharmed &=
-                !scenario.operator.halts.isAllAtOnce()
-                        && ledger.voters().stream().noneMatch(this::hasHiddenFault);
+                !scenario.operator.halts.isAllAtOnce() && ledger.voters().stream().noneMatch(this::hasHiddenFault);
         if (isUnharmed) {
             assertThat(network.missedSlots()).as("the missed slots without any outage").isZero();
         }
     }
 
     private boolean hasHiddenFault(FakeNode node) {
-        return !node.proposes
-                || (node.behaviour == Behaviour.NEVER_SIGNS && !spreadRules.demandsSignatures());
+        return !node.proposes || (node.behaviour == Behaviour.NEVER_SIGNS && !spreadRules.demandsSignatures());
     }
 
     /** Checks a decision that has been stored. */
@@ -123,7 +121,6 @@ final class RolloutProperties {
                 read.observed().masternodes().stream()
                         .filter(one -> one.name().equals(node.name))
                         .anyMatch(Masternode::ready);
-        return new Restart(
-                assign, node, scenario.revisions.assignedTo(node), next.orElseThrow(), wasLive);
+        return new Restart(assign, node, scenario.revisions.assignedTo(node), next.orElseThrow(), wasLive);
     }
 }

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes of tier None on a network's own chain are rolled out and scaled like masternodes, but never count towards the quorum. */
+/**
+ * Nodes of tier None on a network's own chain are rolled out and scaled like masternodes, but never count towards the
+ * quorum.
+ */
 class RpcPoolTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -53,14 +56,11 @@ class RpcPoolTest {
         Scenario scenario = Scenario.running(withRpcPool("Closed", 3));
         long height = scenario.network.height();
 
-        scenario.network.names().stream()
-                .filter(name -> name.startsWith("rpc-"))
-                .forEach(scenario.network::stop);
+        scenario.network.names().stream().filter(name -> name.startsWith("rpc-")).forEach(scenario.network::stop);
         scenario.run(Duration.ofMinutes(1));
 
         assertThat(scenario.network.height()).isGreaterThan(height);
-        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus())
-                .isEqualTo("True");
+        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus()).isEqualTo("True");
     }
 
     @ParameterizedTest
@@ -114,9 +114,7 @@ class RpcPoolTest {
     void anRpcNodeThatNeverReturnsDelaysTheOthersForHalfOfTheDeadline() {
         Scenario scenario = upgradingWithABrokenHost().everySecond();
 
-        Duration delay =
-                scenario.runUntil(
-                        Duration.ofMinutes(6), _ -> scenario.network.starts("rpc-1") == 2);
+        Duration delay = scenario.runUntil(Duration.ofMinutes(6), _ -> scenario.network.starts("rpc-1") == 2);
 
         assertThat(delay).isGreaterThan(Duration.ofMinutes(5));
     }

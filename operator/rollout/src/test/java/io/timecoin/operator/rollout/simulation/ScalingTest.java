@@ -31,8 +31,7 @@ class ScalingTest {
         scenario.run(Duration.ofSeconds(5));
 
         assertThat(changes(scenario))
-                .containsExactly(
-                        "Assign gold-1", "Register gold-1", "Assign gold-2", "Register gold-2");
+                .containsExactly("Assign gold-1", "Register gold-1", "Assign gold-2", "Register gold-2");
         assertThat(scenario.eventMessages(EventReason.MASTERNODE_JOINED))
                 .containsExactly(
                         "gold-1 is registered; quorum: 5 of 5 masternodes live, needs 4",
@@ -53,8 +52,7 @@ class ScalingTest {
         scenario.run(Duration.ofSeconds(5));
 
         assertThat(changes(scenario).subList(before, changes(scenario).size()))
-                .containsExactly(
-                        "Deregister gold-2", "Remove gold-2", "Deregister gold-1", "Remove gold-1");
+                .containsExactly("Deregister gold-2", "Remove gold-2", "Deregister gold-1", "Remove gold-1");
         assertThat(members(scenario)).isEqualTo(4);
         assertThat(FailureTest.condition(scenario, "Scaled").getStatus()).isEqualTo("True");
         assertThat(scenario.operator.violations()).isEmpty();
@@ -99,9 +97,7 @@ class ScalingTest {
     void imageChangeRollsOutBeforeScaling() {
         Scenario scenario = Scenario.admitting(FOUR);
 
-        scenario.scale(0, 2)
-                .upgrade("time-node:1.0.1", Behaviour.GOOD)
-                .runUntil(RolloutStep.COMPLETE);
+        scenario.scale(0, 2).upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
         assertThat(changes(scenario)).isEmpty();
 
@@ -119,8 +115,7 @@ class ScalingTest {
 
         scenario.edit(addPool(field, mistyped)).run(Duration.ofSeconds(30));
 
-        assertThat(FailureTest.condition(scenario, "Stalled").getReason())
-                .isEqualTo("InvalidAddress");
+        assertThat(FailureTest.condition(scenario, "Stalled").getReason()).isEqualTo("InvalidAddress");
         assertThat(scenario.eventMessages(EventReason.INVALID_ADDRESS))
                 .singleElement()
                 .asString()
@@ -131,8 +126,7 @@ class ScalingTest {
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
         assertThat(changes(scenario)).noneMatch(change -> change.endsWith("mine-0"));
-        assertThat(FailureTest.condition(scenario, "Scaled").getReason())
-                .isEqualTo("InvalidAddress");
+        assertThat(FailureTest.condition(scenario, "Scaled").getReason()).isEqualTo("InvalidAddress");
 
         scenario.edit(spec -> spec.withArray("/masternodes").remove(0)).run(Duration.ofSeconds(30));
         scenario.edit(addPool(field, address)).runUntil(PATIENCE, _ -> members(scenario) == 6);
@@ -157,8 +151,7 @@ class ScalingTest {
 
         scenario.scale(0, 2).run(Duration.ofSeconds(30));
 
-        assertThat(FailureTest.condition(scenario, "Scaled").getReason())
-                .isEqualTo("CollateralMissing");
+        assertThat(FailureTest.condition(scenario, "Scaled").getReason()).isEqualTo("CollateralMissing");
         assertThat(scenario.eventMessages(EventReason.COLLATERAL_MISSING))
                 .containsExactly("gold-1 joins: waiting for 100,000 TIME of collateral for gold-1");
 
@@ -201,8 +194,7 @@ class ScalingTest {
         scenario.scale(0, 2).scale(1, 0).run(Duration.ofSeconds(30));
 
         assertThat(changes(scenario)).isEmpty();
-        assertThat(FailureTest.condition(scenario, "Scaled").getReason())
-                .isEqualTo("AdmissionClosed");
+        assertThat(FailureTest.condition(scenario, "Scaled").getReason()).isEqualTo("AdmissionClosed");
         assertThat(FailureTest.condition(scenario, "Scaled").getMessage())
                 .contains("pool gold has 1 masternode, the spec asks for 2")
                 .contains("spec.chain.admission is Closed")
@@ -215,8 +207,7 @@ class ScalingTest {
 
         scenario.scale(3, 2).run(Duration.ofSeconds(30));
         assertThat(changes(scenario)).isEmpty();
-        assertThat(FailureTest.condition(scenario, "Scaled").getReason())
-                .isEqualTo("AdmissionClosed");
+        assertThat(FailureTest.condition(scenario, "Scaled").getReason()).isEqualTo("AdmissionClosed");
 
         scenario.scale(3, 0).runUntil(PATIENCE, _ -> members(scenario) == 3);
         assertThat(scenario.operator.violations()).isEmpty();
@@ -224,8 +215,7 @@ class ScalingTest {
 
     static TimeNetworkSpec admitting(String admission) {
         return Networks.edit(
-                Networks.spec(Networks.FOUR),
-                tree -> tree.withObject("/chain").put("admission", admission));
+                Networks.spec(Networks.FOUR), tree -> tree.withObject("/chain").put("admission", admission));
     }
 
     private static int members(Scenario scenario) {
@@ -239,8 +229,7 @@ class ScalingTest {
 
     private static Stream<String> words(Action action) {
         return switch (action) {
-            case Action.Assign(String name, _, _, _) when name.matches("gold-[1-9]") ->
-                    Stream.of("Assign " + name);
+            case Action.Assign(String name, _, _, _) when name.matches("gold-[1-9]") -> Stream.of("Assign " + name);
             case Action.Register(String name) -> Stream.of("Register " + name);
             case Action.Deregister(String name) -> Stream.of("Deregister " + name);
             case Action.Remove(String name) -> Stream.of("Remove " + name);

@@ -28,7 +28,9 @@ public final class Scenario {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** After this many seconds without an event, a run is waiting for a deadline, and each reconcile repeats the last. */
+    /**
+     * After this many seconds without an event, a run is waiting for a deadline, and each reconcile repeats the last.
+     */
     private static final long QUIET_SECONDS = 30;
 
     /** A step then takes this fraction of the wait so far, which bounds how late the end of the wait is seen. */
@@ -87,7 +89,9 @@ public final class Scenario {
         return scenario.start();
     }
 
-    /** Starts the network and lets it run for 20 seconds, in the middle of which a reconcile would find nothing to do. */
+    /**
+     * Starts the network and lets it run for 20 seconds, in the middle of which a reconcile would find nothing to do.
+     */
     private Scenario start() {
         runUntil(withBlocks(Duration.ofMinutes(10)), status -> status.phase() == Phase.RUNNING);
         tick();
@@ -102,7 +106,10 @@ public final class Scenario {
         return this;
     }
 
-    /** Keeps the steps short during a wait, for a test that asserts something at each step, or that a wait does not end early. */
+    /**
+     * Keeps the steps short during a wait, for a test that asserts something at each step, or that a wait does not end
+     * early.
+     */
     Scenario everySecond() {
         maxStepSeconds = 1;
         return this;
@@ -122,9 +129,7 @@ public final class Scenario {
     /** Sets a pool's replicas. */
     public Scenario scale(int pool, int replicas) {
         return apply(
-                Networks.edit(
-                        spec,
-                        tree -> tree.withObject("/masternodes/" + pool).put("replicas", replicas)),
+                Networks.edit(spec, tree -> tree.withObject("/masternodes/" + pool).put("replicas", replicas)),
                 Behaviour.GOOD);
     }
 
@@ -221,8 +226,7 @@ public final class Scenario {
      */
     private long step(long quiet, Instant end) {
         long waited = reconcile().events().isEmpty() ? quiet : 0;
-        long wanted =
-                waited < QUIET_SECONDS ? 1 : Math.min(waited / STEPS_PER_WAIT, maxStepSeconds);
+        long wanted = waited < QUIET_SECONDS ? 1 : Math.min(waited / STEPS_PER_WAIT, maxStepSeconds);
         long left = Duration.between(network.now(), end).toSeconds();
         long seconds = Math.max(1, Math.min(wanted, left - 1));
         network.advance(Duration.ofSeconds(seconds));

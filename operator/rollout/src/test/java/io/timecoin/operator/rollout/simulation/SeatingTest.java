@@ -118,8 +118,7 @@ class SeatingTest {
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).run(A_WHILE);
 
         assertThat(scenario.rollout().waitingFor())
-                .isEqualTo(
-                        "blocks: no voter received a heartbeat of standby gold-4 since its start");
+                .isEqualTo("blocks: no voter received a heartbeat of standby gold-4 since its start");
     }
 
     @Test
@@ -153,9 +152,7 @@ class SeatingTest {
 
     @Test
     void threeSeatsTolerateNoFaultyVoter() {
-        assertThat(condition(seated(3).status(), "FaultTolerant"))
-                .startsWith("False TooFewSeats")
-                .contains("f = 0");
+        assertThat(condition(seated(3).status(), "FaultTolerant")).startsWith("False TooFewSeats").contains("f = 0");
     }
 
     @Test
@@ -166,15 +163,13 @@ class SeatingTest {
         scenario.run(A_WHILE);
 
         assertThat(condition(scenario.status(), "FaultTolerant"))
-                .isEqualTo(
-                        "False SeatsFrozen: no voter can be replaced; every change of seats waits for fewer locks");
+                .isEqualTo("False SeatsFrozen: no voter can be replaced; every change of seats waits for fewer locks");
     }
 
     @Test
     void aDeadFourthVoterKeepsItsSeatAndIsReported() {
         Scenario scenario = seated(4);
-        assertThat(condition(scenario.status(), "FaultTolerant"))
-                .endsWith("4 seats tolerate 1 faulty voter");
+        assertThat(condition(scenario.status(), "FaultTolerant")).endsWith("4 seats tolerate 1 faulty voter");
 
         scenario.network.breakHost("gold-3", true);
         scenario.run(A_WHILE.plusMinutes(3));
@@ -191,8 +186,7 @@ class SeatingTest {
             scenario.network.seats.standbys.add("flood/free-" + i);
         }
         TimeNetworkSpec endorsing =
-                Networks.edit(
-                        scenario.spec(), spec -> spec.putArray("endorse").add("id-flood/free-179"));
+                Networks.edit(scenario.spec(), spec -> spec.putArray("endorse").add("id-flood/free-179"));
 
         scenario.apply(endorsing, Behaviour.GOOD).tick();
 
@@ -208,17 +202,14 @@ class SeatingTest {
     void nodesWithoutSeatsGiveNoSeatConditions() {
         TimeNetworkStatus status = Scenario.admitting(gold(3)).status();
 
-        assertThat(status.conditions())
-                .extracting(Condition::getType)
-                .doesNotContain("Seated", "FaultTolerant");
+        assertThat(status.conditions()).extracting(Condition::getType).doesNotContain("Seated", "FaultTolerant");
         assertThat(chain(status).seats()).isNull();
         assertThat(chain(status).registered()).isEqualTo(3);
     }
 
     private static TimeNetworkSpec gold(int masternodes) {
         return Networks.edit(
-                Networks.gold(masternodes),
-                spec -> spec.withObject("/chain").put("admission", "Collateral"));
+                Networks.gold(masternodes), spec -> spec.withObject("/chain").put("admission", "Collateral"));
     }
 
     private static Scenario seated(int voters) {
@@ -244,8 +235,7 @@ class SeatingTest {
     private static String condition(TimeNetworkStatus status, String type) {
         return status.conditions().stream()
                 .filter(one -> one.getType().equals(type))
-                .map(one ->
-                        "%s %s: %s".formatted(one.getStatus(), one.getReason(), one.getMessage()))
+                .map(one -> "%s %s: %s".formatted(one.getStatus(), one.getReason(), one.getMessage()))
                 .findFirst()
                 .orElseThrow();
     }

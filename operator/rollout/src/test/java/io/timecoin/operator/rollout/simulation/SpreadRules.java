@@ -62,9 +62,7 @@ final class SpreadRules {
 
     /** The gates of a restart or rollback end with it. */
     void forgetPlainRestarts() {
-        network.nodes().stream()
-                .filter(node -> !ledger.runsChange(node))
-                .forEach(node -> ungated.remove(node.name));
+        network.nodes().stream().filter(node -> !ledger.runsChange(node)).forEach(node -> ungated.remove(node.name));
     }
 
     private boolean hasItsBlock(FakeNode node) {
@@ -91,21 +89,14 @@ final class SpreadRules {
 
     private boolean isUnproven(FakeNode node) {
         return ungated.contains(node.name)
-                || scenario.revisions
-                        .assignedTo(node)
-                        .filter(own -> lacksBlock(own, node.pool))
-                        .isPresent();
+                || scenario.revisions.assignedTo(node).filter(own -> lacksBlock(own, node.pool)).isPresent();
     }
 
     private boolean lacksBlock(Template own, String pool) {
         boolean hasStableSettings =
-                ledger.stableTemplate(pool)
-                        .filter(stable -> stable.labels().equals(own.labels()))
-                        .isPresent();
-        boolean isImageProven =
-                ledger.hasCompleted(own.image()) || provenImages.contains(own.image());
-        boolean areSettingsProven =
-                hasStableSettings || provenSettings.contains(new PoolSettings(pool, own.labels()));
+                ledger.stableTemplate(pool).filter(stable -> stable.labels().equals(own.labels())).isPresent();
+        boolean isImageProven = ledger.hasCompleted(own.image()) || provenImages.contains(own.image());
+        boolean areSettingsProven = hasStableSettings || provenSettings.contains(new PoolSettings(pool, own.labels()));
         return blocks().when() != BlockGateTiming.FINAL && !(isImageProven && areSettingsProven);
     }
 
@@ -139,15 +130,13 @@ final class SpreadRules {
     /** Whether it takes a change back, as opposed to a plain restart. */
     private boolean isReturn(Restart restart) {
         return ledger.stableTemplate(restart.node().pool).equals(Optional.of(restart.to()))
-                && !(restart.node().restartWanted
-                        && restart.from().equals(Optional.of(restart.to())));
+                && !(restart.node().restartWanted && restart.from().equals(Optional.of(restart.to())));
     }
 
     private void theProvenVotersStayAQuorum(Restart restart, List<FakeNode> live) {
         // The operator may not know yet that a voter on a change has proved it.
         boolean isCorrection = ledger.runsChange(restart.node()) || isUnproven(restart.node());
-        boolean mayBeCured =
-                network.live() == 0 && !restart.wasLive() && !restart.node().hostBroken;
+        boolean mayBeCured = network.live() == 0 && !restart.wasLive() && !restart.node().hostBroken;
         if (!isCorrection && !mayBeCured) {
             assertThat(live.stream().filter(node -> !isUnproven(node)).map(node -> node.name))
                     .as("the proven live voters as %s gets %s", restart.name(), restart.to())
@@ -155,7 +144,10 @@ final class SpreadRules {
         }
     }
 
-    /** So a rollback or a correction must take the voters that sign nothing first, unless nothing tells them from this one. */
+    /**
+     * So a rollback or a correction must take the voters that sign nothing first, unless nothing tells them from this
+     * one.
+     */
     private void thoseThatSignStayAQuorum(Restart restart, List<FakeNode> live) {
         String target = restart.action().revision();
         boolean couldTakeOneOfThem =
@@ -164,10 +156,7 @@ final class SpreadRules {
                         .anyMatch(node ->
                                 scenario.revisions
                                         .of(target, node.pool)
-                                        .filter(next ->
-                                                !scenario.revisions
-                                                        .assignedTo(node)
-                                                        .equals(Optional.of(next)))
+                                        .filter(next -> !scenario.revisions.assignedTo(node).equals(Optional.of(next)))
                                         .isPresent());
         if (couldTakeOneOfThem && demandsSignatures() && !isUnproven(restart.node())) {
             assertThat(signers(live))
@@ -187,18 +176,14 @@ final class SpreadRules {
 
     private void aWaveKeepsToItsWidth(List<String> taken) {
         int tolerance = network.quorum().faultTolerance();
-        int reserve =
-                Optional.ofNullable(rollout().reserve())
-                        .orElse(tolerance < TOLERANCE_WITH_RESERVE ? 0 : 1);
+        int reserve = Optional.ofNullable(rollout().reserve()).orElse(tolerance < TOLERANCE_WITH_RESERVE ? 0 : 1);
         int width =
                 rollout().strategy() == RolloutStrategy.ONE_BY_ONE
                         ? 1
                         : Math.min(
                                 rollout().maxUnavailable().limit(network.nodes().size()),
                                 Math.max(1, tolerance - reserve));
-        assertThat(taken)
-                .as("the live voters that restart together")
-                .hasSizeLessThanOrEqualTo(width);
+        assertThat(taken).as("the live voters that restart together").hasSizeLessThanOrEqualTo(width);
     }
 
     private RolloutSpec rollout() {

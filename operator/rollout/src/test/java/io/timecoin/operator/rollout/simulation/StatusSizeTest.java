@@ -36,9 +36,7 @@ class StatusSizeTest {
 
         String stored =
                 FakeOperator.write(
-                        scenario.status().toBuilder()
-                                .history(Collections.nCopies(LONGEST_HISTORY, failed))
-                                .build());
+                        scenario.status().toBuilder().history(Collections.nCopies(LONGEST_HISTORY, failed)).build());
 
         assertThat(stored.getBytes(StandardCharsets.UTF_8).length).isLessThan(256_000);
     }

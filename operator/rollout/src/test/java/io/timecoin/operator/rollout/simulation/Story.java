@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The life of a network, generated from a seed. In each episode its {@link Owner} changes it, and then intervenes
- * while {@link Mishaps} happen. The {@link RolloutProperties} hold throughout, and in the end a {@link Caretaker} gets
- * the network to its spec.
+ * The life of a network, generated from a seed. In each episode its {@link Owner} changes it, and then intervenes while
+ * {@link Mishaps} happen. The {@link RolloutProperties} hold throughout, and in the end a {@link Caretaker} gets the
+ * network to its spec.
  */
 final class Story {
     private static final int EPISODES = 3;
@@ -37,9 +37,7 @@ final class Story {
         world =
                 new World(
                         dice.split(),
-                        seed % LARGE_EVERY == LARGE_EVERY - 1
-                                ? GeneratedSpec.large(dice)
-                                : GeneratedSpec.small(dice));
+                        seed % LARGE_EVERY == LARGE_EVERY - 1 ? GeneratedSpec.large(dice) : GeneratedSpec.small(dice));
         scenario = world.scenario;
         network = world.network;
         owner = new Owner(dice.split(), world);
@@ -55,9 +53,7 @@ final class Story {
             story.tell();
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "%s%nin the story of seed %d:%n%s"
-                            .formatted(e.getMessage(), seed, story.world.transcript()),
-                    e);
+                    "%s%nin the story of seed %d:%n%s".formatted(e.getMessage(), seed, story.world.transcript()), e);
         }
         return story.world.transcript();
     }
@@ -108,10 +104,7 @@ final class Story {
             Instant since = network.now();
             world.passUntil(
                     longWait(),
-                    () ->
-                            isAtRest()
-                                    || network.nodes().stream()
-                                            .anyMatch(node -> !node.startedAt.isBefore(since)));
+                    () -> isAtRest() || network.nodes().stream().anyMatch(node -> !node.startedAt.isBefore(since)));
         }
         world.pass(dice.seconds(0, 0, 2, 8));
     }
@@ -123,18 +116,18 @@ final class Story {
 
     private boolean isAtRest() {
         return world.leaders.areUpToDate()
-                && (scenario.rollout().completedAt() != null
-                        || Promotions.hold(scenario.rollout()).isPresent());
+                && (scenario.rollout().completedAt() != null || Promotions.hold(scenario.rollout()).isPresent());
     }
 
-    /** Plans a good edit from the status alone, as {@code timenet plan} does on a cluster, and compares the restarts. */
+    /**
+     * Plans a good edit from the status alone, as {@code timenet plan} does on a cluster, and compares the restarts.
+     */
     private void planAndEdit() {
         world.reconcile();
         if (!isAtRest()
                 || !world.isTrue(ConditionType.SCALED)
                 || scenario.spec().rollout().paused()
-                || network.nodes().stream()
-                        .anyMatch(node -> node.hostBroken || node.isAiling || node.restartWanted)
+                || network.nodes().stream().anyMatch(node -> node.hostBroken || node.isAiling || node.restartWanted)
                 || scenario.status().members().stream().anyMatch(member -> !member.ready())) {
             return;
         }
@@ -160,8 +153,7 @@ final class Story {
                         scenario.status(),
                         network.now(),
                         false);
-        boolean needsConfirmation =
-                plan.held().stream().anyMatch(line -> line.contains(ReconcileInput.CONFIRMED_SIZE));
+        boolean needsConfirmation = plan.held().stream().anyMatch(line -> line.contains(ReconcileInput.CONFIRMED_SIZE));
         int planned = owner.edits();
         world.properties.changed().clear();
 

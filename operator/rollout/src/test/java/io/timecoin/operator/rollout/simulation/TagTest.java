@@ -14,8 +14,7 @@ class TagTest {
     void reportedVersionCountsIfTheTagIsNotAVersion(String tag) {
         Scenario scenario = Scenario.running(Networks.spec(Networks.FOUR));
 
-        scenario.upgrade("mirror.example/time-node:" + tag, Behaviour.WRONG_VERSION)
-                .runUntil(RolloutStep.COMPLETE);
+        scenario.upgrade("mirror.example/time-node:" + tag, Behaviour.WRONG_VERSION).runUntil(RolloutStep.COMPLETE);
         scenario.tick();
 
         assertThat(scenario.status().version()).isEqualTo("0.9.9");

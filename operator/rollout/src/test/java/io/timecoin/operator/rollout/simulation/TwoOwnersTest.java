@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Two owners run masternodes with the same names on one chain. Each has an operator that knows only its own masternodes. */
+/**
+ * Two owners run masternodes with the same names on one chain. Each has an operator that knows only its own
+ * masternodes.
+ */
 class TwoOwnersTest {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
     private static final String ANNA = "anna/";
@@ -143,13 +146,7 @@ class TwoOwnersTest {
 
         assertThat(byStatus.waves())
                 .isEqualTo(
-                        Forecast.of(
-                                        wanted,
-                                        network.observeThoseOf(ANNA),
-                                        annas.status(),
-                                        network.now(),
-                                        false)
-                                .waves())
+                        Forecast.of(wanted, network.observeThoseOf(ANNA), annas.status(), network.now(), false).waves())
                 .first()
                 .extracting(ChangePlan.Wave::spare)
                 .isEqualTo(spare);
@@ -178,11 +175,7 @@ class TwoOwnersTest {
         spec.masternodes()
                 .forEach(pool -> {
                     for (int i = 0; i < pool.replicas(); i++) {
-                        network.add(
-                                owner + pool.name() + "-" + i,
-                                pool.name(),
-                                pool.tier(),
-                                Optional.empty());
+                        network.add(owner + pool.name() + "-" + i, pool.name(), pool.tier(), Optional.empty());
                     }
                 });
     }
@@ -201,9 +194,7 @@ class TwoOwnersTest {
         Instant last = network.now().plus(Duration.ofMinutes(15));
         tick();
         while (!isAt(annas, annaWants, annasStep) || !isAt(berts, bertWants, bertsStep)) {
-            assertThat(network.now())
-                    .as("%s; %s", annas.status().rollout(), berts.status().rollout())
-                    .isBefore(last);
+            assertThat(network.now()).as("%s; %s", annas.status().rollout(), berts.status().rollout()).isBefore(last);
             tick();
         }
     }

@@ -32,18 +32,12 @@ class UpgradeTest {
     void aFreshNetworkStartsAllAtOnceAndRunsAfterTheGates() {
         Scenario scenario = Scenario.fresh(FOUR);
 
-        Duration took =
-                scenario.runUntil(
-                        Duration.ofSeconds(30), status -> status.phase() == Phase.RUNNING);
+        Duration took = scenario.runUntil(Duration.ofSeconds(30), status -> status.phase() == Phase.RUNNING);
 
         assertThat(took).isLessThan(Duration.ofSeconds(20));
         assertThat(scenario.status().version()).isEqualTo("1.0.0");
-        assertThat(scenario.status().connections())
-                .extracting(ConnectionCounts::summary)
-                .isEqualTo("6/6");
-        assertThat(scenario.status().masternodes())
-                .extracting(MasternodeCounts::summary)
-                .isEqualTo("4/4");
+        assertThat(scenario.status().connections()).extracting(ConnectionCounts::summary).isEqualTo("6/6");
+        assertThat(scenario.status().masternodes()).extracting(MasternodeCounts::summary).isEqualTo("4/4");
     }
 
     @Test
@@ -53,17 +47,14 @@ class UpgradeTest {
 
         scanned.network.nodes().forEach(node -> node.isScanned = true);
 
-        assertThat(scanned.runUntil(RolloutStep.COMPLETE))
-                .isEqualTo(quiet.runUntil(RolloutStep.COMPLETE));
+        assertThat(scanned.runUntil(RolloutStep.COMPLETE)).isEqualTo(quiet.runUntil(RolloutStep.COMPLETE));
     }
 
     @Test
     void theFinalGateHasItsSamplesFromTheLastWave() {
         Scenario scenario = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
 
-        scenario.runUntil(
-                Duration.ofMinutes(5),
-                _ -> scenario.eventMessages(EventReason.WAVE_PASSED).size() == 5);
+        scenario.runUntil(Duration.ofMinutes(5), _ -> scenario.eventMessages(EventReason.WAVE_PASSED).size() == 5);
 
         assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(scenario.rollout().image()).isEqualTo("time-node:1.0.1");
@@ -79,17 +70,12 @@ class UpgradeTest {
         scenario.runUntil(
                 Duration.ofSeconds(30),
                 status ->
-                        Set.of(
-                                        "gold-0 with silver-0",
-                                        "silver-0 with bronze-0",
-                                        "silver-0 with free-0")
+                        Set.of("gold-0 with silver-0", "silver-0 with bronze-0", "silver-0 with free-0")
                                 .equals(Set.copyOf(missing(status))));
     }
 
     private static List<String> missing(TimeNetworkStatus status) {
-        return Optional.ofNullable(status.connections())
-                .map(ConnectionCounts::missing)
-                .orElseThrow();
+        return Optional.ofNullable(status.connections()).map(ConnectionCounts::missing).orElseThrow();
     }
 
     @Test
@@ -103,8 +89,7 @@ class UpgradeTest {
 
         assertThat(versionsMatch(scenario).getStatus()).isEqualTo("False");
         assertThat(versionsMatch(scenario).getMessage())
-                .contains(
-                        "gold-0 reports version 0.9.9 and runs time-node:1.0.0: the tag was moved");
+                .contains("gold-0 reports version 0.9.9 and runs time-node:1.0.0: the tag was moved");
     }
 
     private static Condition versionsMatch(Scenario scenario) {
@@ -117,9 +102,7 @@ class UpgradeTest {
     @Test
     void waveOfAllNodesIsNotMeasuredAgainInTheFinalGate() {
         Scenario scenario = Scenario.fresh(FOUR);
-        scenario.runUntil(
-                Duration.ofSeconds(30),
-                status -> !scenario.eventMessages(EventReason.WAVE_PASSED).isEmpty());
+        scenario.runUntil(Duration.ofSeconds(30), status -> !scenario.eventMessages(EventReason.WAVE_PASSED).isEmpty());
 
         Duration rest = scenario.runUntil(RolloutStep.COMPLETE);
 
@@ -131,16 +114,14 @@ class UpgradeTest {
         Scenario scenario = Scenario.running(FOUR);
         long missedBefore = scenario.network.missedSlots();
 
-        Duration took =
-                scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+        Duration took = scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
         assertThat(took).isLessThanOrEqualTo(Duration.ofSeconds(60));
         assertThat(scenario.rollout().wave()).isEqualTo(4);
         assertThat(scenario.rollout().missedSlots()).isZero();
         assertThat(scenario.network.missedSlots()).isEqualTo(missedBefore);
         assertThat(scenario.operator.violations()).isEmpty();
-        assertThat(assigned(scenario, scenario.spec()))
-                .containsExactly("free-0", "bronze-0", "silver-0", "gold-0");
+        assertThat(assigned(scenario, scenario.spec())).containsExactly("free-0", "bronze-0", "silver-0", "gold-0");
         assertThat(scenario.eventMessages(EventReason.WAVE_PASSED)).hasSize(5);
     }
 
@@ -153,10 +134,7 @@ class UpgradeTest {
         scenario.run(Duration.ofSeconds(30));
 
         assertThat(scenario.operator.actions().subList(before, before + 4))
-                .containsExactlyElementsOf(
-                        scenario.network.names().stream()
-                                .map(Action.FinalizeUpgrade::new)
-                                .toList());
+                .containsExactlyElementsOf(scenario.network.names().stream().map(Action.FinalizeUpgrade::new).toList());
         assertThat(scenario.rollout().finalizedAt()).isNotNull();
     }
 
@@ -166,12 +144,7 @@ class UpgradeTest {
         int actions = scenario.operator.actions().size();
 
         scenario.apply(
-                Networks.edit(
-                        FOUR,
-                        tree ->
-                                tree.withArray("peers")
-                                        .addObject()
-                                        .put("address", "seed.example:24100")),
+                Networks.edit(FOUR, tree -> tree.withArray("peers").addObject().put("address", "seed.example:24100")),
                 Behaviour.GOOD);
         scenario.run(Duration.ofSeconds(30));
 
@@ -185,8 +158,7 @@ class UpgradeTest {
         int actions = scenario.operator.actions().size();
 
         scenario.apply(
-                Networks.edit(FOUR, tree -> tree.withObject("/masternodes/0").put("replicas", 3)),
-                Behaviour.GOOD);
+                Networks.edit(FOUR, tree -> tree.withObject("/masternodes/0").put("replicas", 3)), Behaviour.GOOD);
         scenario.run(Duration.ofSeconds(30));
 
         assertThat(scenario.operator.actions()).hasSize(actions);
@@ -206,8 +178,7 @@ class UpgradeTest {
         assertThat(scenario.status().history())
                 .extracting(past -> past.image() + " " + past.outcome())
                 .startsWith(
-                        "time-node:1.0.2 " + RolloutOutcome.COMPLETE,
-                        "time-node:1.0.1 " + RolloutOutcome.SUPERSEDED);
+                        "time-node:1.0.2 " + RolloutOutcome.COMPLETE, "time-node:1.0.1 " + RolloutOutcome.SUPERSEDED);
         assertThat(scenario.operator.violations()).isEmpty();
     }
 
@@ -229,8 +200,7 @@ class UpgradeTest {
 
         scenario.apply(
                 Networks.withRollout(
-                        Networks.withImage(FOUR, "time-node:1.0.1"),
-                        rollout -> rollout.put("paused", true)),
+                        Networks.withImage(FOUR, "time-node:1.0.1"), rollout -> rollout.put("paused", true)),
                 Behaviour.GOOD);
         scenario.run(Duration.ofMinutes(20));
 
@@ -272,8 +242,7 @@ class UpgradeTest {
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(assigned(scenario, scenario.spec()))
-                .containsExactly("gold-0", "free-0", "bronze-0", "silver-0");
+        assertThat(assigned(scenario, scenario.spec())).containsExactly("gold-0", "free-0", "bronze-0", "silver-0");
         assertThat(scenario.operator.violations()).isEmpty();
     }
 
@@ -287,8 +256,7 @@ class UpgradeTest {
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).run(Duration.ofHours(2));
 
         assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.FINAL_GATE);
-        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason())
-                .isEqualTo("MasternodesDown");
+        assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason()).isEqualTo("MasternodesDown");
         assertThat(FailureTest.condition(scenario, "RolloutComplete").getMessage())
                 .contains("masternodes down: version: gold-3 is stopped: stopped");
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
@@ -367,10 +335,7 @@ class UpgradeTest {
         Scenario pruning =
                 Scenario.running(
                         Networks.edit(
-                                FOUR,
-                                tree ->
-                                        tree.withArray("/masternodes")
-                                                .forEach(UpgradeTest::keepFewBlocks)));
+                                FOUR, tree -> tree.withArray("/masternodes").forEach(UpgradeTest::keepFewBlocks)));
 
         assertThat(pruning.eventMessages(EventReason.HISTORY_PRUNED))
                 .singleElement()
@@ -379,19 +344,13 @@ class UpgradeTest {
     }
 
     private static void keepFewBlocks(JsonNode pool) {
-        ((ObjectNode) pool)
-                .putArray("env")
-                .addObject()
-                .put("name", "TIME_KEEP_BLOCKS")
-                .put("value", "1000");
+        ((ObjectNode) pool).putArray("env").addObject().put("name", "TIME_KEEP_BLOCKS").put("value", "1000");
     }
 
     private static List<String> assigned(Scenario scenario, TimeNetworkSpec spec) {
         String revision = Revision.of(spec).id();
         return scenario.operator.actions().stream()
-                .filter(action ->
-                        action instanceof Action.Assign assign
-                                && assign.revision().equals(revision))
+                .filter(action -> action instanceof Action.Assign assign && assign.revision().equals(revision))
                 .map(Action::masternode)
                 .toList();
     }

@@ -78,10 +78,7 @@ class WaveListTest {
     @Test
     void aHoldStaysAtTheLastWaveOfItsCanaries() {
         Scenario scenario =
-                upgrading(
-                        Networks.withRollout(
-                                FOUR,
-                                rollout -> rollout.put("canary", 2).put("promotion", "Manual")));
+                upgrading(Networks.withRollout(FOUR, rollout -> rollout.put("canary", 2).put("promotion", "Manual")));
 
         runUntil(scenario, rollout -> Promotions.hold(rollout).isPresent());
 
@@ -104,10 +101,7 @@ class WaveListTest {
 
         scenario.upgrade("time-node:1.2.0", Behaviour.GOOD).tick();
         assertThat(list(scenario).isPending()).isTrue();
-        assertThat(list(scenario).waves())
-                .extracting(Entry::state)
-                .hasSize(4)
-                .containsOnly(TO_COME);
+        assertThat(list(scenario).waves()).extracting(Entry::state).hasSize(4).containsOnly(TO_COME);
     }
 
     @Test
@@ -117,8 +111,7 @@ class WaveListTest {
 
         events.add(new RolloutEvent(EventReason.ROLLOUT_STARTED, "a later one"));
 
-        assertThat(list(scenario).waves())
-                .startsWith(wave(1, PASSED), wave(2, CURRENT, "bronze-0"));
+        assertThat(list(scenario).waves()).startsWith(wave(1, PASSED), wave(2, CURRENT, "bronze-0"));
     }
 
     /** Compares the list after each reconcile with the waves that the status names in the end. */
@@ -135,8 +128,7 @@ class WaveListTest {
                     if (!rollout.upgrading().isEmpty() && rollout.wave() > 0) {
                         real.put(rollout.wave(), rollout.upgrading());
                         assertThat(list.waves())
-                                .allSatisfy(wave ->
-                                        assertThat(wave.state()).isEqualTo(state(wave, rollout)));
+                                .allSatisfy(wave -> assertThat(wave.state()).isEqualTo(state(wave, rollout)));
                     }
                     lists.add(list);
                     return false;
@@ -144,14 +136,10 @@ class WaveListTest {
 
         assertThat(real).hasSizeGreaterThan(2);
         for (WaveList list : lists) {
-            assertThat(list.waves())
-                    .extracting(Entry::number)
-                    .containsExactlyElementsOf(real.keySet());
+            assertThat(list.waves()).extracting(Entry::number).containsExactlyElementsOf(real.keySet());
             for (Entry wave : list.waves()) {
                 List<String> names = Objects.requireNonNull(real.get(wave.number()));
-                assertThat(wave.masternodes())
-                        .isNotEmpty()
-                        .isEqualTo(names.subList(0, names.size() - wave.unnamed()));
+                assertThat(wave.masternodes()).isNotEmpty().isEqualTo(names.subList(0, names.size() - wave.unnamed()));
             }
         }
         assertThat(list(scenario).waves()).isEmpty();

@@ -28,8 +28,7 @@ class WindowTest {
 
         String opens = "rollout.window, which opens Sun 2026-11-01 00:10 UTC";
         assertThat(scenario.status().phase()).isEqualTo(Phase.RUNNING);
-        assertThat(complete(scenario))
-                .isEqualTo("False OutsideWindow: time-node:1.1.0 waits for " + opens);
+        assertThat(complete(scenario)).isEqualTo("False OutsideWindow: time-node:1.1.0 waits for " + opens);
         assertThat(scenario.status().plan()).hasSize(4);
         assertThat(
                         Forecast.of(
@@ -143,7 +142,6 @@ class WindowTest {
                         .filter(one -> one.getType().equals("RolloutComplete"))
                         .findFirst()
                         .orElseThrow();
-        return "%s %s: %s"
-                .formatted(condition.getStatus(), condition.getReason(), condition.getMessage());
+        return "%s %s: %s".formatted(condition.getStatus(), condition.getReason(), condition.getMessage());
     }
 }

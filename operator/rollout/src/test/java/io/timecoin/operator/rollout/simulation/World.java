@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** The network of a {@link Story} with its operator, its clock and its log. Time passes in steps that grow while nothing happens. */
+/**
+ * The network of a {@link Story} with its operator, its clock and its log. Time passes in steps that grow while nothing
+ * happens.
+ */
 final class World {
     /** An operator that looks less often than this, or than four times within the deadline, counts as absent. */
     private static final long MAX_STEP_SECONDS = 25;
@@ -50,9 +53,7 @@ final class World {
         scenario.operator.runPreflights(this::check);
         start = network.now();
         busyAt = start;
-        note(
-                "%s of %s with %s"
-                        .formatted(network.interval(), network.names(), scenario.spec().rollout()));
+        note("%s of %s with %s".formatted(network.interval(), network.names(), scenario.spec().rollout()));
     }
 
     private Optional<PreflightResult> check(String name) {
@@ -63,10 +64,7 @@ final class World {
                         && scenario.spec().masternodes().stream()
                                 .filter(pool -> pool.name().equals(name))
                                 .anyMatch(pool -> pool.labels().containsKey(Fault.MISTYPED));
-        return Optional.of(
-                isMistyped
-                        ? new PreflightResult.Failed("unknown setting")
-                        : new PreflightResult.Passed());
+        return Optional.of(isMistyped ? new PreflightResult.Failed("unknown setting") : new PreflightResult.Passed());
     }
 
     /** Has something happen after a delay, whatever goes on meanwhile. */
@@ -109,15 +107,10 @@ final class World {
         long millis =
                 quiet.compareTo(BUSY) < 0
                         ? 100L * (5 + dice.below(26))
-                        : Math.min(
-                                        Math.min(quiet.toSeconds() / 3, deadline().toSeconds() / 4),
-                                        MAX_STEP_SECONDS)
+                        : Math.min(Math.min(quiet.toSeconds() / 3, deadline().toSeconds() / 4), MAX_STEP_SECONDS)
                                 * 1_000;
         Instant next = now.plusMillis(millis);
-        Instant due =
-                agenda.isEmpty() || end.isBefore(agenda.getFirst().at())
-                        ? end
-                        : agenda.getFirst().at();
+        Instant due = agenda.isEmpty() || end.isBefore(agenda.getFirst().at()) ? end : agenda.getFirst().at();
         network.advance(Duration.between(now, next.isBefore(due) ? next : due));
         properties.watch();
         while (!agenda.isEmpty() && !agenda.getFirst().at().isAfter(network.now())) {
@@ -141,10 +134,7 @@ final class World {
     }
 
     private void write(String line) {
-        log.add(
-                "%8.1f %s"
-                        .formatted(
-                                Duration.between(start, network.now()).toMillis() / 1_000.0, line));
+        log.add("%8.1f %s".formatted(Duration.between(start, network.now()).toMillis() / 1_000.0, line));
     }
 
     /** All that has happened, and the state in which it has left the network. */
@@ -152,17 +142,16 @@ final class World {
         write(message(ConditionType.ROLLOUT_COMPLETE) + "; " + message(ConditionType.SCALED));
         write(
                 network.nodes().stream()
-                        .map(node ->
-                                node.name
-                                        + "="
-                                        + node.assigned
-                                        + (ledger.isLive(node) ? "" : " (down)"))
+                        .map(node -> node.name + "=" + node.assigned + (ledger.isLive(node) ? "" : " (down)"))
                         .toList()
                         .toString());
         return String.join("\n", log);
     }
 
-    /** Whether a fault that no voter could show has become stable, as in a pool without any. Nothing is promised after that. */
+    /**
+     * Whether a fault that no voter could show has become stable, as in a pool without any. Nothing is promised after
+     * that.
+     */
     boolean hasStableFault() {
         return !ledger.faultsOf(Revision.of(ledger.stable()).id()).isEmpty();
     }

@@ -39,14 +39,10 @@ class ChainMembersTest {
         assertThat(chain.outdated()).isEqualTo(1);
         assertThat(chain.masternodes())
                 .containsExactly(
-                        new ChainMemberStatus(
-                                "id-gold-0", "gold-0", true, true, "1.10.0", false, null),
-                        new ChainMemberStatus(
-                                "id-others/gold-0", "gold-0", false, true, "1.9.0", true, null),
-                        new ChainMemberStatus(
-                                "id-others/gold-1", "gold-1", false, true, "1.10.0", false, null),
-                        new ChainMemberStatus(
-                                "id-others/gold-2", "gold-2", false, false, null, false, null));
+                        new ChainMemberStatus("id-gold-0", "gold-0", true, true, "1.10.0", false, null),
+                        new ChainMemberStatus("id-others/gold-0", "gold-0", false, true, "1.9.0", true, null),
+                        new ChainMemberStatus("id-others/gold-1", "gold-1", false, true, "1.10.0", false, null),
+                        new ChainMemberStatus("id-others/gold-2", "gold-2", false, false, null, false, null));
     }
 
     @Test
@@ -65,13 +61,11 @@ class ChainMembersTest {
         }
 
         assertThat(look().masternodes()).hasSize(100);
-        assertThat(new JsonMapper().writeValueAsString(look().masternodes()).length())
-                .isLessThan(20_000);
+        assertThat(new JsonMapper().writeValueAsString(look().masternodes()).length()).isLessThan(20_000);
     }
 
     private void start(String name, String version) {
-        Revision revision =
-                Revision.of(Networks.withImage(Networks.gold(1), "time-node:" + version));
+        Revision revision = Revision.of(Networks.withImage(Networks.gold(1), "time-node:" + version));
         network.define(revision, Behaviour.GOOD);
         network.add(name, "gold", Tier.GOLD, Optional.empty());
         network.assign(name, revision.id());

@@ -34,10 +34,7 @@ class ReasonsPageTest {
     @Test
     void kubectlExplainNamesEveryCondition() throws NoSuchMethodException {
         String description =
-                TimeNetworkStatus.class
-                        .getMethod("conditions")
-                        .getAnnotation(JsonPropertyDescription.class)
-                        .value();
+                TimeNetworkStatus.class.getMethod("conditions").getAnnotation(JsonPropertyDescription.class).value();
 
         assertThat(WORD.matcher(description).results().map(MatchResult::group))
                 .containsAll(Stream.of(ConditionType.values()).map(ConditionType::text).toList());

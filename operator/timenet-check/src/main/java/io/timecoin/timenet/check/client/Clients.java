@@ -87,20 +87,13 @@ public final class Clients implements AutoCloseable {
 
     /** Watches exactly these masternodes from now on. */
     public void watch(List<String> names) {
-        List<NodeWatcher> gone =
-                watchers.stream().filter(watcher -> !names.contains(watcher.name())).toList();
+        List<NodeWatcher> gone = watchers.stream().filter(watcher -> !names.contains(watcher.name())).toList();
         gone.forEach(NodeWatcher::close);
         watchers.removeAll(gone);
         for (String name : names) {
             if (watchers.stream().noneMatch(watcher -> watcher.name().equals(name))) {
                 NodeWatcher watcher =
-                        new NodeWatcher(
-                                name,
-                                nodes,
-                                ledger,
-                                clock,
-                                this::lateConflicts,
-                                lateRefusals::incrementAndGet);
+                        new NodeWatcher(name, nodes, ledger, clock, this::lateConflicts, lateRefusals::incrementAndGet);
                 watcher.start();
                 watchers.add(watcher);
             }
@@ -117,14 +110,12 @@ public final class Clients implements AutoCloseable {
     }
 
     /** Starts the payments, or replaces the coins that double spends have frozen. The network must be healthy. */
-    public void fund(NetworkClient network)
-            throws RpcException, WalletException, InterruptedException {
+    public void fund(NetworkClient network) throws RpcException, WalletException, InterruptedException {
         try (Funds funds = network.funds();
                 RpcClient node = funds.client();
                 Funds.Hold _ = funds.lock()) {
             GenesisFunds treasury = GenesisFunds.of(funds.key(), node);
-            List<LoadCoin> coins =
-                    new CoinSupply(treasury, Sender.COIN_VALUE).create(lackingCoins(), OWNERS);
+            List<LoadCoin> coins = new CoinSupply(treasury, Sender.COIN_VALUE).create(lackingCoins(), OWNERS);
             sender.orElseGet(() -> startSender(treasury.genesis().hash())).add(coins);
         }
     }
@@ -139,13 +130,10 @@ public final class Clients implements AutoCloseable {
     private void pay(Sender from) {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                List<NodeWatcher> connected =
-                        watchers.stream().filter(one -> one.process().isPresent()).toList();
+                List<NodeWatcher> connected = watchers.stream().filter(one -> one.process().isPresent()).toList();
                 if (!connected.isEmpty()) {
                     for (Sender.Delivery due : from.tick()) {
-                        connected
-                                .get(Math.floorMod(due.turn(), connected.size()))
-                                .send(due.payment());
+                        connected.get(Math.floorMod(due.turn(), connected.size())).send(due.payment());
                     }
                 }
                 Thread.sleep(TICK);
@@ -155,7 +143,10 @@ public final class Clients implements AutoCloseable {
         }
     }
 
-    /** Sends a conflicting transaction for every payment that is final and in no block, as soon as nodes answer. Returns their coins. */
+    /**
+     * Sends a conflicting transaction for every payment that is final and in no block, as soon as nodes answer. Returns
+     * their coins.
+     */
     public List<OutPoint> challenge() {
         return sender.map(Sender::challenge).orElse(List.of());
     }
@@ -165,12 +156,11 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Sends new late conflicts to every node. Expects, from now on, a whole mesh, new blocks and answers to them from every
-     * node, and every payment so far to take its next step.
+     * Sends new late conflicts to every node. Expects, from now on, a whole mesh, new blocks and answers to them from
+     * every node, and every payment so far to take its next step.
      */
     public Expectation recovery() {
-        long batch =
-                sender.map(Sender::renewLateConflicts).orElse(LateConflicts.Batch.NONE.number());
+        long batch = sender.map(Sender::renewLateConflicts).orElse(LateConflicts.Batch.NONE.number());
         Recovery recovery = Recovery.from(ledger, pending(), batch);
         return () -> {
             List<Recovery.Node> views = new ArrayList<>();
@@ -216,17 +206,13 @@ public final class Clients implements AutoCloseable {
     }
 
     private static boolean isSame(NodeWatcher watcher, Map<String, NodeStatus> before) {
-        Optional<Instant> then =
-                Optional.ofNullable(before.get(watcher.name())).map(NodeStatus::startedAt);
+        Optional<Instant> then = Optional.ofNullable(before.get(watcher.name())).map(NodeStatus::startedAt);
         return then.isPresent() && then.equals(watcher.process().map(NodeStatus::startedAt));
     }
 
     /** Returns when any masternode last answered. */
     public Instant lastHeard() {
-        return watchers.stream()
-                .map(NodeWatcher::lastHeard)
-                .max(Comparator.naturalOrder())
-                .orElse(Instant.EPOCH);
+        return watchers.stream().map(NodeWatcher::lastHeard).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     }
 
     public Totals totals() {

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * Sends batches of late conflicts over one connection, each until the node has answered all of it. A node may accept a conflicting transaction,
- * because it may lag; the ledger judges what follows.
+ * Sends batches of late conflicts over one connection, each until the node has answered all of it. A node may accept a
+ * conflicting transaction, because it may lag; the ledger judges what follows.
  */
 final class ConflictDelivery {
     /** The reasons for which a node refuses to spend a coin again: before and after the block of its first spend. */
@@ -22,7 +22,10 @@ final class ConflictDelivery {
     private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(true);
     private volatile long answered;
 
-    /** @param onRefusal runs on any thread, each time that the node refuses a conflicting transaction because its coin is spent */
+    /**
+     * @param onRefusal runs on any thread, each time that the node refuses a conflicting transaction because its coin
+     *     is spent
+     */
     ConflictDelivery(Function<Transaction, CompletableFuture<Hash>> node, Runnable onRefusal) {
         this.node = node;
         this.onRefusal = onRefusal;
@@ -33,8 +36,7 @@ final class ConflictDelivery {
         if (!inFlight.isDone() || batch.number() <= answered) {
             return;
         }
-        List<CompletableFuture<Boolean>> answers =
-                batch.conflicts().stream().map(this::send).toList();
+        List<CompletableFuture<Boolean>> answers = batch.conflicts().stream().map(this::send).toList();
         inFlight =
                 CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                         .thenRun(() -> {

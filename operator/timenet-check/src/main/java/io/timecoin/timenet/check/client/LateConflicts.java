@@ -50,10 +50,11 @@ final class LateConflicts {
     }
 
     /**
-     * Replaces the batch with transactions that conflict with the oldest and the newest payment in a block, and with the newest that is only final.
+     * Replaces the batch with transactions that conflict with the oldest and the newest payment in a block, and with
+     * the newest that is only final.
      *
-     * @param unspent a coin that nothing else may spend afterwards, because a voter that lags may lock it for a conflicting transaction. It
-     *     gives each payment a second conflicting transaction, whose first input is unspent
+     * @param unspent a coin that nothing else may spend afterwards, because a voter that lags may lock it for a
+     *     conflicting transaction. It gives each payment a second conflicting transaction, whose first input is unspent
      */
     void renew(Optional<LoadCoin> unspent) {
         long number = batch.number() + 1;
@@ -67,7 +68,10 @@ final class LateConflicts {
         batch = new Batch(number, List.copyOf(conflicts));
     }
 
-    /** Leaves out challenged payments: two conflicting transactions could split the voters that have lost a lock, and hide the loss. */
+    /**
+     * Leaves out challenged payments: two conflicting transactions could split the voters that have lost a lock, and
+     * hide the loss.
+     */
     private List<List<LoadCoin>> targets() {
         return Stream.of(
                         finals.stream().filter(this::isInBlock).findFirst(),
@@ -84,10 +88,11 @@ final class LateConflicts {
         return batch;
     }
 
-    /** Signs a second spend of the last input of every payment that is final and in no block, and returns these coins. */
+    /**
+     * Signs a second spend of the last input of every payment that is final and in no block, and returns these coins.
+     */
     List<OutPoint> challenge() {
-        List<LoadCoin> exposed =
-                finals.stream().filter(inputs -> !isInBlock(inputs)).map(List::getLast).toList();
+        List<LoadCoin> exposed = finals.stream().filter(inputs -> !isInBlock(inputs)).map(List::getLast).toList();
         exposed.forEach(coin -> challenges.put(coin.outpoint(), sign(List.of(coin))));
         return exposed.stream().map(LoadCoin::outpoint).toList();
     }

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Follows one masternode across its restarts on a thread of its own, and enters its notices and blocks in the ledger. It gives
- * each process the current late conflicts as soon as it answers, before it may have caught up.
+ * Follows one masternode across its restarts on a thread of its own, and enters its notices and blocks in the ledger.
+ * It gives each process the current late conflicts as soon as it answers, before it may have caught up.
  */
 final class NodeWatcher implements AutoCloseable {
     /** Short beside a block interval, so that the start of a slot and a node's death are seen in time. */
@@ -31,8 +31,7 @@ final class NodeWatcher implements AutoCloseable {
 
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(500);
 
-    private record Connection(
-            RpcClient client, RpcSocket socket, NodeStatus first, ConflictDelivery conflicts) {}
+    private record Connection(RpcClient client, RpcSocket socket, NodeStatus first, ConflictDelivery conflicts) {}
 
     private final String name;
     private final Faults nodes;
@@ -101,8 +100,7 @@ final class NodeWatcher implements AutoCloseable {
                 // A restarted node must show its chain again.
                 height = 0;
                 ConflictDelivery conflicts =
-                        new ConflictDelivery(
-                                conflict -> socket.send(Calls.send(conflict)), onLateRefusal);
+                        new ConflictDelivery(conflict -> socket.send(Calls.send(conflict)), onLateRefusal);
                 connection = Optional.of(new Connection(client, socket, first, conflicts));
                 while (!isClosed) {
                     conflicts.offer(lateConflicts.get());
@@ -144,9 +142,7 @@ final class NodeWatcher implements AutoCloseable {
      * @throws RpcException if it does not answer
      */
     Recovery.Node view() throws RpcException, InterruptedException {
-        Connection open =
-                connection.orElseThrow(
-                        () -> new RpcException(0, RpcException.UNREACHABLE, problem));
+        Connection open = connection.orElseThrow(() -> new RpcException(0, RpcException.UNREACHABLE, problem));
         NodeStatus status = open.client().status();
         return new Recovery.Node(
                 name,

@@ -4,8 +4,9 @@ import io.timecoin.timenet.load.LoadCoin;
 import java.util.List;
 
 /**
- * Where the two halves of a double spend have the coin that they share. Each letter is an input, and {@code s} is the shared
- * one. A node that locks or checks only one position of the inputs lets both halves of one of these become final.
+ * Where the two halves of a double spend have the coin that they share. Each letter is an input, and {@code s} is the
+ * shared one. A node that locks or checks only one position of the inputs lets both halves of one of these become
+ * final.
  */
 enum Overlap {
     WHOLE("s", "s"),

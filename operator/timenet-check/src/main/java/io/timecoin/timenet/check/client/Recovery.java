@@ -37,11 +37,7 @@ record Recovery(long height, Set<Hash> owed, Set<Hash> pending, long conflictBat
 
     /** Begins at the end of a fault. */
     static Recovery from(Ledger ledger, Set<Hash> pending, long conflictBatch) {
-        return new Recovery(
-                ledger.height() + NEW_BLOCKS,
-                Set.copyOf(ledger.unconfirmed()),
-                pending,
-                conflictBatch);
+        return new Recovery(ledger.height() + NEW_BLOCKS, Set.copyOf(ledger.unconfirmed()), pending, conflictBatch);
     }
 
     /**
@@ -104,7 +100,6 @@ record Recovery(long height, Set<Hash> owed, Set<Hash> pending, long conflictBat
         List<Hash> left = now.stream().filter(then::contains).toList();
         return left.stream()
                 .findFirst()
-                .map(first ->
-                        "payments were %s: %d, such as %s".formatted(state, left.size(), first));
+                .map(first -> "payments were %s: %d, such as %s".formatted(state, left.size(), first));
     }
 }

@@ -19,10 +19,14 @@ import java.util.stream.Stream;
 /**
  * Pays in circles, like many wallets: it spends each output once it is final, and sends a payment again until it is. It
  * never sends a payment that was reported final, which would give it back to nodes that have lost it. It gives up every
- * input of a conflicting transaction that has lost, because the voters that approved it keep their locks (finality.md). Thread-safe.
+ * input of a conflicting transaction that has lost, because the voters that approved it keep their locks (finality.md).
+ * Thread-safe.
  */
 final class Sender {
-    /** Coins in circulation. Each rests for several blocks between its spends. Payments split coins to replace lost ones. */
+    /**
+     * Coins in circulation. Each rests for several blocks between its spends. Payments split coins to replace lost
+     * ones.
+     */
     static final int COINS = 100;
 
     /** A coin's first value in units of 10^-8 TIME, which pays the fees of a thousand spends. */
@@ -48,7 +52,10 @@ final class Sender {
     /** A coin with less is retired, before its output would be dust. */
     private static final long MIN_VALUE = 10 * Fees.MINIMUM;
 
-    /** No conflicting transaction may freeze a coin once less is left, which pays the fees of half an hour: funds come only between steps. */
+    /**
+     * No conflicting transaction may freeze a coin once less is left, which pays the fees of half an hour: funds come
+     * only between steps.
+     */
     private static final long RESERVE = 10 * COIN_VALUE;
 
     /** A payment, and its conflicting transaction if it is a double spend. */
@@ -92,7 +99,10 @@ final class Sender {
         ready.addAll(coins);
     }
 
-    /** Counts the coins that replace the value lost to conflicting transactions and fees, once it is half of all, and none after {@link #stop}. */
+    /**
+     * Counts the coins that replace the value lost to conflicting transactions and fees, once it is half of all, and
+     * none after {@link #stop}.
+     */
     synchronized int lacking() {
         int lost = COINS - Math.toIntExact(Math.ceilDiv(value(), COIN_VALUE));
         return isPaying && lost >= COINS / 2 ? lost : 0;
@@ -103,12 +113,13 @@ final class Sender {
     }
 
     private Stream<LoadCoin> circulating() {
-        return Stream.concat(
-                ready.stream(),
-                open.stream().flatMap(attempt -> attempt.payment().outputs().stream()));
+        return Stream.concat(ready.stream(), open.stream().flatMap(attempt -> attempt.payment().outputs().stream()));
     }
 
-    /** Returns what to send now: one new payment, those that are overdue, and the conflicting transactions from {@link #challenge}. */
+    /**
+     * Returns what to send now: one new payment, those that are overdue, and the conflicting transactions from {@link
+     * #challenge}.
+     */
     synchronized List<Delivery> tick() {
         tick++;
         open.removeIf(this::settle);
@@ -169,9 +180,7 @@ final class Sender {
         partialDoubleSpends += overlap == Overlap.WHOLE ? 0 : 1;
         List<LoadCoin> coins = take(overlap.coins());
         List<LoadCoin> inputs = overlap.inputsOfPayment(coins);
-        return List.of(
-                signer.payment(inputs, inputs.size()),
-                signer.conflict(overlap.inputsOfConflict(coins)));
+        return List.of(signer.payment(inputs, inputs.size()), signer.conflict(overlap.inputsOfConflict(coins)));
     }
 
     private List<LoadCoin> take(int coins) {
@@ -191,7 +200,8 @@ final class Sender {
     }
 
     /**
-     * Signs a conflicting transaction for every payment that is final and in no block. Each tick sends them, until a block has spent their coins.
+     * Signs a conflicting transaction for every payment that is final and in no block. Each tick sends them, until a
+     * block has spent their coins.
      *
      * @return a coin of each of these payments
      */

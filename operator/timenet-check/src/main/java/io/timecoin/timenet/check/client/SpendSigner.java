@@ -28,9 +28,7 @@ record SpendSigner(Ledger ledger, Hash chainId) {
     Spend payment(List<LoadCoin> inputs, int outputs) {
         return sign(
                 inputs,
-                IntStream.range(0, outputs)
-                        .mapToObj(index -> inputs.get(index % inputs.size()).owner())
-                        .toList());
+                IntStream.range(0, outputs).mapToObj(index -> inputs.get(index % inputs.size()).owner()).toList());
     }
 
     /** Pays the coins to a new key, so that it differs from every other spend of them. */
@@ -48,9 +46,7 @@ record SpendSigner(Ledger ledger, Hash chainId) {
                 Spending.sign(
                                 chainId,
                                 inputs.stream().map(SpendSigner::coin).toList(),
-                                receivers.stream()
-                                        .map(receiver -> Spending.output(share, address(receiver)))
-                                        .toList(),
+                                receivers.stream().map(receiver -> Spending.output(share, address(receiver))).toList(),
                                 owner -> requireNonNull(signers.get(owner)),
                                 Instant.now())
                         .transaction();

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a check on Kubernetes. A tag that the hosts already have is never used, nor replaced: an image from this machine is
- * loaded under an alias that contains its digest, and one from a registry is pulled again.
+ * Runs a check on Kubernetes. A tag that the hosts already have is never used, nor replaced: an image from this machine
+ * is loaded under an alias that contains its digest, and one from a registry is pulled again.
  */
 public final class ClusterEnvironment implements CheckEnvironment {
     /** All voters must die within one slot, and a busy kubelet takes two to three seconds to kill a Pod. */
@@ -74,8 +74,7 @@ public final class ClusterEnvironment implements CheckEnvironment {
                 Optional.empty());
     }
 
-    private StagedImage load(ImageRequest request, FoundArchive found, Path work)
-            throws IOException {
+    private StagedImage load(ImageRequest request, FoundArchive found, Path work) throws IOException {
         String digest = found.image().digest();
         ImageReference alias = request.alias(ALIAS_PREFIX, digest);
         Path renamed = work.resolve("renamed.tar");

@@ -18,12 +18,10 @@ import java.util.Optional;
  * @param source where it was found, for the user
  */
 record FoundArchive(SavedImage image, String source) {
-    private static final ExternalProgram DOCKER =
-            ExternalProgram.of("docker", "install it and put it in PATH");
+    private static final ExternalProgram DOCKER = ExternalProgram.of("docker", "install it and put it in PATH");
 
     /** What is said without Docker, and by Docker and Podman without the image. */
-    private static final List<String> ABSENT =
-            List.of("could not be run", "no such image", "image not known");
+    private static final List<String> ABSENT = List.of("could not be run", "no such image", "image not known");
 
     private static final List<String> STOPPED = List.of("cannot connect", "failed to connect");
 
@@ -55,7 +53,10 @@ record FoundArchive(SavedImage image, String source) {
         return built;
     }
 
-    /** Fails if Docker refuses to answer and the image would be pulled: a registry might have somebody else's image under that name. */
+    /**
+     * Fails if Docker refuses to answer and the image would be pulled: a registry might have somebody else's image
+     * under that name.
+     */
     private static boolean isInDocker(ImageReference name, boolean hasArchive, Terminal terminal) {
         try {
             return !DOCKER.run("image", "inspect", "--format={{.Id}}", name.toString()).isBlank();
@@ -64,9 +65,7 @@ record FoundArchive(SavedImage image, String source) {
             if (ABSENT.stream().anyMatch(said::contains)) {
                 return false;
             }
-            boolean isStopped =
-                    STOPPED.stream().anyMatch(said::contains)
-                            && !said.contains("permission denied");
+            boolean isStopped = STOPPED.stream().anyMatch(said::contains) && !said.contains("permission denied");
             if (!isStopped && !hasArchive) {
                 throw e;
             }

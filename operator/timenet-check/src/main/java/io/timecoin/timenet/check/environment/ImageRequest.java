@@ -24,8 +24,7 @@ public record ImageRequest(String name, Optional<Path> archive) {
         CommandException.validate(() -> ImageReference.parse(name));
         if (archive.isPresent() && name.contains("@")) {
             throw CommandException.badInput(
-                    name
-                            + " has a digest, which names an image in a registry; in an archive, use name:tag");
+                    name + " has a digest, which names an image in a registry; in an archive, use name:tag");
         }
     }
 
@@ -43,7 +42,10 @@ public record ImageRequest(String name, Optional<Path> archive) {
         return name.contains("/");
     }
 
-    /** Returns a name that no other content has. It keeps the tag, which the version gate compares with the nodes' version. */
+    /**
+     * Returns a name that no other content has. It keeps the tag, which the version gate compares with the nodes'
+     * version.
+     */
     ImageReference alias(String prefix, String digest) {
         String hex = digest.substring(digest.indexOf(':') + 1);
         ImageReference own = reference();
@@ -56,7 +58,10 @@ public record ImageRequest(String name, Optional<Path> archive) {
                 own.isDigest() ? "pinned" : own.tag());
     }
 
-    /** Whether a build under this name only rehearses the release that the tag names, as {@code timenet upgrade} makes them. */
+    /**
+     * Whether a build under this name only rehearses the release that the tag names, as {@code timenet upgrade} makes
+     * them.
+     */
     boolean isRehearsedBy(Optional<Build> recorded) {
         ImageReference own = reference();
         return own.name().equals(Distribution.REPOSITORY)

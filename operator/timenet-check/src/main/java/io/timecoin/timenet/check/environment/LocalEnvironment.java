@@ -29,7 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs a check as processes on this machine, from private copies of its images: a rebuild meanwhile changes nothing. */
+/**
+ * Runs a check as processes on this machine, from private copies of its images: a rebuild meanwhile changes nothing.
+ */
 public final class LocalEnvironment implements CheckEnvironment {
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(2);
 
@@ -109,21 +111,15 @@ public final class LocalEnvironment implements CheckEnvironment {
         }
     }
 
-    private StagedImage pull(ImageRequest request, Path work)
-            throws IOException, InterruptedException {
+    private StagedImage pull(ImageRequest request, Path work) throws IOException, InterruptedException {
         Path archive = work.resolve("pulled.tar");
         ImageReference name = new ImageReference("pulled", "latest");
         Optional<String> digest = RegistryPull.toArchive(request.name(), name, archive);
         SavedImage saved = SavedImage.in(archive, name);
-        return unpack(
-                request,
-                new FoundArchive(saved, "its registry"),
-                digest.orElse(saved.digest()),
-                work);
+        return unpack(request, new FoundArchive(saved, "its registry"), digest.orElse(saved.digest()), work);
     }
 
-    private StagedImage unpack(ImageRequest request, FoundArchive found, String digest, Path work)
-            throws IOException {
+    private StagedImage unpack(ImageRequest request, FoundArchive found, String digest, Path work) throws IOException {
         ImageReference alias = request.alias(network, digest);
         copies.add(UnpackedNode.add(found.image(), alias, store, work.resolve("node")));
         return StagedImage.copied(request, found.source(), alias, digest);

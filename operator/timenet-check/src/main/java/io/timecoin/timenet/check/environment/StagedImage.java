@@ -13,19 +13,9 @@ import java.util.Optional;
  * @param digest identifies its content; empty if only the cluster that pulls it can tell
  */
 public record StagedImage(
-        String name,
-        String source,
-        String reference,
-        ImagePullPolicy pullPolicy,
-        Optional<String> digest) {
+        String name, String source, String reference, ImagePullPolicy pullPolicy, Optional<String> digest) {
     /** Describes an image that was copied to the platform under an alias. */
-    static StagedImage copied(
-            ImageRequest request, String source, ImageReference alias, String digest) {
-        return new StagedImage(
-                request.name(),
-                source,
-                alias.toString(),
-                ImagePullPolicy.NEVER,
-                Optional.of(digest));
+    static StagedImage copied(ImageRequest request, String source, ImageReference alias, String digest) {
+        return new StagedImage(request.name(), source, alias.toString(), ImagePullPolicy.NEVER, Optional.of(digest));
     }
 }

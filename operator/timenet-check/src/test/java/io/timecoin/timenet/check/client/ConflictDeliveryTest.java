@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConflictDeliveryTest {
     private static final Transaction CONFLICT = new Transaction(1, List.of(), List.of(), 0, 0);
-    private static final LateConflicts.Batch BATCH =
-            new LateConflicts.Batch(7, List.of(CONFLICT, CONFLICT));
+    private static final LateConflicts.Batch BATCH = new LateConflicts.Batch(7, List.of(CONFLICT, CONFLICT));
 
     private final List<CompletableFuture<Hash>> calls = new ArrayList<>();
     private final AtomicInteger refusals = new AtomicInteger();
@@ -36,8 +35,7 @@ class ConflictDeliveryTest {
         "BUSY, 0, 0, 4",
         "UNREACHABLE, 0, 0, 4"
     })
-    void aBatchIsSentAgainUntilTheNodeHasLookedAtAllOfIt(
-            String reason, long answered, int refused, int sent) {
+    void aBatchIsSentAgainUntilTheNodeHasLookedAtAllOfIt(String reason, long answered, int refused, int sent) {
         delivery.offer(BATCH);
         calls.getFirst().complete(CONFLICT.txid());
         calls.getLast().completeExceptionally(new RpcException(0, reason, "no"));

@@ -39,10 +39,11 @@ class ConflictsTest {
 
     private final Ledger ledger = new Ledger();
     private final Sender sender = new Sender(ledger, CHAIN);
-    private final TransactionRules rules =
-            new TransactionRules(NetworkType.TESTNET, CHAIN, new Ed25519());
+    private final TransactionRules rules = new TransactionRules(NetworkType.TESTNET, CHAIN, new Ed25519());
 
-    /** Spent outputs stay, so that a conflicting transaction is valid unless it has another fault than its spent coin. */
+    /**
+     * Spent outputs stay, so that a conflicting transaction is valid unless it has another fault than its spent coin.
+     */
     private final Map<OutPoint, Utxo> outputs = new HashMap<>();
 
     private final Map<OutPoint, Hash> locks = new HashMap<>();
@@ -57,24 +58,19 @@ class ConflictsTest {
             sender.add(List.of(new LoadCoin(coin(number), Sender.COIN_VALUE, owner)));
             outputs.put(
                     coin(number),
-                    Utxo.of(
-                            coin(number),
-                            Spending.output(
-                                    Sender.COIN_VALUE, owner.address(NetworkType.TESTNET))));
+                    Utxo.of(coin(number), Spending.output(Sender.COIN_VALUE, owner.address(NetworkType.TESTNET))));
         }
     }
 
     private void run(int ticks) {
         for (int tick = 1; tick <= ticks; tick++) {
             for (Sender.Delivery due : sender.tick()) {
-                boolean isFrozen =
-                        freezesDoubleSpends && !sender.pending().contains(due.payment().txid());
+                boolean isFrozen = freezesDoubleSpends && !sender.pending().contains(due.payment().txid());
                 receive(due.payment(), isFrozen);
             }
             sender.lateConflicts().conflicts().forEach(conflict -> receive(conflict, false));
             if (tick % TICKS_PER_BLOCK == 0) {
-                ledger.reportedBlock(
-                        "gold-0", block(ledger.height() + 1, nextBlock.toArray(Hash[]::new)));
+                ledger.reportedBlock("gold-0", block(ledger.height() + 1, nextBlock.toArray(Hash[]::new)));
                 nextBlock.clear();
             }
         }
@@ -88,8 +84,7 @@ class ConflictsTest {
         }
         assertThat(rules.check(payment, coin -> Optional.ofNullable(outputs.get(coin))))
                 .isInstanceOf(TransactionVerdict.Valid.class);
-        boolean isFree =
-                checkedInputs.apply(payment.spends()).stream().noneMatch(locks::containsKey);
+        boolean isFree = checkedInputs.apply(payment.spends()).stream().noneMatch(locks::containsKey);
         payment.spends().forEach(coin -> locks.putIfAbsent(coin, txid));
         if (isFree && !isFrozen) {
             Utxo.createdBy(payment).forEach(output -> outputs.put(output.outpoint(), output));
@@ -148,14 +143,11 @@ class ConflictsTest {
 
         List<Transaction> conflicts = newLateConflicts();
 
-        assertThat(conflicts)
-                .extracting(conflict -> conflict.spends().size())
-                .containsExactly(2, 1, 2, 1, 2, 1);
+        assertThat(conflicts).extracting(conflict -> conflict.spends().size()).containsExactly(2, 1, 2, 1, 2, 1);
         assertThat(conflicts)
                 .extracting(conflict -> ledger.isSpentInBlock(conflict.spends().getLast()))
                 .containsExactly(true, true, true, true, false, false);
-        assertThat(conflicts)
-                .allMatch(conflict -> ledger.fate(conflict.txid()) == Ledger.Fate.OUTDONE);
+        assertThat(conflicts).allMatch(conflict -> ledger.fate(conflict.txid()) == Ledger.Fate.OUTDONE);
         assertThat(ledger.finalSpend(conflicts.getFirst().spends().getFirst())).isEmpty();
     }
 

@@ -30,12 +30,7 @@ class RecoveryTest {
 
     private static Recovery.Node node(String name, long height, String... peers) {
         return new Recovery.Node(
-                name,
-                name,
-                height,
-                Set.of(peers),
-                new NodeStatus.Handshakes(9, 0, 9, 0, 0, 0),
-                CONFLICT_BATCH);
+                name, name, height, Set.of(peers), new NodeStatus.Handshakes(9, 0, 9, 0, 0, 0), CONFLICT_BATCH);
     }
 
     @Test
@@ -52,16 +47,14 @@ class RecoveryTest {
         ledger.reportedBlock("a", block(7, OWED));
 
         assertThat(recovery.unmet(List.of(node("a", 7, "b"), node("b", 7)), ledger, Set.of()))
-                .contains(
-                        "the mesh is not whole: b is not connected to a, and has completed 0 of 9 handshakes");
+                .contains("the mesh is not whole: b is not connected to a, and has completed 0 of 9 handshakes");
     }
 
     @Test
     void oneBlockDoesNotShowThatBlocksResume() {
         ledger.reportedBlock("a", block(6, OWED));
 
-        assertThat(recovery.unmet(healthy, ledger, Set.of()).orElseThrow())
-                .startsWith("blocks have not resumed");
+        assertThat(recovery.unmet(healthy, ledger, Set.of()).orElseThrow()).startsWith("blocks have not resumed");
     }
 
     @Test
@@ -69,8 +62,7 @@ class RecoveryTest {
         ledger.reportedBlock("a", block(7, OWED));
         List<Recovery.Node> nodes = List.of(node("a", 7, "b"), node("b", 6, "a"));
 
-        assertThat(recovery.unmet(nodes, ledger, Set.of()).orElseThrow())
-                .startsWith("b has not caught up");
+        assertThat(recovery.unmet(nodes, ledger, Set.of()).orElseThrow()).startsWith("b has not caught up");
     }
 
     @Test

@@ -42,10 +42,7 @@ class SenderTest {
 
         assertThat(ticks(2 * Sender.RESEND_TICKS))
                 .isNotEmpty()
-                .allSatisfy(next ->
-                        assertThat(next.payment().spends())
-                                .extracting(OutPoint::txid)
-                                .containsOnly(txid));
+                .allSatisfy(next -> assertThat(next.payment().spends()).extracting(OutPoint::txid).containsOnly(txid));
     }
 
     @Test

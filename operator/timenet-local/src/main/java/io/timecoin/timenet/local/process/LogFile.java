@@ -71,8 +71,7 @@ public record LogFile(Supplier<Path> file, PrintStream out) {
     }
 
     /** A file that was moved stays open, because its writer may still append to it. */
-    private void followUntilReplaced(FileChannel log, Optional<Object> shown)
-            throws IOException, InterruptedException {
+    private void followUntilReplaced(FileChannel log, Optional<Object> shown) throws IOException, InterruptedException {
         boolean isReplaced = false;
         while (!isReplaced && !out.checkError()) {
             Thread.sleep(POLL_INTERVAL);
@@ -88,8 +87,7 @@ public record LogFile(Supplier<Path> file, PrintStream out) {
     /** Returns the device and inode; empty if there is no such file. */
     private static Optional<Object> identity(Path path) throws IOException {
         try {
-            return Optional.ofNullable(
-                    Files.readAttributes(path, BasicFileAttributes.class).fileKey());
+            return Optional.ofNullable(Files.readAttributes(path, BasicFileAttributes.class).fileKey());
         } catch (NoSuchFileException moved) {
             return Optional.empty();
         }

@@ -23,8 +23,7 @@ public final class NodeFailure {
     /** Returns the reason after this byte offset of a log, as a single line. */
     static String of(Path log, long offset) {
         String output = tail(log, offset);
-        return NodeError.lastIn(output)
-                .orElse(output.isBlank() ? "the log is empty" : "the log names no error");
+        return NodeError.lastIn(output).orElse(output.isBlank() ? "the log is empty" : "the log names no error");
     }
 
     /** Returns the end of a log, but nothing before the given byte offset. */

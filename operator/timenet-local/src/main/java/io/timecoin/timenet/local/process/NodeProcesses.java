@@ -36,8 +36,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
     private static final String MARKER = "-Dtimenet.node=";
 
     /** The environment variables that a node inherits from its parent process. */
-    private static final List<String> INHERITED =
-            List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ");
+    private static final List<String> INHERITED = List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ");
 
     /** Moves a masternode's process one step towards its desired state. */
     public void converge(NodeFolder node, Instant now) throws IOException {
@@ -115,8 +114,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
     public static boolean adopt(NodeFolder node, int crashes) {
         Optional<ProcessHandle> unrecorded = Processes.findByCommandLine(markerFlag(node));
         String revision = StateFiles.readText(node.startingFile()).orElse("");
-        unrecorded.ifPresent(
-                handle -> node.recordProcess(Processes.record(handle, revision, crashes)));
+        unrecorded.ifPresent(handle -> node.recordProcess(Processes.record(handle, revision, crashes)));
         return unrecorded.isPresent();
     }
 
@@ -137,8 +135,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
     private RevisionTemplate template(String revision) throws IOException {
         return new RevisionStore(network)
                 .find(revision)
-                .orElseThrow(() ->
-                        new IOException("revision " + revision + " is not in the state folder"));
+                .orElseThrow(() -> new IOException("revision " + revision + " is not in the state folder"));
     }
 
     private Image image(RevisionTemplate template) throws IOException {
@@ -161,12 +158,9 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         node.markLogOffset();
     }
 
-    private ProcessBuilder builder(
-            NodeFolder node, Assignment assignment, RevisionTemplate template, Image image) {
+    private ProcessBuilder builder(NodeFolder node, Assignment assignment, RevisionTemplate template, Image image) {
         List<String> command =
-                new ArrayList<>(
-                        image.command(
-                                java, List.of("run", "--config", node.configuration().toString())));
+                new ArrayList<>(image.command(java, List.of("run", "--config", node.configuration().toString())));
         command.addAll(1, List.of(markerFlag(node), "-Djava.io.tmpdir=" + temporary(node)));
         return withSettings(command, assignment.pool(), template, image)
                 .directory(node.path().toFile())
@@ -175,8 +169,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));
     }
 
-    static ProcessBuilder withSettings(
-            List<String> command, String pool, RevisionTemplate template, Image image) {
+    static ProcessBuilder withSettings(List<String> command, String pool, RevisionTemplate template, Image image) {
         ProcessBuilder builder = new ProcessBuilder(command);
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(INHERITED);
@@ -192,8 +185,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
      *
      * @return the exit code
      */
-    public int runTool(NodeFolder node, List<String> arguments)
-            throws IOException, InterruptedException {
+    public int runTool(NodeFolder node, List<String> arguments) throws IOException, InterruptedException {
         return tool(node, arguments).inheritIO().start().waitFor();
     }
 
@@ -202,15 +194,11 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
                 node.assignment()
                         .filter(assigned -> !assigned.revision().isEmpty())
                         .orElseThrow(() ->
-                                CommandException.notFound(
-                                        node.name() + " has no data yet: it was never started"));
+                                CommandException.notFound(node.name() + " has no data yet: it was never started"));
         RevisionTemplate template = template(assignment.revision());
         Image image = image(template);
         return withSettings(
-                image.command(java, withDataArguments(node, arguments)),
-                assignment.pool(),
-                template,
-                image);
+                image.command(java, withDataArguments(node, arguments)), assignment.pool(), template, image);
     }
 
     /** Appends the masternode's data directory or configuration file for commands that need it. */
@@ -232,9 +220,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
 
     /** Finds the processes of a network's masternodes by their command lines, also if its folder is gone. */
     public static List<ProcessHandle> findAll(NetworkFolder network) {
-        return Processes.havingInCommandLine(MARKER + network.path() + "/")
-                .filter(Processes::seesSameFiles)
-                .toList();
+        return Processes.havingInCommandLine(MARKER + network.path() + "/").filter(Processes::seesSameFiles).toList();
     }
 
     /**
@@ -246,8 +232,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         nodes.forEach(ProcessHandle::destroyForcibly);
         for (ProcessHandle node : nodes) {
             if (!Poller.until(ProcessStep.GRACE, () -> !Processes.isRunning(node.pid()))) {
-                throw CommandException.failed(
-                        "process " + node.pid() + " is still running after SIGKILL");
+                throw CommandException.failed("process " + node.pid() + " is still running after SIGKILL");
             }
         }
     }

@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Runs the preflight of a local network: the new image checks the settings of each changed pool in a process of its own.
+ * Runs the preflight of a local network: the new image checks the settings of each changed pool in a process of its
+ * own.
  *
  * <p>Only a parent learns an exit code, and a check changes nothing. So a new supervisor kills the checks of its
  * predecessor and starts them again. Not thread-safe.
@@ -63,8 +64,7 @@ public final class PreflightProcesses implements AutoCloseable {
             clear();
             return Map.of();
         }
-        Optional<Attempt> wanted =
-                Optional.of(new Attempt(rollout.revision(), running.get().since()));
+        Optional<Attempt> wanted = Optional.of(new Attempt(rollout.revision(), running.get().since()));
         if (!attempt.equals(wanted)) {
             clear();
             start(rollout.revision(), running.get().pools());
@@ -83,20 +83,15 @@ public final class PreflightProcesses implements AutoCloseable {
             byPool.put(
                     pool,
                     template.map(stored ->
-                                    byVariables.computeIfAbsent(
-                                            stored.environmentOf(pool), _ -> start(stored, pool)))
-                            .orElseGet(() ->
-                                    skipped(
-                                            "revision %s is not in the state folder"
-                                                    .formatted(revision))));
+                                    byVariables.computeIfAbsent(stored.environmentOf(pool), _ -> start(stored, pool)))
+                            .orElseGet(() -> skipped("revision %s is not in the state folder".formatted(revision))));
         }
     }
 
     private Check start(RevisionTemplate template, String pool) {
         Optional<Image> image = processes.images().find(ImageReference.parse(template.image()));
         if (image.isEmpty()) {
-            return new Check.NotStarted(
-                    new PreflightResult.Failed(NodeProcesses.missingImage(template)));
+            return new Check.NotStarted(new PreflightResult.Failed(NodeProcesses.missingImage(template)));
         }
         Optional<NodeFolder> node = nodeFor(pool);
         if (node.isEmpty()) {
@@ -108,8 +103,7 @@ public final class PreflightProcesses implements AutoCloseable {
                         image.get()
                                 .command(
                                         processes.java(),
-                                        ConfigCheck.arguments(
-                                                node.get().configuration().toString())));
+                                        ConfigCheck.arguments(node.get().configuration().toString())));
         command.add(1, markerFlag(log));
         try {
             Files.createDirectories(network.preflight());
@@ -145,9 +139,7 @@ public final class PreflightProcesses implements AutoCloseable {
             case Check.Started(Process process, Path log) ->
                     process.isAlive()
                             ? Optional.empty()
-                            : Optional.of(
-                                    ConfigCheck.resultOf(
-                                            process.exitValue(), NodeFailure.tail(log, 0)));
+                            : Optional.of(ConfigCheck.resultOf(process.exitValue(), NodeFailure.tail(log, 0)));
         };
     }
 
@@ -179,7 +171,9 @@ public final class PreflightProcesses implements AutoCloseable {
         return "-Dtimenet.preflight=" + log;
     }
 
-    /** Kills only the checks that this instance started: a command that observes the network leaves the supervisor's. */
+    /**
+     * Kills only the checks that this instance started: a command that observes the network leaves the supervisor's.
+     */
     @Override
     public void close() {
         killOwn();

@@ -49,19 +49,12 @@ public sealed interface ProcessStep {
      * @param alive whether that process is running
      */
     record Facts(
-            Optional<String> wanted,
-            boolean stopped,
-            boolean atOnce,
-            Optional<ProcessRecord> process,
-            boolean alive) {}
+            Optional<String> wanted, boolean stopped, boolean atOnce, Optional<ProcessRecord> process, boolean alive) {}
 
     /** Decides the next action. */
     static ProcessStep next(Facts facts, Instant now) {
         return facts.process()
-                .map(process ->
-                        facts.alive()
-                                ? whileAlive(facts, process, now)
-                                : whileExited(facts, process, now))
+                .map(process -> facts.alive() ? whileAlive(facts, process, now) : whileExited(facts, process, now))
                 .orElseGet(() -> isWanted(facts) ? new Start(0) : new Wait());
     }
 
@@ -78,9 +71,7 @@ public sealed interface ProcessStep {
         if (now.isBefore(asked)) {
             return new Terminate();
         }
-        return now.isBefore(asked.plus(facts.atOnce() ? GRACE : COORDINATED_GRACE))
-                ? new Wait()
-                : new Kill();
+        return now.isBefore(asked.plus(facts.atOnce() ? GRACE : COORDINATED_GRACE)) ? new Wait() : new Kill();
     }
 
     private static ProcessStep whileExited(Facts facts, ProcessRecord process, Instant now) {
@@ -92,8 +83,7 @@ public sealed interface ProcessStep {
             return new Start(0);
         }
         boolean clockWasSetBack = now.isBefore(process.startedAt());
-        if (!clockWasSetBack
-                && now.isBefore(process.startedAt().plus(backoff(process.crashes())))) {
+        if (!clockWasSetBack && now.isBefore(process.startedAt().plus(backoff(process.crashes())))) {
             return new Wait();
         }
         boolean settled = !now.isBefore(process.startedAt().plus(BACKOFF_RESET));

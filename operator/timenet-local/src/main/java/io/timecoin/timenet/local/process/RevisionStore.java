@@ -67,11 +67,7 @@ public record RevisionStore(NetworkFolder network) {
         RevisionTemplate template =
                 find(fresh.id())
                         .map(stored ->
-                                new RevisionTemplate(
-                                        stored.id(),
-                                        stored.image(),
-                                        stored.environment(),
-                                        fresh.fields()))
+                                new RevisionTemplate(stored.id(), stored.image(), stored.environment(), fresh.fields()))
                         .orElse(fresh);
         List<Assignment> dropped =
                 network.allNodes().stream()

@@ -34,10 +34,7 @@ public record RevisionTemplate(
             environment.put(pool.name(), new TreeMap<>(settings.literalEnvironment(pool)));
         }
         return new RevisionTemplate(
-                Revision.of(spec).id(),
-                spec.image(),
-                environment,
-                RevisionFields.of(spec).hashes());
+                Revision.of(spec).id(), spec.image(), environment, RevisionFields.of(spec).hashes());
     }
 
     /** Returns a pool's environment; empty if this revision has no such pool. */

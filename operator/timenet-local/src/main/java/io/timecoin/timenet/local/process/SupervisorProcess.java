@@ -23,8 +23,7 @@ public record SupervisorProcess(NetworkFolder network) {
     /** A JVM starts within seconds, even on a busy machine. */
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
-    private static final List<Path> SETSID =
-            List.of(Path.of("/usr/bin/setsid"), Path.of("/bin/setsid"));
+    private static final List<Path> SETSID = List.of(Path.of("/usr/bin/setsid"), Path.of("/bin/setsid"));
 
     private static final List<String> JVM_FLAGS =
             List.of(
@@ -72,8 +71,7 @@ public record SupervisorProcess(NetworkFolder network) {
      *
      * @param environment variables to add to this process's environment
      */
-    public void start(SupervisorProgram program, Path java, Map<String, String> environment)
-            throws IOException {
+    public void start(SupervisorProgram program, Path java, Map<String, String> environment) throws IOException {
         List<String> command = new ArrayList<>(detached());
         command.add(java.toString());
         command.addAll(JVM_FLAGS);
@@ -85,15 +83,12 @@ public record SupervisorProcess(NetworkFolder network) {
                         .directory(network.path().toFile())
                         .redirectInput(new File("/dev/null"))
                         .redirectErrorStream(true)
-                        .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(network.supervisorLog().toFile()));
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(network.supervisorLog().toFile()));
         builder.environment().putAll(environment);
         Process process = builder.start();
-        boolean started =
-                Poller.until(START_LIMIT, () -> running().isPresent() || !process.isAlive());
+        boolean started = Poller.until(START_LIMIT, () -> running().isPresent() || !process.isAlive());
         if (!started || running().isEmpty()) {
-            throw CommandException.failed(
-                    "the supervisor did not start; its log is " + network.supervisorLog());
+            throw CommandException.failed("the supervisor did not start; its log is " + network.supervisorLog());
         }
     }
 
@@ -110,8 +105,7 @@ public record SupervisorProcess(NetworkFolder network) {
     public void recordSelf(String program) {
         ProcessRecord process = Processes.record(ProcessHandle.current(), "", 0);
         StateFiles.writeTransient(
-                network.supervisorProcess(),
-                StateFiles.toJson(new SupervisorRecord(process, program)) + "\n");
+                network.supervisorProcess(), StateFiles.toJson(new SupervisorRecord(process, program)) + "\n");
     }
 
     /** Stops the supervisor; the masternodes keep running. */

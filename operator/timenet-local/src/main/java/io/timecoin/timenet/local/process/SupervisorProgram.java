@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  * @param cache the AOT cache, if the launcher has trained one
  * @param cryptoLibrary the crypto provider's native library, if the launcher set its folder
  */
-public record SupervisorProgram(
-        String id, List<Path> classPath, Optional<Path> cache, Optional<Path> cryptoLibrary) {
+public record SupervisorProgram(String id, List<Path> classPath, Optional<Path> cache, Optional<Path> cryptoLibrary) {
     /** Returns what a supervisor needs of the program's files. */
     public static SupervisorProgram of(ProgramFiles program) throws IOException {
         // The tools add the node's libraries; of two jars with the same name, Java uses the first.
@@ -39,16 +38,9 @@ public record SupervisorProgram(
                         .toList();
 
         Optional<Path> cryptoLibrary =
-                Optional.of(
-                                program.natives()
-                                        .resolve(
-                                                System.mapLibraryName(
-                                                        "amazonCorrettoCryptoProvider")))
+                Optional.of(program.natives().resolve(System.mapLibraryName("amazonCorrettoCryptoProvider")))
                         .filter(Files::isRegularFile);
-        String id =
-                Fingerprint.of(
-                        Stream.concat(classPath.stream(), cryptoLibrary.stream()).toList(),
-                        List.of());
+        String id = Fingerprint.of(Stream.concat(classPath.stream(), cryptoLibrary.stream()).toList(), List.of());
         return new SupervisorProgram(id, classPath, program.cache(), cryptoLibrary);
     }
 
@@ -66,10 +58,7 @@ public record SupervisorProgram(
             cryptoLibrary.ifPresent(files::add);
             for (Path file : files) {
                 // The AOT cache is valid only for jars with unchanged timestamps.
-                Files.copy(
-                        file,
-                        copying.resolve(file.getFileName()),
-                        StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(file, copying.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
             StateFiles.moveOnce(copying, installed);
         }
@@ -99,8 +88,6 @@ public record SupervisorProgram(
 
     /** Returns the value for {@code -cp}. */
     public String classPathText() {
-        return classPath.stream()
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
+        return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 }

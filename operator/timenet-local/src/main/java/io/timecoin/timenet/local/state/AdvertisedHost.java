@@ -35,11 +35,7 @@ public record AdvertisedHost(NetworkFolder network) {
                 ? Optional.empty()
                 : Optional.of(
                         "%s is not advertised yet: %s must restart first. Run timenet stop NODE and timenet start NODE for one at a time, or timenet down -n %s and timenet up -n %s"
-                                .formatted(
-                                        host,
-                                        MessageText.abbreviate(outdated),
-                                        network.name(),
-                                        network.name()));
+                                .formatted(host, MessageText.abbreviate(outdated), network.name(), network.name()));
     }
 
     private static String parse(String text) {

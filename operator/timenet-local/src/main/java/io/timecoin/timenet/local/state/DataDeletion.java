@@ -26,8 +26,7 @@ public final class DataDeletion {
     public static void delete(Path folder, List<NodeFolder> masternodes) {
         tryDelete(folder, masternodes)
                 .ifPresent(user -> {
-                    throw CommandException.failed(
-                            user + "; nothing was removed. Stop it, then try again");
+                    throw CommandException.failed(user + "; nothing was removed. Stop it, then try again");
                 });
     }
 

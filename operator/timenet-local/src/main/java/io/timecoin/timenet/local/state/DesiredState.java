@@ -25,9 +25,7 @@ public record DesiredState(CliContext context, NetworkFolder network) {
     public boolean store(TimeNetwork wanted) {
         Optional<TimeNetwork> old = network.desired();
         boolean changed =
-                old.isEmpty()
-                        || !sameSpec(old.get(), wanted)
-                        || !requests(old.get()).equals(requests(wanted));
+                old.isEmpty() || !sameSpec(old.get(), wanted) || !requests(old.get()).equals(requests(wanted));
         if (changed) {
             // Only the spec that names a revision can supply its fields.
             old.ifPresent(known -> new RevisionStore(network).addFields(known.getSpec()));
@@ -37,10 +35,7 @@ public record DesiredState(CliContext context, NetworkFolder network) {
                     .setCreationTimestamp(
                             old.map(known -> known.getMetadata().getCreationTimestamp())
                                     .orElseGet(() ->
-                                            context.clock()
-                                                    .instant()
-                                                    .truncatedTo(ChronoUnit.SECONDS)
-                                                    .toString()));
+                                            context.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString()));
             network.setDesired(wanted);
         }
         return changed;
@@ -62,8 +57,6 @@ public record DesiredState(CliContext context, NetworkFolder network) {
     }
 
     public static boolean sameSpec(TimeNetwork one, TimeNetwork other) {
-        return TimeNetworkCodec.toTree(one)
-                .path("spec")
-                .equals(TimeNetworkCodec.toTree(other).path("spec"));
+        return TimeNetworkCodec.toTree(one).path("spec").equals(TimeNetworkCodec.toTree(other).path("spec"));
     }
 }

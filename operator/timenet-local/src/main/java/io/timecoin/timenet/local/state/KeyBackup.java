@@ -31,8 +31,7 @@ public final class KeyBackup {
      * @return that folder; empty for a network that only ever had full nodes
      */
     public static Optional<Path> save(CliContext context, NetworkFolder network) {
-        List<NodeFolder> masternodes =
-                network.allNodes().stream().filter(KeyBackup::mayOwnCoins).toList();
+        List<NodeFolder> masternodes = network.allNodes().stream().filter(KeyBackup::mayOwnCoins).toList();
         if (masternodes.isEmpty()) {
             return Optional.empty();
         }
@@ -59,8 +58,7 @@ public final class KeyBackup {
             folder = keys.resolve(name + "-" + number);
         }
         return Files.createDirectory(
-                folder,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     /** The tier of a node that was scaled away is not recorded. */

@@ -36,13 +36,11 @@ public final class KeyFolder {
 
     private static void generate(NodeFolder node) throws IOException {
         Fsync.createDirectories(node.path());
-        Path making =
-                Files.createTempDirectory(node.path(), ".identity-", permissions("rwx------"));
+        Path making = Files.createTempDirectory(node.path(), ".identity-", permissions("rwx------"));
         try {
             MasternodeKey key = MasternodeKey.generate();
             StateFiles.createSecret(making.resolve(NodeFolder.KEY), key.pem());
-            Files.writeString(
-                    making.resolve(NodeFolder.PUBLIC_KEY), key.publicKey().toHex() + "\n");
+            Files.writeString(making.resolve(NodeFolder.PUBLIC_KEY), key.publicKey().toHex() + "\n");
             Fsync.rename(making, node.identity());
         } finally {
             StateFiles.deleteTree(making);

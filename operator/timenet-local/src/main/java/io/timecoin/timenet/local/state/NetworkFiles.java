@@ -38,8 +38,7 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
         PortBlock.requireFree(ports.used(masternodes));
         network.nodes().forEach(node -> DataDeletion.delete(node.path(), List.of(node)));
         StateFiles.write(network.ports(), ports);
-        List<NodeProvisioner.Provisioned> prepared =
-                new NodeProvisioner(network, ports).prepare(wanted);
+        List<NodeProvisioner.Provisioned> prepared = new NodeProvisioner(network, ports).prepare(wanted);
         if (wanted.getSpec().chain().join() == null) {
             StateFiles.writeText(network.genesis(), genesis(wanted, prepared));
         } else {
@@ -90,8 +89,7 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
         return MasternodeKey.parse(StateFiles.readText(network.fundingKey()).orElseThrow());
     }
 
-    private String genesis(TimeNetwork wanted, List<NodeProvisioner.Provisioned> prepared)
-            throws IOException {
+    private String genesis(TimeNetwork wanted, List<NodeProvisioner.Provisioned> prepared) throws IOException {
         try {
             return GenesisFile.render(
                     wanted,
@@ -115,8 +113,7 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
 
     private static Stream<Integer> portBases(NetworkFolder other) {
         int slots = other.nodes().stream().mapToInt(node -> node.slot() + 1).max().orElse(0);
-        return StateFiles.read(other.ports(), PortBlock.class).stream()
-                .flatMap(ports -> ports.bases(slots).boxed());
+        return StateFiles.read(other.ports(), PortBlock.class).stream().flatMap(ports -> ports.bases(slots).boxed());
     }
 
     /**
@@ -127,8 +124,7 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
     public void update(TimeNetwork wanted, Optional<Integer> portBase) throws IOException {
         PortBlock known =
                 StateFiles.read(network.ports(), PortBlock.class)
-                        .orElseThrow(
-                                () -> CommandException.failed(network.ports() + " is missing"));
+                        .orElseThrow(() -> CommandException.failed(network.ports() + " is missing"));
         PortBlock ports = portBase.map(PortBlock::new).orElse(known);
         if (!ports.equals(known) && isRunning()) {
             context.terminal()

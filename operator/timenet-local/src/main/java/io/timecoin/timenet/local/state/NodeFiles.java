@@ -21,11 +21,7 @@ public final class NodeFiles {
 
     /** Writes the network's settings into a node's configuration file, and keeps those that the user added. */
     static void writeConfiguration(
-            NetworkFolder network,
-            TimeNetworkSpec spec,
-            NodeFolder node,
-            int rpcPort,
-            int p2pPort) {
+            NetworkFolder network, TimeNetworkSpec spec, NodeFolder node, int rpcPort, int p2pPort) {
         List<Map.Entry<Setting, String>> onThisMachine =
                 List.of(
                         Map.entry(Setting.DATA_DIR, node.data().toString()),
@@ -36,8 +32,7 @@ public final class NodeFiles {
                         Map.entry(Setting.PEERS_FILE, network.peers().toString()));
         NodeYaml settings = read(node.configuration()).set(Setting.NAME, node.name());
         new SpecSettings(spec).writeTo(settings, onThisMachine);
-        StateFiles.readText(network.advertised())
-                .ifPresent(host -> advertise(settings, host.strip(), p2pPort));
+        StateFiles.readText(network.advertised()).ifPresent(host -> advertise(settings, host.strip(), p2pPort));
         if (settings.isChanged()) {
             StateFiles.writeText(node.configuration(), settings.render());
         }

@@ -45,11 +45,7 @@ public record NodeProvisioner(NetworkFolder network, PortBlock ports) {
             Assignment assignment = ensureAssignment(node, wanted);
             all.add(new Provisioned(wanted, assignment.slot(), KeyFolder.ensure(node)));
             NodeFiles.writeConfiguration(
-                    network,
-                    desired.getSpec(),
-                    node,
-                    ports.rpc(assignment.slot()),
-                    ports.p2p(assignment.slot()));
+                    network, desired.getSpec(), node, ports.rpc(assignment.slot()), ports.p2p(assignment.slot()));
         }
         writePeers(desired, network.nodes());
         return List.copyOf(all);
@@ -60,13 +56,10 @@ public record NodeProvisioner(NetworkFolder network, PortBlock ports) {
      * policy is Delete. Does nothing while another process uses data that is to be deleted.
      */
     public void retire(TimeNetwork desired, NodeFolder left) {
-        if (isReclaimed(desired.getSpec(), left)
-                && DataDeletion.tryDelete(left.data(), List.of(left)).isPresent()) {
+        if (isReclaimed(desired.getSpec(), left) && DataDeletion.tryDelete(left.data(), List.of(left)).isPresent()) {
             return;
         }
-        writePeers(
-                desired,
-                network.nodes().stream().filter(node -> !node.name().equals(left.name())).toList());
+        writePeers(desired, network.nodes().stream().filter(node -> !node.name().equals(left.name())).toList());
         left.retire();
     }
 
@@ -80,17 +73,14 @@ public record NodeProvisioner(NetworkFolder network, PortBlock ports) {
 
     private void writePeers(TimeNetwork desired, List<NodeFolder> nodes) {
         List<PeerList.Entry> entries = nodes.stream().flatMap(node -> peer(node).stream()).toList();
-        NodeFiles.writeIfChanged(
-                network.peers(), PeerList.render(entries, desired.getSpec().peers()));
+        NodeFiles.writeIfChanged(network.peers(), PeerList.render(entries, desired.getSpec().peers()));
     }
 
     private Optional<PeerList.Entry> peer(NodeFolder node) {
 
         return node.publicKey()
                 .map(PublicKey::fromHex)
-                .map(key ->
-                        new PeerList.Entry(
-                                node.name(), key, NodeFiles.local(ports.p2p(node.slot()))));
+                .map(key -> new PeerList.Entry(node.name(), key, NodeFiles.local(ports.p2p(node.slot()))));
     }
 
     private Assignment ensureAssignment(NodeFolder node, Masternodes.Desired wanted) {
@@ -98,19 +88,14 @@ public record NodeProvisioner(NetworkFolder network, PortBlock ports) {
                 .orElseGet(() -> {
                     Assignment first =
                             new Assignment(
-                                    freeSlot(),
-                                    wanted.pool().name(),
-                                    wanted.pool().tier(),
-                                    wanted.ordinal(),
-                                    "");
+                                    freeSlot(), wanted.pool().name(), wanted.pool().tier(), wanted.ordinal(), "");
                     node.assign(first);
                     return first;
                 });
     }
 
     private int freeSlot() {
-        Set<Integer> taken =
-                network.nodes().stream().map(NodeFolder::slot).collect(Collectors.toSet());
+        Set<Integer> taken = network.nodes().stream().map(NodeFolder::slot).collect(Collectors.toSet());
         return IntStream.range(0, PortBlock.MAX_SLOTS)
                 .filter(slot -> !taken.contains(slot))
                 .findFirst()

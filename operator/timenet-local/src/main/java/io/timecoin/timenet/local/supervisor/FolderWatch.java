@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a supervisor that has lost its lock, because a person or a cleaner of temporary files deleted the lock file or the
- * whole folder. Another supervisor could start beside it, and no command could find its masternodes.
+ * Ends a supervisor that has lost its lock, because a person or a cleaner of temporary files deleted the lock file or
+ * the whole folder. Another supervisor could start beside it, and no command could find its masternodes.
  */
 public final class FolderWatch {
     private static final Logger LOG = LoggerFactory.getLogger(FolderWatch.class);
@@ -49,8 +49,7 @@ public final class FolderWatch {
     /** Runs the supervisor until the lock is lost. Then kills the masternodes if their network is gone too. */
     public void guard(Runnable supervisor) {
         Thread reconciling = Thread.currentThread();
-        Thread watching =
-                Thread.ofVirtual().name("folder-watch").start(() -> interruptOnLoss(reconciling));
+        Thread watching = Thread.ofVirtual().name("folder-watch").start(() -> interruptOnLoss(reconciling));
         try {
             supervisor.run();
         } finally {
@@ -64,9 +63,7 @@ public final class FolderWatch {
         if (Poller.until(DELETE_TIME, this::isDeleted)) {
             NodeProcesses.killAll(nodes);
         } else {
-            LOG.error(
-                    "{} was deleted, so this supervisor exits; timenet up starts another",
-                    network.supervisorLock());
+            LOG.error("{} was deleted, so this supervisor exits; timenet up starts another", network.supervisorLock());
         }
     }
 

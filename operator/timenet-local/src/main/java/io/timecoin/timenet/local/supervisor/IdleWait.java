@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Postpones the next reconcile of a healthy network while nothing changes and nobody reads its status. The nodes share the supervisor's
- * cores, so each reconcile delays payments.
+ * Postpones the next reconcile of a healthy network while nothing changes and nobody reads its status. The nodes share
+ * the supervisor's cores, so each reconcile delays payments.
  *
  * @param processes returns the current state of all masternodes' processes
  */
 record IdleWait(NetworkFolder network, Supplier<List<ProcessStep.Facts>> processes) {
 
     /**
-     * Returns when the spec or a process has changed, a reader has deleted {@link NetworkFolder#idleMarker}, or the limit has passed.
+     * Returns when the spec or a process has changed, a reader has deleted {@link NetworkFolder#idleMarker}, or the
+     * limit has passed.
      *
      * @param desiredAt {@link NetworkFolder#desiredAt} before the last reconcile
      * @param observed the processes before the last reconcile

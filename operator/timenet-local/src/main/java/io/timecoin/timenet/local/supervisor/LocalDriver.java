@@ -76,8 +76,7 @@ public final class LocalDriver implements AutoCloseable {
     private final ExecutorService polls =
             Executors.newFixedThreadPool(MAX_CONCURRENT_POLLS, Thread.ofVirtual().factory());
 
-    public LocalDriver(
-            NetworkFolder network, NodeProcesses processes, PortBlock ports, Clock clock) {
+    public LocalDriver(NetworkFolder network, NodeProcesses processes, PortBlock ports, Clock clock) {
         this.network = network;
         this.processes = processes;
         this.client = new NodeClient(clock);
@@ -98,19 +97,16 @@ public final class LocalDriver implements AutoCloseable {
             JoinedGenesis.persist(network, desired.getSpec().chain().join());
         }
         List<NodeSlot> nodeSlots = NodeSlot.of(desired.getSpec(), network.nodes());
-        Map<String, RevisionTemplate> templates =
-                revisions.load(desired.getSpec(), revisionsInUse());
+        Map<String, RevisionTemplate> templates = revisions.load(desired.getSpec(), revisionsInUse());
         RevisionFields wanted = RevisionFields.of(desired.getSpec());
         Duration timeout = new PollIntervals(nodeSlots.size()).pollTimeout();
         List<CompletableFuture<Masternode>> looks =
                 nodeSlots.stream()
                         .map(nodeSlot ->
-                                CompletableFuture.supplyAsync(
-                                        () -> poll(nodeSlot, templates, wanted, timeout), polls))
+                                CompletableFuture.supplyAsync(() -> poll(nodeSlot, templates, wanted, timeout), polls))
                         .toList();
         List<Masternode> masternodes = looks.stream().map(CompletableFuture::join).toList();
-        RegistrationState registration =
-                new RegistrationState(nodeIds(nodeSlots), registrar.obstacles());
+        RegistrationState registration = new RegistrationState(nodeIds(nodeSlots), registrar.obstacles());
         return new Observation(masternodes, registration, clock.instant());
     }
 
@@ -128,10 +124,7 @@ public final class LocalDriver implements AutoCloseable {
     }
 
     private static Set<String> equivalentTo(
-            RevisionTemplate assigned,
-            String pool,
-            Collection<RevisionTemplate> templates,
-            RevisionFields desired) {
+            RevisionTemplate assigned, String pool, Collection<RevisionTemplate> templates, RevisionFields desired) {
         return templates.stream()
                 .filter(other -> assigned.isEquivalent(other, pool, desired))
                 .map(RevisionTemplate::id)
@@ -155,19 +148,14 @@ public final class LocalDriver implements AutoCloseable {
     }
 
     private Masternode poll(
-            NodeSlot nodeSlot,
-            Map<String, RevisionTemplate> templates,
-            RevisionFields desired,
-            Duration timeout) {
+            NodeSlot nodeSlot, Map<String, RevisionTemplate> templates, RevisionFields desired, Duration timeout) {
         NodeFolder node = network.node(nodeSlot.name());
         ProcessStep.Facts facts = processes.facts(node);
         Optional<Instance> instance = facts.process().map(LocalDriver::instance);
         Health health =
                 facts.alive()
                         ? client.healthForGates(
-                                ports.rpcUri(node.slot()),
-                                instance.map(Instance::id).orElse(""),
-                                timeout)
+                                ports.rpcUri(node.slot()), instance.map(Instance::id).orElse(""), timeout)
                         : new Health.NotRunning();
         return new Masternode(
                 nodeSlot.name(),
@@ -187,8 +175,7 @@ public final class LocalDriver implements AutoCloseable {
     }
 
     private static Instance instance(ProcessRecord process) {
-        return new Instance(
-                process.instance(), process.revision(), process.startedAt(), process.crashes());
+        return new Instance(process.instance(), process.revision(), process.startedAt(), process.crashes());
     }
 
     private static ContainerState container(NodeFolder node, ProcessStep.Facts facts) {
@@ -196,15 +183,13 @@ public final class LocalDriver implements AutoCloseable {
             return new ContainerState.Running();
         }
         if (facts.stopped()) {
-            return new ContainerState.Stopped(
-                    node.isHibernated() ? "hibernated" : ContainerState.STOPPED_BY_OWNER);
+            return new ContainerState.Stopped(node.isHibernated() ? "hibernated" : ContainerState.STOPPED_BY_OWNER);
         }
         if (facts.wanted().isEmpty()) {
             return new ContainerState.Stopped("never started");
         }
         int crashes = facts.process().map(ProcessRecord::crashes).orElse(0);
-        boolean endedByItself =
-                facts.process().filter(last -> last.stopRequested().isEmpty()).isPresent();
+        boolean endedByItself = facts.process().filter(last -> last.stopRequested().isEmpty()).isPresent();
         return new ContainerState.Waiting(
                 (crashes >= CRASH_LOOP_AFTER ? ContainerState.CRASH_LOOP : "Starting")
                         + (endedByItself ? ": last exit: " + NodeFailure.of(node) : ""));
@@ -235,36 +220,28 @@ public final class LocalDriver implements AutoCloseable {
             case Action.Terminate _ -> NodeProcesses.skipShutdownWait(node);
             case Action.FinalizeUpgrade _ ->
                     node.assignment()
-                            .ifPresent(known ->
-                                    client.finalizeUpgrade(
-                                            ports.rpcUri(known.slot()), Optional.empty()));
+                            .ifPresent(known -> client.finalizeUpgrade(ports.rpcUri(known.slot()), Optional.empty()));
             case Action.Register _ -> wanted(node).ifPresent(registrar::attempt);
-            case Action.Deregister _ ->
-                    registrar.attempt(new RegistrationRequest.Deregister(node.name()));
+            case Action.Deregister _ -> registrar.attempt(new RegistrationRequest.Deregister(node.name()));
             case Action.Remove _ -> remove(node);
         }
     }
 
     /** Stops the masternodes that the status lists as hibernated, and lets the others run. */
     public void reconcileHibernation(TimeNetworkStatus decided) {
-        network.nodes()
-                .forEach(
-                        node -> node.setHibernated(Hibernation.isHibernated(decided, node.name())));
+        network.nodes().forEach(node -> node.setHibernated(Hibernation.isHibernated(decided, node.name())));
     }
 
     private void assign(NodeFolder node, String revision) {
         Assignment known =
-                node.assignment()
-                        .orElseThrow(() ->
-                                new IllegalStateException(node.name() + " was never prepared"));
+                node.assignment().orElseThrow(() -> new IllegalStateException(node.name() + " was never prepared"));
         node.assign(known.withRevision(revision));
         node.setStopped(false);
     }
 
     /** Rereads the spec for this masternode, because a command may have changed it since the last poll. */
     private Optional<RegistrationRequest.Register> wanted(NodeFolder node) {
-        return network.desired()
-                .flatMap(desired -> RegistrationRequest.Register.of(desired, node.name()));
+        return network.desired().flatMap(desired -> RegistrationRequest.Register.of(desired, node.name()));
     }
 
     /** Clears the revision to stop the process, then frees its slot. The command lock keeps the spec stable. */

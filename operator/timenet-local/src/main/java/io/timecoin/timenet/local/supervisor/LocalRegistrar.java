@@ -44,8 +44,7 @@ final class LocalRegistrar {
 
     /** Returns the tracker of {@code status.collateral}. */
     CollateralTracker collateral(TimeNetworkSpec spec) {
-        return new CollateralTracker(
-                spec, new RegistrationFiles(network.registrations())::all, this::synced);
+        return new CollateralTracker(spec, new RegistrationFiles(network.registrations())::all, this::synced);
     }
 
     /** Makes one attempt; called repeatedly until the chain reflects the request. */
@@ -59,8 +58,7 @@ final class LocalRegistrar {
         }
     }
 
-    private Optional<RegistrationBlocker> send(RegistrationRequest request)
-            throws InterruptedException {
+    private Optional<RegistrationBlocker> send(RegistrationRequest request) throws InterruptedException {
         NodeFolder masternode = network.node(request.masternode());
         Optional<MasternodeKey> funding = key(network.fundingKey());
         if (funding.isEmpty()) {
@@ -73,14 +71,11 @@ final class LocalRegistrar {
         }
         Optional<NodeAccess> node = synced();
         if (node.isEmpty()) {
-            return Optional.of(
-                    new RegistrationBlocker(false, "a masternode that follows the chain"));
+            return Optional.of(new RegistrationBlocker(false, "a masternode that follows the chain"));
         }
         Optional<StateLock> coins = StateLock.tryAcquire(network.fundingLock());
         if (coins.isEmpty()) {
-            return Optional.of(
-                    new RegistrationBlocker(
-                            false, "another command that is spending the network's coins"));
+            return Optional.of(new RegistrationBlocker(false, "another command that is spending the network's coins"));
         }
         try (StateLock _ = coins.get()) {
             return request.attempt(

@@ -22,14 +22,11 @@ record NodeSlot(String name, String pool, Tier tier) {
                         .filter(NodeSlot::wasStarted)
                         .flatMap(node ->
                                 node.assignment().stream()
-                                        .map(place ->
-                                                new NodeSlot(
-                                                        node.name(), place.pool(), place.tier())));
+                                        .map(place -> new NodeSlot(node.name(), place.pool(), place.tier())));
         return Stream.concat(wanted.stream(), others).toList();
     }
 
     private static boolean wasStarted(NodeFolder node) {
-        return node.process().isPresent()
-                || node.assignment().filter(place -> !place.revision().isEmpty()).isPresent();
+        return node.process().isPresent() || node.assignment().filter(place -> !place.revision().isEmpty()).isPresent();
     }
 }

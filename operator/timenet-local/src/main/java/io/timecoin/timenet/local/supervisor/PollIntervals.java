@@ -10,8 +10,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How often the supervisor polls a network. The intervals grow with the work, so that a large network does not spend its CPU on
- * being watched.
+ * How often the supervisor polls a network. The intervals grow with the work, so that a large network does not spend
+ * its CPU on being watched.
  *
  * @param nodes masternodes on this machine
  */
@@ -26,8 +26,8 @@ record PollIntervals(int nodes) {
     private static final int MAX_TIMEOUT_FACTOR = 3;
 
     /**
-     * How long a node has to answer a poll. Its share of the cores shrinks as the network grows, and one poll that times out restarts
-     * the measurement of the gates.
+     * How long a node has to answer a poll. Its share of the cores shrinks as the network grows, and one poll that
+     * times out restarts the measurement of the gates.
      */
     Duration pollTimeout() {
         return times(NodeClient.TIMEOUT, Math.min(Math.ceil(nodes / SMALL), MAX_TIMEOUT_FACTOR));
@@ -39,14 +39,13 @@ record PollIntervals(int nodes) {
     }
 
     /**
-     * The time between two reconciles while a wave waits for them. It follows their cost, so it is short when the cores are free.
+     * The time between two reconciles while a wave waits for them. It follows their cost, so it is short when the cores
+     * are free.
      *
      * @param lastTook how long the last reconcile took
      */
     Duration reconcileInWave(Duration ofSmallNetwork, Duration lastTook) {
-        Duration byCost =
-                Collections.max(
-                        List.of(lastTook.multipliedBy(PAUSE_PER_RECONCILE), ofSmallNetwork));
+        Duration byCost = Collections.max(List.of(lastTook.multipliedBy(PAUSE_PER_RECONCILE), ofSmallNetwork));
         return Collections.min(List.of(byCost, reconcile(ofSmallNetwork)));
     }
 
@@ -56,8 +55,7 @@ record PollIntervals(int nodes) {
      */
     static boolean isInWave(RolloutStatus rollout, Duration progressDeadline, Instant now) {
         Instant started = rollout.waveStartedAt();
-        return (rollout.step() == RolloutStep.UPGRADING
-                        || rollout.step() == RolloutStep.ROLLING_BACK)
+        return (rollout.step() == RolloutStep.UPGRADING || rollout.step() == RolloutStep.ROLLING_BACK)
                 && !rollout.upgrading().isEmpty()
                 && rollout.from() != null
                 && rollout.pausedAt() == null

@@ -42,8 +42,7 @@ record RegistrationFiles(Path folder) implements RegistrationStore {
     private Transaction read(String masternode) {
         Path file = file(masternode);
         try {
-            return Bincode.decodeTransaction(
-                    Bytes.fromHex(StateFiles.readText(file).orElseThrow()));
+            return Bincode.decodeTransaction(Bytes.fromHex(StateFiles.readText(file).orElseThrow()));
         } catch (IllegalArgumentException e) {
             throw CommandException.failed(file + " is damaged (" + e.getMessage() + ")");
         }

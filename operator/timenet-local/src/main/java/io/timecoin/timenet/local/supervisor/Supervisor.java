@@ -89,14 +89,10 @@ public final class Supervisor {
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         try {
             PollIntervals intervals = new PollIntervals(network.nodes().size());
-            Duration pause =
-                    isInWave
-                            ? intervals.reconcileInWave(recheck, took)
-                            : intervals.reconcile(recheck);
+            Duration pause = isInWave ? intervals.reconcileInWave(recheck, took) : intervals.reconcile(recheck);
             convergeFor(pause, intervals.processCheck(), desiredAt);
             settled.ifPresent(processes ->
-                    new IdleWait(network, driver::processFacts)
-                            .await(desiredAt, processes, MAX_IDLE_WAIT));
+                    new IdleWait(network, driver::processFacts).await(desiredAt, processes, MAX_IDLE_WAIT));
         } catch (RuntimeException e) {
             logFailure(e);
             Thread.sleep(MAX_POLL_INTERVAL);
@@ -129,20 +125,13 @@ public final class Supervisor {
         try {
             TimeNetwork desired =
                     network.desired()
-                            .orElseThrow(() ->
-                                    new IllegalStateException(
-                                            network.desiredFile() + " is missing"));
+                            .orElseThrow(() -> new IllegalStateException(network.desiredFile() + " is missing"));
             driver.persistRevision(desired);
-            Observation observed =
-                    driver.observe(desired).withPreflight(driver.preflight(previous));
+            Observation observed = driver.observe(desired).withPreflight(driver.preflight(previous));
             driver.persistEndorsements(desired, observed);
             NodeFiles.writeRecoveries(network, desired.getSpec().acceptedRecoveries());
             Decision decision =
-                    Rollout.decide(
-                            JoinedGenesis.resolve(network, desired),
-                            observed,
-                            previous,
-                            clock.instant());
+                    Rollout.decide(JoinedGenesis.resolve(network, desired), observed, previous, clock.instant());
             return new Decision(
                     decision.actions(),
                     driver.collateral(desired).addTo(decision.status(), previous),
@@ -162,15 +151,9 @@ public final class Supervisor {
         String message = "the supervisor cannot observe the network: " + cause.getMessage();
         List<Condition> conditions =
                 Stream.of(
-                                ConditionResult.unknown(
-                                        ConditionType.READY, ConditionReason.NOT_OBSERVED, message),
-                                ConditionResult.yes(
-                                        ConditionType.DEGRADED,
-                                        ConditionReason.NOT_OBSERVED,
-                                        message))
-                        .map(result ->
-                                result.condition(
-                                        previous, previous.observedGeneration(), clock.instant()))
+                                ConditionResult.unknown(ConditionType.READY, ConditionReason.NOT_OBSERVED, message),
+                                ConditionResult.yes(ConditionType.DEGRADED, ConditionReason.NOT_OBSERVED, message))
+                        .map(result -> result.condition(previous, previous.observedGeneration(), clock.instant()))
                         .toList();
         return previous.toBuilder()
                 .phase(Phase.DEGRADED)
@@ -200,8 +183,7 @@ public final class Supervisor {
         if (isSettled(decision) && processes.stream().allMatch(ProcessStep.Facts::alive)) {
             settled = Optional.of(processes);
         }
-        isInWave =
-                Optional.ofNullable(decision.status().rollout()).filter(this::isInWave).isPresent();
+        isInWave = Optional.ofNullable(decision.status().rollout()).filter(this::isInWave).isPresent();
         Duration recheck = decision.recheckAfter();
         return recheck.compareTo(MAX_POLL_INTERVAL) < 0 ? recheck : MAX_POLL_INTERVAL;
     }
@@ -239,13 +221,10 @@ public final class Supervisor {
     }
 
     /** Converges the processes until the next reconcile is due or the desired state changes. */
-    private void convergeFor(Duration pause, Duration processCheck, long desiredAt)
-            throws InterruptedException {
+    private void convergeFor(Duration pause, Duration processCheck, long desiredAt) throws InterruptedException {
         long nanos = pause.toNanos();
         long end = System.nanoTime() + nanos;
-        for (long left = nanos;
-                left > 0 && network.desiredAt() == desiredAt;
-                left = end - System.nanoTime()) {
+        for (long left = nanos; left > 0 && network.desiredAt() == desiredAt; left = end - System.nanoTime()) {
             Thread.sleep(Duration.ofNanos(Math.min(left, processCheck.toNanos())));
             convergeProcesses();
         }

@@ -58,18 +58,9 @@ class LogFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "a|b|c|, 2, b|c|",
-        "a|b|c, 2, b|c",
-        "a|b|, 0, ''",
-        "a|b|, 5, a|b|",
-        "'', 1, ''",
-        "|||, 2, ||"
-    })
-    void aTailHasTheLastLines(String text, int lines, String expected, @TempDir Path folder)
-            throws Exception {
-        assertThat(tail(folder, text.replace('|', '\n'), lines))
-                .isEqualTo(expected.replace('|', '\n'));
+    @CsvSource({"a|b|c|, 2, b|c|", "a|b|c, 2, b|c", "a|b|, 0, ''", "a|b|, 5, a|b|", "'', 1, ''", "|||, 2, ||"})
+    void aTailHasTheLastLines(String text, int lines, String expected, @TempDir Path folder) throws Exception {
+        assertThat(tail(folder, text.replace('|', '\n'), lines)).isEqualTo(expected.replace('|', '\n'));
     }
 
     @Test
@@ -80,8 +71,7 @@ class LogFileTest {
     private static String tail(Path folder, String text, int lines) throws Exception {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         Path log = Files.writeString(folder.resolve("log"), text);
-        new LogFile(() -> log, new PrintStream(shown, true, UTF_8))
-                .show(false, OptionalInt.of(lines));
+        new LogFile(() -> log, new PrintStream(shown, true, UTF_8)).show(false, OptionalInt.of(lines));
         return shown.toString(UTF_8);
     }
 

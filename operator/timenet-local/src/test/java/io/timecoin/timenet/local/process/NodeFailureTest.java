@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class NodeFailureTest {
-    private static final String EARLIER =
-            "2026-12-21T03:51:48Z INFO  chain block committed height=67\n";
+    private static final String EARLIER = "2026-12-21T03:51:48Z INFO  chain block committed height=67\n";
 
     @TempDir private Path folder;
 

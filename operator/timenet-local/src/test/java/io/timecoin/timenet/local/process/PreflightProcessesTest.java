@@ -42,9 +42,7 @@ class PreflightProcessesTest {
         ImageStore images = new ImageStore(folder.resolve("images"));
         FakeImages.add(images, "time-node:1.0.0", Map.of(), folder);
         new NodeProvisioner(network, FreePorts.block()).prepare(HANGING);
-        processes =
-                new NodeProcesses(
-                        network, images, Path.of(System.getProperty("java.home"), "bin", "java"));
+        processes = new NodeProcesses(network, images, Path.of(System.getProperty("java.home"), "bin", "java"));
         checks = new PreflightProcesses(processes);
     }
 
@@ -56,11 +54,7 @@ class PreflightProcessesTest {
     @Test
     void poolsWithEqualVariablesShareACheckAndOnlyTheMistypedOneFails() {
         TimeNetworkStatus status =
-                waitingFor(
-                        TestNetworks.withVariable("FAKE_ERROR", "unknown key"),
-                        "gold",
-                        "silver",
-                        "free");
+                waitingFor(TestNetworks.withVariable("FAKE_ERROR", "unknown key"), "gold", "silver", "free");
 
         assertThat(Poller.until(LIMIT, () -> checks.reconcile(status).size() == 3)).isTrue();
 
@@ -78,9 +72,7 @@ class PreflightProcessesTest {
         assertThat(checks.reconcile(status).get("gold"))
                 .isInstanceOfSatisfying(
                         PreflightResult.Failed.class,
-                        failed ->
-                                assertThat(failed.message())
-                                        .startsWith("there is no image time-node:9.9.9"));
+                        failed -> assertThat(failed.message()).startsWith("there is no image time-node:9.9.9"));
     }
 
     @Test
@@ -112,8 +104,7 @@ class PreflightProcessesTest {
     }
 
     private ProcessHandle runningCheck() {
-        assertThat(Poller.until(LIMIT, () -> !Processes.runningFrom(network.preflight()).isEmpty()))
-                .isTrue();
+        assertThat(Poller.until(LIMIT, () -> !Processes.runningFrom(network.preflight()).isEmpty())).isTrue();
         return Processes.runningFrom(network.preflight()).getFirst();
     }
 
@@ -121,15 +112,10 @@ class PreflightProcessesTest {
         new RevisionStore(network).store(wanted.getSpec());
         Revision revision = Revision.of(wanted.getSpec());
         PreflightStatus preflight =
-                new PreflightStatus(
-                        PreflightStep.RUNNING, List.of(pools), Instant.EPOCH, null, null);
+                new PreflightStatus(PreflightStep.RUNNING, List.of(pools), Instant.EPOCH, null, null);
         return TimeNetworkStatus.builder()
                 .rollout(
-                        RolloutStatus.builder(
-                                        revision.id(),
-                                        revision.image(),
-                                        RolloutStep.UPGRADING,
-                                        Instant.EPOCH)
+                        RolloutStatus.builder(revision.id(), revision.image(), RolloutStep.UPGRADING, Instant.EPOCH)
                                 .preflight(preflight)
                                 .build())
                 .build();

@@ -40,20 +40,8 @@ class ProcessStepTest {
 
     @Test
     void aProcessThatWasAskedToEndGetsItsGraceAndIsThenKilled() {
-        Facts atOnce =
-                new Facts(
-                        Optional.of(NEW),
-                        false,
-                        true,
-                        Optional.of(record(0).stopping(START)),
-                        true);
-        Facts whenItMay =
-                new Facts(
-                        Optional.of(NEW),
-                        false,
-                        false,
-                        Optional.of(record(0).stopping(START)),
-                        true);
+        Facts atOnce = new Facts(Optional.of(NEW), false, true, Optional.of(record(0).stopping(START)), true);
+        Facts whenItMay = new Facts(Optional.of(NEW), false, false, Optional.of(record(0).stopping(START)), true);
 
         assertThat(next(atOnce, Duration.ofMillis(9_999))).isEqualTo(new ProcessStep.Wait());
         assertThat(next(atOnce, Duration.ofSeconds(10))).isEqualTo(new ProcessStep.Kill());
@@ -63,13 +51,7 @@ class ProcessStepTest {
 
     @Test
     void theNewRevisionStartsOnceTheOldProcessIsGone() {
-        Facts gone =
-                new Facts(
-                        Optional.of(NEW),
-                        false,
-                        false,
-                        Optional.of(record(2).stopping(START)),
-                        false);
+        Facts gone = new Facts(Optional.of(NEW), false, false, Optional.of(record(2).stopping(START)), false);
 
         assertThat(next(gone, Duration.ofSeconds(1))).isEqualTo(new ProcessStep.Start(0));
     }
@@ -113,13 +95,7 @@ class ProcessStepTest {
 
     @Test
     void aClockThatIsSetBackKeepsNoMasternodeDownOrAlive() {
-        Facts asked =
-                new Facts(
-                        Optional.of(NEW),
-                        false,
-                        false,
-                        Optional.of(record(0).stopping(START)),
-                        true);
+        Facts asked = new Facts(Optional.of(NEW), false, false, Optional.of(record(0).stopping(START)), true);
 
         assertThat(next(crashed(3), Duration.ofHours(-1))).isEqualTo(new ProcessStep.Start(4));
         assertThat(next(asked, Duration.ofHours(-1))).isEqualTo(new ProcessStep.Terminate());

@@ -46,11 +46,7 @@ class SupervisorProgramTest {
         Path library = Files.writeString(folder.resolve("libcrypto.so"), "native");
 
         SupervisorProgram installed =
-                new SupervisorProgram(
-                                "one",
-                                program("one").classPath(),
-                                Optional.empty(),
-                                Optional.of(library))
+                new SupervisorProgram("one", program("one").classPath(), Optional.empty(), Optional.of(library))
                         .installedIn(programs());
 
         assertThat(programs().resolve("one/libcrypto.so")).hasContent("native");
@@ -82,8 +78,7 @@ class SupervisorProgramTest {
 
     @Test
     void classesInFoldersAreUsedWhereTheyAre() throws IOException {
-        SupervisorProgram inPlace =
-                new SupervisorProgram("id", List.of(folder), Optional.empty(), Optional.empty());
+        SupervisorProgram inPlace = new SupervisorProgram("id", List.of(folder), Optional.empty(), Optional.empty());
 
         assertThat(inPlace.installedIn(programs())).isEqualTo(inPlace);
     }

@@ -106,10 +106,8 @@ class NodeProvisionerTest {
         prepare(network);
 
         Path key = network.node("gold-0").key();
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key)))
-                .isEqualTo("rw-------");
-        assertThat(Files.readString(key))
-                .startsWith("-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEI");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key))).isEqualTo("rw-------");
+        assertThat(Files.readString(key)).startsWith("-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEI");
     }
 
     @Test
@@ -134,8 +132,7 @@ class NodeProvisionerTest {
                 Files.readString(settings).replace("p2p:\n", "p2p:\n  encryption: required\n")
                         + "keepBlocks: 100000\ndialBackoffMax: 9s\n");
 
-        new NodeProvisioner(network, new PortBlock(24_300))
-                .prepare(TestNetworks.withImage("time-node:1.0.0"));
+        new NodeProvisioner(network, new PortBlock(24_300)).prepare(TestNetworks.withImage("time-node:1.0.0"));
 
         assertThat(Files.readString(settings))
                 .contains("encryption: \"required\"", "keepBlocks: 100000", "\"9s\"", ":24351");
@@ -157,8 +154,7 @@ class NodeProvisionerTest {
         Path settings = network.node("gold-0").configuration();
         Files.writeString(settings, "name: gold-0\np2p: {listen\n");
 
-        assertThatThrownBy(() -> prepare(network))
-                .hasMessageContainingAll(settings.toString(), "is not YAML");
+        assertThatThrownBy(() -> prepare(network)).hasMessageContainingAll(settings.toString(), "is not YAML");
     }
 
     @Test
@@ -167,8 +163,7 @@ class NodeProvisionerTest {
 
         List<NodeProvisioner.Provisioned> prepared = prepare(network);
 
-        Optional<String> id =
-                prepared.stream().map(node -> NodeId.of(node.key()).toHex()).findFirst();
+        Optional<String> id = prepared.stream().map(node -> NodeId.of(node.key()).toHex()).findFirst();
         assertThat(Files.readString(network.peers()))
                 .contains("id: \"" + id.orElseThrow() + "\"", "address: \"127.0.0.1:24151\"");
     }
@@ -180,12 +175,9 @@ class NodeProvisionerTest {
         NodeFolder free = network.node("free-0");
         Files.createDirectories(free.data());
 
-        new NodeProvisioner(network, new PortBlock(24_100))
-                .retire(TestNetworks.withImage("time-node:1.0.0"), free);
+        new NodeProvisioner(network, new PortBlock(24_100)).retire(TestNetworks.withImage("time-node:1.0.0"), free);
 
-        assertThat(network.nodes())
-                .extracting(NodeFolder::name)
-                .containsExactly("bronze-0", "gold-0", "silver-0");
+        assertThat(network.nodes()).extracting(NodeFolder::name).containsExactly("bronze-0", "gold-0", "silver-0");
         assertThat(free.data()).doesNotExist();
         assertThat(Files.readString(network.peers())).doesNotContain("free-0");
         assertThat(prepare(network)).isEqualTo(first);
@@ -195,9 +187,7 @@ class NodeProvisionerTest {
         return new NetworkFolder(folder.resolve("net work"));
     }
 
-    private static List<NodeProvisioner.Provisioned> prepare(NetworkFolder network)
-            throws IOException {
-        return new NodeProvisioner(network, new PortBlock(24_100))
-                .prepare(TestNetworks.withImage("time-node:1.0.0"));
+    private static List<NodeProvisioner.Provisioned> prepare(NetworkFolder network) throws IOException {
+        return new NodeProvisioner(network, new PortBlock(24_100)).prepare(TestNetworks.withImage("time-node:1.0.0"));
     }
 }

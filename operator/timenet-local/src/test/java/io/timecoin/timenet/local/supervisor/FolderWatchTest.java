@@ -27,13 +27,7 @@ class FolderWatchTest {
         network = new NetworkFolder(folder.resolve("net"));
         StateFiles.writeText(network.desiredFile(), "");
         lock = StateLock.tryAcquire(network.supervisorLock()).orElseThrow();
-        node =
-                new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "read end",
-                                "-Dtimenet.node=" + network.node("gold-0").path())
-                        .start();
+        node = new ProcessBuilder("sh", "-c", "read end", "-Dtimenet.node=" + network.node("gold-0").path()).start();
         watch = new FolderWatch(network, "build");
     }
 

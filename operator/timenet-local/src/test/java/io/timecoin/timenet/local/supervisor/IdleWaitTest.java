@@ -66,8 +66,6 @@ class IdleWaitTest {
     }
 
     private static List<ProcessStep.Facts> oneProcess(boolean isAlive) {
-        return List.of(
-                new ProcessStep.Facts(
-                        Optional.of("revision"), false, false, Optional.empty(), isAlive));
+        return List.of(new ProcessStep.Facts(Optional.of("revision"), false, false, Optional.empty(), isAlive));
     }
 }

@@ -62,10 +62,7 @@ class LocalDriverTest {
         driver =
                 new LocalDriver(
                         network,
-                        new NodeProcesses(
-                                network,
-                                images,
-                                Path.of(System.getProperty("java.home"), "bin", "java")),
+                        new NodeProcesses(network, images, Path.of(System.getProperty("java.home"), "bin", "java")),
                         FreePorts.block(),
                         Clock.systemUTC());
         first = TestNetworks.withImage("time-node:1.0.0");
@@ -141,14 +138,11 @@ class LocalDriverTest {
 
         driver.reconcileHibernation(status(HibernationStep.WAKING));
         assertThat(await("gold-0", Masternode::ready).runs(revision)).isTrue();
-        assertThat(look("silver-0").container())
-                .isEqualTo(new ContainerState.Stopped("stopped by timenet stop"));
+        assertThat(look("silver-0").container()).isEqualTo(new ContainerState.Stopped("stopped by timenet stop"));
     }
 
     private static TimeNetworkStatus status(HibernationStep step) {
-        return TimeNetworkStatus.builder()
-                .hibernation(new HibernationStatus(step, Instant.EPOCH))
-                .build();
+        return TimeNetworkStatus.builder().hibernation(new HibernationStatus(step, Instant.EPOCH)).build();
     }
 
     @Test
@@ -184,13 +178,11 @@ class LocalDriverTest {
         NodeFolder node = network.node("gold-0");
 
         node.setStopped(true);
-        Masternode down =
-                await("gold-0", seen -> seen.container() instanceof ContainerState.Stopped);
+        Masternode down = await("gold-0", seen -> seen.container() instanceof ContainerState.Stopped);
         assign("gold-0", second);
 
         assertThat(down.instance()).isEmpty();
-        assertThat(await("gold-0", Masternode::ready).status().map(NodeStatus::version))
-                .contains("1.0.1");
+        assertThat(await("gold-0", Masternode::ready).status().map(NodeStatus::version)).contains("1.0.1");
     }
 
     @Test
@@ -300,16 +292,14 @@ class LocalDriverTest {
 
     @Test
     void aDroppedPoolKeepsItsVariablesUnderTheNewImage() {
-        TimeNetwork upgraded =
-                new ManifestLoader().withImage(TestNetworks.without("free"), "time-node:1.0.1");
+        TimeNetwork upgraded = new ManifestLoader().withImage(TestNetworks.without("free"), "time-node:1.0.1");
         // The revision is stored already if the pool was added and is dropped again.
         driver.persistRevision(upgraded);
         assign("free-0", first);
 
         driver.persistRevision(upgraded);
 
-        RevisionTemplate stored =
-                new RevisionStore(network).find(Revision.of(upgraded.getSpec()).id()).orElseThrow();
+        RevisionTemplate stored = new RevisionStore(network).find(Revision.of(upgraded.getSpec()).id()).orElseThrow();
         assertThat(stored.environmentOf("free")).isEqualTo(Map.of("TIME_LOG_LEVEL", "debug"));
         assertThat(assignedTo(upgraded)).isEmpty();
     }
@@ -337,8 +327,7 @@ class LocalDriverTest {
         TimeNetwork refusing = TestNetworks.withVariable("FAKE_ERROR", "unknown key");
         TimeNetwork silent = TestNetworks.withVariable("FAKE_EXIT", "now");
 
-        assertThat(stateAfterExit(refusing))
-                .isEqualTo(new ContainerState.Waiting("Starting: last exit: unknown key"));
+        assertThat(stateAfterExit(refusing)).isEqualTo(new ContainerState.Waiting("Starting: last exit: unknown key"));
         assertThat(stateAfterExit(silent))
                 .isEqualTo(new ContainerState.Waiting("Starting: last exit: the log is empty"));
     }

@@ -21,8 +21,7 @@ class PollIntervalsTest {
     })
     void duringAWaveThePauseFollowsTheCostOfAReconcileUpToTheUsualInterval(
             int nodes, Duration ofSmallNetwork, Duration lastTook, Duration pause) {
-        assertThat(new PollIntervals(nodes).reconcileInWave(ofSmallNetwork, lastTook))
-                .isEqualTo(pause);
+        assertThat(new PollIntervals(nodes).reconcileInWave(ofSmallNetwork, lastTook)).isEqualTo(pause);
     }
 
     @ParameterizedTest
@@ -42,7 +41,6 @@ class PollIntervalsTest {
                         .waveStartedAt(waveStart)
                         .build();
 
-        assertThat(PollIntervals.isInWave(wave, Duration.ofMinutes(10), waveStart.plus(age)))
-                .isEqualTo(isQuick);
+        assertThat(PollIntervals.isInWave(wave, Duration.ofMinutes(10), waveStart.plus(age))).isEqualTo(isQuick);
     }
 }

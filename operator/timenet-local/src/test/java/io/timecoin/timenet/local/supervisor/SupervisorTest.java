@@ -42,8 +42,7 @@ class SupervisorTest {
         network = new NetworkFolder(folder.resolve("naps"));
         images = new ImageStore(folder.resolve("images"));
         NodeProcesses processes =
-                new NodeProcesses(
-                        network, images, Path.of(System.getProperty("java.home"), "bin", "java"));
+                new NodeProcesses(network, images, Path.of(System.getProperty("java.home"), "bin", "java"));
         driver = new LocalDriver(network, processes, FreePorts.block(), Clock.systemUTC());
         supervisor = new Supervisor(network, driver, Clock.systemUTC());
     }
@@ -101,9 +100,7 @@ class SupervisorTest {
         assertThatThrownBy(supervisor::reconcile).isInstanceOf(IllegalArgumentException.class);
 
         assertThat(network.status().masternodes()).isNull();
-        assertThat(network.status().conditions())
-                .extracting(Condition::getReason)
-                .containsOnly("NotObserved");
+        assertThat(network.status().conditions()).extracting(Condition::getReason).containsOnly("NotObserved");
 
         Files.writeString(key, intact);
         supervisor.reconcile();
@@ -148,15 +145,10 @@ class SupervisorTest {
         String guest = "ab".repeat(32);
         Path list = network.peers().resolveSibling(EndorsementList.FILE);
         want("hibernated: true\n  endorse: [%s]".formatted(guest));
-        Collection<String> own =
-                driver.observe(network.desired().orElseThrow()).registrations().nodeIds().values();
+        Collection<String> own = driver.observe(network.desired().orElseThrow()).registrations().nodeIds().values();
 
         supervisor.reconcile();
-        assertThat(list)
-                .content()
-                .contains(own)
-                .contains(guest)
-                .hasLineCount(network.nodes().size() + 1);
+        assertThat(list).content().contains(own).contains(guest).hasLineCount(network.nodes().size() + 1);
 
         want("hibernated: true");
         supervisor.reconcile();
@@ -164,9 +156,7 @@ class SupervisorTest {
     }
 
     private void want(String field) {
-        TimeNetwork wanted =
-                TimeNetworkCodec.parse(
-                        TestNetworks.YAML.replace("spec:\n", "spec:\n  " + field + "\n"));
+        TimeNetwork wanted = TimeNetworkCodec.parse(TestNetworks.YAML.replace("spec:\n", "spec:\n  " + field + "\n"));
         network.setDesired(wanted);
     }
 }

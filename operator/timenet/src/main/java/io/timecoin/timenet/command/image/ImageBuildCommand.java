@@ -54,9 +54,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
             description = "A setting to bake in, such as TIME_LOG_FORMAT=ecs.")
     private Map<String, String> settings = new TreeMap<>();
 
-    @Option(
-            names = "--archive",
-            description = "Write a self-contained image archive for docker load or kind load.")
+    @Option(names = "--archive", description = "Write a self-contained image archive for docker load or kind load.")
     private boolean archive;
 
     @Option(
@@ -66,9 +64,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
                     "The archive's path. Default: target/jib-image.tar in node-image/node, operator/controller or, for the testnet, operator/timenet.")
     private Optional<Path> output = Optional.empty();
 
-    @Option(
-            names = "--push",
-            description = "Push the image to the registry in its name, using Docker's credentials.")
+    @Option(names = "--push", description = "Push the image to the registry in its name, using Docker's credentials.")
     private boolean push;
 
     @Option(
@@ -108,8 +104,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
             buildLocal(name);
         }
         if (archiveRequested || (useDefaults && (containerOnly || names.isEmpty()))) {
-            buildArchive(
-                    name, output.orElseGet(() -> defaultOutput(context.requireCheckout(), name)));
+            buildArchive(name, output.orElseGet(() -> defaultOutput(context.requireCheckout(), name)));
         }
         if (push) {
             ContainerBuild.on(context).push(name, settings, base);
@@ -121,8 +116,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
         for (String name : settings.keySet()) {
             if (!VARIABLE.matcher(name).matches()) {
                 throw CommandException.badInput(
-                        "\"%s\" is not a valid variable name: use a letter, then A-Z, 0-9 and _"
-                                .formatted(name));
+                        "\"%s\" is not a valid variable name: use a letter, then A-Z, 0-9 and _".formatted(name));
             }
         }
         if (output.isPresent() && names.size() != 1) {
@@ -141,8 +135,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
     private static ImageReference reference(String text) {
         if (text.contains("@")) {
             throw CommandException.badInput(
-                    "%s has a digest, which is known only after the build: write name:tag"
-                            .formatted(text));
+                    "%s has a digest, which is known only after the build: write name:tag".formatted(text));
         }
         String full = text.indexOf(':') < 0 ? Distribution.REPOSITORY + ":" + text : text;
         return CommandException.validate(() -> ImageReference.parse(full));

@@ -3,8 +3,5 @@ package io.timecoin.timenet.command.image;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code timenet image} subcommands. */
-@Command(
-        name = "image",
-        synopsisSubcommandLabel = "COMMAND",
-        description = "Builds and lists images.")
+@Command(name = "image", synopsisSubcommandLabel = "COMMAND", description = "Builds and lists images.")
 public final class ImageCommand {}

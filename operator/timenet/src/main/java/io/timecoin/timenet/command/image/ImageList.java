@@ -22,10 +22,8 @@ public final class ImageList implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<List<String>> rows =
-                ImageStore.of(context).all().stream().map(image -> row(image.manifest())).toList();
-        new Table(List.of("IMAGE", "CREATED", "COMMIT", "BUILD", "CACHE", "SETTINGS"), rows)
-                .print(context.terminal());
+        List<List<String>> rows = ImageStore.of(context).all().stream().map(image -> row(image.manifest())).toList();
+        new Table(List.of("IMAGE", "CREATED", "COMMIT", "BUILD", "CACHE", "SETTINGS"), rows).print(context.terminal());
         return ExitCode.OK.number();
     }
 

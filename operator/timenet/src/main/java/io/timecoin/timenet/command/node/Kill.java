@@ -8,9 +8,7 @@ import io.timecoin.timenet.state.NodeFolder;
 import picocli.CommandLine.Command;
 
 /** Implements {@code timenet kill}, which kills a local masternode to simulate a crash. */
-@Command(
-        name = "kill",
-        description = "Kills a masternode to simulate a crash. It restarts automatically.")
+@Command(name = "kill", description = "Kills a masternode to simulate a crash. It restarts automatically.")
 public final class Kill extends LocalNodeCommand {
 
     public Kill(CliContext context) {
@@ -20,8 +18,7 @@ public final class Kill extends LocalNodeCommand {
     @Override
     int run() {
         NodeFolder folder = network().masternode(node);
-        context.terminal()
-                .onInterrupt(node + " may have been killed; the supervisor then starts it again");
+        context.terminal().onInterrupt(node + " may have been killed; the supervisor then starts it again");
         if (!NodeProcesses.kill(folder)) {
             throw CommandException.notFound(node + " is not running");
         }

@@ -16,10 +16,7 @@ abstract class LocalNodeCommand implements Callable<Integer> {
     final CliContext context;
     @Mixin final NetworkOption network = new NetworkOption();
 
-    @Parameters(
-            index = "0",
-            paramLabel = "NODE",
-            description = "Name of the masternode, such as gold-0.")
+    @Parameters(index = "0", paramLabel = "NODE", description = "Name of the masternode, such as gold-0.")
     String node = "";
 
     LocalNodeCommand(CliContext context) {

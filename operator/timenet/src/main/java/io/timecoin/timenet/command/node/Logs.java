@@ -40,10 +40,7 @@ public final class Logs extends NetworkCommand {
             throw CommandException.badInput("--tail: 0 or more, or -1 for all lines, not " + tail);
         }
         platform.network(network.name())
-                .showLog(
-                        node,
-                        follow,
-                        tail == ALL_LINES ? OptionalInt.empty() : OptionalInt.of(tail));
+                .showLog(node, follow, tail == ALL_LINES ? OptionalInt.empty() : OptionalInt.of(tail));
         return ExitCode.OK.number();
     }
 }

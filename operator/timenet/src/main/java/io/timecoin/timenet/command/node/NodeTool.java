@@ -29,15 +29,13 @@ public final class NodeTool extends LocalNodeCommand {
             List.of(List.of("restore"), List.of("resync"), List.of("snapshot", "import"));
 
     private static final List<List<String>> NEED_STOPPED =
-            Stream.concat(REPLACING.stream(), Stream.of(List.of("verify"), List.of("rebuild")))
-                    .toList();
+            Stream.concat(REPLACING.stream(), Stream.of(List.of("verify"), List.of("rebuild"))).toList();
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "COMMAND",
-            description =
-                    "A time-node command and its arguments, such as backup DIR; --help lists them.")
+            description = "A time-node command and its arguments, such as backup DIR; --help lists them.")
     private List<String> command = new ArrayList<>();
 
     public NodeTool(CliContext context) {
@@ -50,8 +48,7 @@ public final class NodeTool extends LocalNodeCommand {
         NodeFolder masternode = selected.masternode(node);
         if (isOneOf(NEED_STOPPED) && masternode.running().isPresent()) {
             throw CommandException.notFound(
-                    "%s is running and uses its data; run timenet stop %s first"
-                            .formatted(node, node));
+                    "%s is running and uses its data; run timenet stop %s first".formatted(node, node));
         }
         if (isOneOf(REPLACING)) {
             network.confirmDefault(
@@ -62,8 +59,7 @@ public final class NodeTool extends LocalNodeCommand {
         }
         context.terminal()
                 .onInterrupt(
-                        "the %s command may not have finished on %s; repeat it"
-                                        .formatted(command.getFirst(), node)
+                        "the %s command may not have finished on %s; repeat it".formatted(command.getFirst(), node)
                                 + (masternode.stopped()
                                         ? ". The masternode stays down until timenet start " + node
                                         : ""));
@@ -74,7 +70,6 @@ public final class NodeTool extends LocalNodeCommand {
     private boolean isOneOf(List<List<String>> commands) {
         return !command.contains("--help")
                 && !command.contains("-h")
-                && commands.stream()
-                        .anyMatch(words -> Collections.indexOfSubList(command, words) == 0);
+                && commands.stream().anyMatch(words -> Collections.indexOfSubList(command, words) == 0);
     }
 }

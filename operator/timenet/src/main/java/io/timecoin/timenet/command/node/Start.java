@@ -32,8 +32,7 @@ public final class Start extends LocalNodeCommand {
                                 + String.join(" ", names));
         for (String name : names) {
             boolean answers = selected.start(name);
-            context.terminal()
-                    .print(name + (answers ? " runs" : " has started, but is not responding yet"));
+            context.terminal().print(name + (answers ? " runs" : " has started, but is not responding yet"));
         }
         return ExitCode.OK.number();
     }

@@ -13,9 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet stop}, which stops local masternodes and keeps them down. */
-@Command(
-        name = "stop",
-        description = "Stops masternodes and keeps them down, to simulate failed hosts.")
+@Command(name = "stop", description = "Stops masternodes and keeps them down, to simulate failed hosts.")
 public final class Stop extends LocalNodeCommand {
 
     @Parameters(index = "1..*", paramLabel = "NODE", description = "Further masternodes.")
@@ -41,13 +39,10 @@ public final class Stop extends LocalNodeCommand {
         for (NodeFolder folder : folders) {
             folder.setStopped(true);
             if (!NodeProcesses.stopAndWait(folder, context.clock().instant())) {
-                throw CommandException.failed(
-                        folder.name() + " is still running after SIGKILL; see its log");
+                throw CommandException.failed(folder.name() + " is still running after SIGKILL; see its log");
             }
             context.terminal()
-                    .printText(
-                            "%1$s is down until timenet start %1$s, or until a rollout"
-                                    .formatted(folder.name()));
+                    .printText("%1$s is down until timenet start %1$s, or until a rollout".formatted(folder.name()));
         }
         return ExitCode.OK.number();
     }

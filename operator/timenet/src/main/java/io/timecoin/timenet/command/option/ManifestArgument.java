@@ -61,8 +61,7 @@ public final class ManifestArgument {
         Path path = path(context);
         TimeNetwork applied =
                 path.equals(STANDARD_INPUT)
-                        ? new ManifestLoader()
-                                .read(terminal.in(), source(context), terminal::printErr)
+                        ? new ManifestLoader().read(terminal.in(), source(context), terminal::printErr)
                         : new ManifestLoader().read(path, terminal::printErr);
         name.ifPresent(applied.getMetadata()::setName);
         return withSizeConfirmed(applied);
@@ -71,11 +70,7 @@ public final class ManifestArgument {
     /** Confirms the size: only a patch, not a whole manifest, can drop pools unnoticed (scaling.md). */
     private static TimeNetwork withSizeConfirmed(TimeNetwork network) {
         String size = Integer.toString(Masternodes.of(network.getSpec()).size());
-        network.setMetadata(
-                network.getMetadata()
-                        .edit()
-                        .addToAnnotations(ReconcileInput.CONFIRMED_SIZE, size)
-                        .build());
+        network.setMetadata(network.getMetadata().edit().addToAnnotations(ReconcileInput.CONFIRMED_SIZE, size).build());
         return network;
     }
 }

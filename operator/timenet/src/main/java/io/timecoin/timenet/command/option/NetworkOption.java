@@ -36,15 +36,14 @@ public final class NetworkOption {
     public void takeArgument(Optional<String> argument) {
         if (argument.isPresent() && name.isPresent() && !argument.equals(name)) {
             throw CommandException.badInput(
-                    "two networks are named, %s and %s; name one"
-                            .formatted(argument.get(), name.get()));
+                    "two networks are named, %s and %s; name one".formatted(argument.get(), name.get()));
         }
         argument.ifPresent(this::select);
     }
 
     /**
-     * Makes the commands in further messages repeat this command's selection. It is read for each message, because an argument or a
-     * manifest may name the network later.
+     * Makes the commands in further messages repeat this command's selection. It is read for each message, because an
+     * argument or a manifest may name the network later.
      */
     public void completeHints(CliContext context, PlatformOption on) {
         context.terminal().completeHints(message -> hints(context, on).complete(message));
@@ -64,8 +63,7 @@ public final class NetworkOption {
      * @param question names the network and what is destroyed
      * @throws CommandException unless the user confirms
      */
-    public void confirmDefault(
-            Terminal terminal, NetworkSelector networks, String command, String question)
+    public void confirmDefault(Terminal terminal, NetworkSelector networks, String command, String question)
             throws IOException {
         if (name.isPresent() || networks.known().size() < 2 || !terminal.isInputTyped()) {
             return;

@@ -44,20 +44,14 @@ public final class PlatformOption {
 
     /** Returns the arguments that select the same platform in another command. */
     public List<String> arguments() {
-        List<String> arguments =
-                new ArrayList<>(List.of("--on", kind.name().toLowerCase(Locale.ROOT)));
+        List<String> arguments = new ArrayList<>(List.of("--on", kind.name().toLowerCase(Locale.ROOT)));
         namespace.ifPresent(name -> arguments.addAll(List.of("--namespace", name)));
         return arguments;
     }
 
     /** Opens the platform with default settings. */
     public Platform open(CliContext context) {
-        return open(
-                context,
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                new CurrentCluster(false, Optional.empty()));
+        return open(context, Optional.empty(), Optional.empty(), false, new CurrentCluster(false, Optional.empty()));
     }
 
     /**
@@ -78,9 +72,7 @@ public final class PlatformOption {
             case LOCAL -> new LocalPlatform(context, portBase, advertised);
             case KIND ->
                     new KubernetesPlatform(
-                            context,
-                            new KindCluster(context, KindCluster.DEFAULT_NAME, zones),
-                            namespace);
+                            context, new KindCluster(context, KindCluster.DEFAULT_NAME, zones), namespace);
             case CURRENT -> new KubernetesPlatform(context, current, namespace);
             case SOURCE -> new KubernetesPlatform(context, new SourceCluster(context), namespace);
         };

@@ -21,14 +21,10 @@ public final class RemoteOption {
     @Option(
             names = "--rpc-url",
             paramLabel = "URL",
-            description =
-                    "A node or an RPC Service of any network, in place of -n and --on. Needs --key.")
+            description = "A node or an RPC Service of any network, in place of -n and --on. Needs --key.")
     private Optional<String> url = Optional.empty();
 
-    @Option(
-            names = "--rpc-cookie",
-            paramLabel = "FILE",
-            description = "A file with the token or cookie for --rpc-url.")
+    @Option(names = "--rpc-cookie", paramLabel = "FILE", description = "A file with the token or cookie for --rpc-url.")
     private Optional<Path> token = Optional.empty();
 
     @Option(
@@ -48,24 +44,21 @@ public final class RemoteOption {
             return Optional.empty();
         }
         if (url.isEmpty() || key.isEmpty()) {
-            throw CommandException.badInput(
-                    "give both --rpc-url and --key, or neither and no --rpc-cookie");
+            throw CommandException.badInput("give both --rpc-url and --key, or neither and no --rpc-cookie");
         }
         return Optional.of(new RemoteFunds(access(url.get(), token), parse(key.get())));
     }
 
     /** Returns access to a node. Fails if the URL is not HTTP(S) or the token file is unusable. */
     public static NodeAccess access(String url, Optional<Path> token) {
-        return new NodeAccess(
-                RpcInput.url(url), token.map(file -> RpcInput.token(existing(file, "token"))));
+        return new NodeAccess(RpcInput.url(url), token.map(file -> RpcInput.token(existing(file, "token"))));
     }
 
     private static OwnedKey parse(Path file) {
         try {
             return OwnedKey.of(MasternodeKey.parse(InputFile.text(existing(file, "key"))).seed());
         } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(
-                    "--key: " + file + " holds no Ed25519 private key: " + e.getMessage());
+            throw CommandException.badInput("--key: " + file + " holds no Ed25519 private key: " + e.getMessage());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -74,9 +67,7 @@ public final class RemoteOption {
     private static Path existing(Path file, String what) {
         if (!Files.exists(file)) {
             throw CommandException.badInput(
-                    Secrets.isInPlaceOf(file)
-                            ? Secrets.noSuchFile(what)
-                            : "there is no file " + file);
+                    Secrets.isInPlaceOf(file) ? Secrets.noSuchFile(what) : "there is no file " + file);
         }
         return file;
     }

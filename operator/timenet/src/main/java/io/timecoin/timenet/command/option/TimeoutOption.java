@@ -17,8 +17,7 @@ public final class TimeoutOption {
 
     public WaitLimit limit() {
         try {
-            return text.map(time -> new WaitLimit(TimeSpan.parse(time).duration(), true))
-                    .orElse(WaitLimit.DEFAULT);
+            return text.map(time -> new WaitLimit(TimeSpan.parse(time).duration(), true)).orElse(WaitLimit.DEFAULT);
         } catch (IllegalArgumentException e) {
             throw CommandException.badInput("--timeout: " + e.getMessage());
         }

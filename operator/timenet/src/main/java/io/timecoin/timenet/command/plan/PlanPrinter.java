@@ -43,8 +43,7 @@ public record PlanPrinter(CliContext context, Format format) {
         return change.hasChanges() ? CHANGES : ExitCode.OK.number();
     }
 
-    private ProposedChange propose(
-            Platform platform, ManifestArgument file, Optional<String> name) {
+    private ProposedChange propose(Platform platform, ManifestArgument file, Optional<String> name) {
         Optional<NetworkClient> known = file.isGiven() ? Optional.empty() : platform.find(name);
         if (known.isEmpty()) {
             return platform.propose(file.read(context, name), file.source(context));
@@ -56,9 +55,7 @@ public record PlanPrinter(CliContext context, Format format) {
     /** Maps invalid input to exit code 1, because 2 means that there are changes. */
     private int refuse(String command, CommandException refusal) {
         print(command, PlanReport.refused(refusal.reasons()));
-        return refusal.exitCode() == ExitCode.BAD_INPUT
-                ? ExitCode.FAILED.number()
-                : refusal.exitCode().number();
+        return refusal.exitCode() == ExitCode.BAD_INPUT ? ExitCode.FAILED.number() : refusal.exitCode().number();
     }
 
     private void print(String command, PlanReport report) {

@@ -63,8 +63,8 @@ public record PlanReport(
     /** Creates the report for a rejected manifest. */
     public static PlanReport refused(List<String> reasons) {
         return new PlanReport(
-                "", false, reasons, false, List.of(), "", "", "", List.of(), List.of(), List.of(),
-                List.of(), List.of(), List.of(), "", "", List.of(), List.of(), List.of(), false);
+                "", false, reasons, false, List.of(), "", "", "", List.of(), List.of(), List.of(), List.of(), List.of(),
+                List.of(), "", "", List.of(), List.of(), List.of(), false);
     }
 
     public static PlanReport of(ProposedChange change) {
@@ -89,16 +89,10 @@ public record PlanReport(
                 waves,
                 plan.steps().stream()
                         .map(step ->
-                                new Step(
-                                        step.masternode(),
-                                        ResourceText.of(step.step()),
-                                        step.members(),
-                                        step.spare()))
+                                new Step(step.masternode(), ResourceText.of(step.step()), step.members(), step.spare()))
                         .toList(),
                 plan.estimate().map(estimate -> rounded(estimate).toString()).orElse(""),
-                plan.estimate()
-                        .map(estimate -> estimate.measured() ? "LastRollout" : "Gates")
-                        .orElse(""),
+                plan.estimate().map(estimate -> estimate.measured() ? "LastRollout" : "Gates").orElse(""),
                 plan.held(),
                 plan.permanent(),
                 plan.stopped(),
@@ -114,8 +108,7 @@ public record PlanReport(
     /** Returns the report as human-readable lines, for the command that would make the change. */
     public List<String> lines(String command) {
         if (!refused.isEmpty()) {
-            List<String> lines =
-                    new ArrayList<>(List.of("refused; " + command + " would change nothing:"));
+            List<String> lines = new ArrayList<>(List.of("refused; " + command + " would change nothing:"));
             refused.forEach(reason -> lines.add("  " + reason));
             return lines;
         }
@@ -145,9 +138,7 @@ public record PlanReport(
                     "about %s, based on %s"
                             .formatted(
                                     duration,
-                                    durationFrom.equals("Gates")
-                                            ? "the gates' wait times"
-                                            : "the last rollout"));
+                                    durationFrom.equals("Gates") ? "the gates' wait times" : "the last rollout"));
         }
         held.forEach(what -> add(lines, "held", what));
         permanent.forEach(what -> add(lines, "permanent", what));
@@ -175,9 +166,7 @@ public record PlanReport(
         String what =
                 step.step().equals(ResourceText.of(ScalingStep.JOINING))
                         ? "joins"
-                        : step.step().equals(ResourceText.of(ScalingStep.LEAVING))
-                                ? "leaves"
-                                : "is removed";
+                        : step.step().equals(ResourceText.of(ScalingStep.LEAVING)) ? "leaves" : "is removed";
         return "%s %s; %d masternodes, fault tolerance %d"
                 .formatted(step.masternode(), what, step.members(), step.spare());
     }

@@ -8,8 +8,7 @@ import picocli.CommandLine.Command;
 /** Implements {@code timenet pause}, which holds back further waves. */
 @Command(
         name = "pause",
-        description =
-                "Pauses rollouts: no further wave starts until timenet resume. Blocks and payments continue.")
+        description = "Pauses rollouts: no further wave starts until timenet resume. Blocks and payments continue.")
 public final class Pause extends NamedRolloutCommand {
 
     public Pause(CliContext context) {

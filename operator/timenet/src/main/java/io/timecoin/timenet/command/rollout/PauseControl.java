@@ -19,19 +19,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Sets and clears {@code spec.rollout.paused}. Each method returns once the operator or supervisor has acted on it, and throws a
- * {@link CommandException} if the network is down or that takes longer than the limit.
+ * Sets and clears {@code spec.rollout.paused}. Each method returns once the operator or supervisor has acted on it, and
+ * throws a {@link CommandException} if the network is down or that takes longer than the limit.
  */
 record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     void pause() throws IOException {
         boolean changed = set(true);
-        String where =
-                new HealthSummary(network.status())
-                        .activeRollout()
-                        .map(PauseControl::describe)
-                        .orElse("");
+        String where = new HealthSummary(network.status()).activeRollout().map(PauseControl::describe).orElse("");
         terminal.printText(
                 "rollouts of %s are %spaused%s; timenet resume ends the pause"
                         .formatted(network.name(), changed ? "" : "already ", where));
@@ -41,20 +37,16 @@ record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
     void resume() throws IOException {
         boolean changed = set(false);
         TimeNetworkStatus status = network.status();
-        String result =
-                "rollouts of %s are %s"
-                        .formatted(network.name(), changed ? "resumed" : "not paused");
+        String result = "rollouts of %s are %s".formatted(network.name(), changed ? "resumed" : "not paused");
         if (hasStoppedAfterFailure(status)) {
             throw CommandException.failed(
-                    "%s, but a failed rollout does not continue. %s"
-                            .formatted(result, StatusLines.failure(status)));
+                    "%s, but a failed rollout does not continue. %s".formatted(result, StatusLines.failure(status)));
         }
         terminal.printText(
                 result
                         + new HealthSummary(status)
                                 .activeRollout()
-                                .map(rollout ->
-                                        describe(rollout) + "; timenet wait follows the rollout")
+                                .map(rollout -> describe(rollout) + "; timenet wait follows the rollout")
                                 .orElse("; no rollout is in progress"));
     }
 
@@ -65,17 +57,13 @@ record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
         if (changes) {
             terminal.onInterrupt("the request may be stored; it is safe to repeat the command");
             network.setPaused(paused);
-            terminal.printErr(
-                    StatusLines.atHeight(
-                            network.status(), "requested to " + (paused ? "pause" : "resume")));
+            terminal.printErr(StatusLines.atHeight(network.status(), "requested to " + (paused ? "pause" : "resume")));
         }
         awaitObservation();
         if (network.isPaused() != paused) {
             throw new CommandException(
                     ExitCode.SUPERSEDED,
-                    "another change superseded this one: spec.rollout.paused is "
-                            + !paused
-                            + " again");
+                    "another change superseded this one: spec.rollout.paused is " + !paused + " again");
         }
         return changes;
     }
@@ -88,8 +76,7 @@ record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
                         POLL_INTERVAL,
                         () -> {
                             requireManaged();
-                            return requireNonNullElse(network.status().observedGeneration(), 0L)
-                                    >= generation;
+                            return requireNonNullElse(network.status().observedGeneration(), 0L) >= generation;
                         });
         if (!isObserved) {
             throw new CommandException(
@@ -114,7 +101,6 @@ record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
     }
 
     private static String describe(RolloutStatus rollout) {
-        return " (%s, %s)"
-                .formatted(rollout.image(), requireNonNullElse(rollout.summary(), "starting"));
+        return " (%s, %s)".formatted(rollout.image(), requireNonNullElse(rollout.summary(), "starting"));
     }
 }

@@ -6,9 +6,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 
 /** Implements {@code timenet promote}, which continues a rollout that is held after its canaries. */
-@Command(
-        name = "promote",
-        description = "Continues a rollout that holds at its canaries, and waits for its end.")
+@Command(name = "promote", description = "Continues a rollout that holds at its canaries, and waits for its end.")
 public final class Promote extends NamedRolloutCommand {
 
     public Promote(CliContext context) {

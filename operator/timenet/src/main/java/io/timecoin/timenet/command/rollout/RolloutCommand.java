@@ -53,20 +53,16 @@ abstract class RolloutCommand extends NetworkCommand {
         try {
             outcome = await(new RolloutControl(progress, running, timeout.limit()));
         } catch (CommandException failure) {
-            printJson(
-                    () -> RolloutResult.of(running.name(), failure, statusAfter(failure, running)));
+            printJson(() -> RolloutResult.of(running.name(), failure, statusAfter(failure, running)));
             throw failure;
         }
-        printJson(() ->
-                RolloutResult.of(running.name(), outcome, resultOfSuccess(), running.status()));
+        printJson(() -> RolloutResult.of(running.name(), outcome, resultOfSuccess(), running.status()));
         return outcome instanceof Outcome.Held ? exitCodeOfHold() : ExitCode.OK.number();
     }
 
     /** A network that is gone has no status to read. */
     private static TimeNetworkStatus statusAfter(CommandException failure, NetworkClient running) {
-        return failure.exitCode() == ExitCode.NOT_FOUND
-                ? TimeNetworkStatus.builder().build()
-                : running.status();
+        return failure.exitCode() == ExitCode.NOT_FOUND ? TimeNetworkStatus.builder().build() : running.status();
     }
 
     private void printJson(Supplier<RolloutResult> result) {

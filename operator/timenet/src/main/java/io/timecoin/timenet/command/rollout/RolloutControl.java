@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts, promotes, aborts or follows a rollout, waits for its end, and reports the result. Each method returns and throws
- * as {@link NetworkWait#await} does.
+ * Starts, promotes, aborts or follows a rollout, waits for its end, and reports the result. Each method returns and
+ * throws as {@link NetworkWait#await} does.
  */
 record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit) {
     /** Applies a spec that has another image. */
@@ -54,8 +54,7 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
         Set<String> earlierEvents = Set.copyOf(network.events());
         noteRequest();
         network.annotate(Promotions.ANNOTATION, Promotions.valueFor(rollout));
-        return new NetworkWait(
-                        context, network, WaitCondition.image(rollout.image()), earlierEvents)
+        return new NetworkWait(context, network, WaitCondition.image(rollout.image()), earlierEvents)
                 .await(limit, () -> printResult(before));
     }
 
@@ -71,15 +70,11 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
         if (rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE) {
             network.change(new ManifestLoader().withImage(network.desired(), rollback.image()));
         }
-        context.terminal()
-                .printErr(StatusLines.atHeight(before, "requested to " + rollback.describe()));
+        context.terminal().printErr(StatusLines.atHeight(before, "requested to " + rollback.describe()));
         WaitCondition condition =
-                rollback.abort().isPresent()
-                        ? WaitCondition.abort(before)
-                        : WaitCondition.image(rollback.image());
+                rollback.abort().isPresent() ? WaitCondition.abort(before) : WaitCondition.image(rollback.image());
         Outcome outcome =
-                new NetworkWait(context, network, condition, earlierEvents)
-                        .await(limit, () -> printResult(before));
+                new NetworkWait(context, network, condition, earlierEvents).await(limit, () -> printResult(before));
         if (rollback.spec() == RollbackDecision.SpecEffect.KEEPS_CHANGE) {
             context.terminal()
                     .printErr(

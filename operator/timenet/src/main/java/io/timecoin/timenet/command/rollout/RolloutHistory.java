@@ -26,15 +26,7 @@ import java.util.stream.Stream;
  */
 record RolloutHistory(String network, boolean paused, String stableRevision, List<Entry> rollouts) {
     private static final List<String> HEADER =
-            List.of(
-                    "REVISION",
-                    "IMAGE",
-                    "OUTCOME",
-                    "STARTED",
-                    "TOOK",
-                    "WAVES",
-                    "MISSED SLOTS",
-                    "REASON");
+            List.of("REVISION", "IMAGE", "OUTCOME", "STARTED", "TOOK", "WAVES", "MISSED SLOTS", "REASON");
 
     /**
      * One rollout.
@@ -58,9 +50,7 @@ record RolloutHistory(String network, boolean paused, String stableRevision, Lis
                     ResourceText.of(ended.outcome()),
                     requireNonNullElse(ended.reason(), ""),
                     Optional.ofNullable(ended.startedAt()).map(Entry::time).orElse(""),
-                    Optional.ofNullable(ended.duration())
-                            .map(took -> took.duration().toSeconds())
-                            .orElse(0L),
+                    Optional.ofNullable(ended.duration()).map(took -> took.duration().toSeconds()).orElse(0L),
                     ended.waves(),
                     ended.missedSlots());
         }
@@ -98,25 +88,18 @@ record RolloutHistory(String network, boolean paused, String stableRevision, Lis
         rollouts = List.copyOf(rollouts);
     }
 
-    static RolloutHistory of(
-            String network, boolean paused, TimeNetworkStatus status, Instant now) {
+    static RolloutHistory of(String network, boolean paused, TimeNetworkStatus status, Instant now) {
         return new RolloutHistory(
                 network,
                 paused,
                 Optional.ofNullable(status.stable()).map(StableRevision::revision).orElse(""),
                 Stream.concat(
                                 status.history().reversed().stream().map(Entry::of),
-                                new HealthSummary(status)
-                                                .activeRollout()
-                                                .map(active -> Entry.of(active, now))
-                                                .stream())
+                                new HealthSummary(status).activeRollout().map(active -> Entry.of(active, now)).stream())
                         .toList());
     }
 
     Table table() {
-        return new Table(
-                HEADER,
-                rollouts.stream().map(Entry::row).toList(),
-                List.of("TOOK", "WAVES", "MISSED SLOTS"));
+        return new Table(HEADER, rollouts.stream().map(Entry::row).toList(), List.of("TOOK", "WAVES", "MISSED SLOTS"));
     }
 }

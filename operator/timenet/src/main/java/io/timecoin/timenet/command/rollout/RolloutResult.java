@@ -38,8 +38,7 @@ record RolloutResult(
         long missedSlots,
         long height) {
 
-    static RolloutResult of(
-            String network, Outcome outcome, String success, TimeNetworkStatus status) {
+    static RolloutResult of(String network, Outcome outcome, String success, TimeNetworkStatus status) {
         return outcome instanceof Outcome.Held(String message)
                 ? of(network, "Held", message, status)
                 : of(network, success, "", status);
@@ -57,8 +56,7 @@ record RolloutResult(
         return of(network, result, requireNonNullElse(failure.getMessage(), ""), status);
     }
 
-    private static RolloutResult of(
-            String network, String result, String message, TimeNetworkStatus status) {
+    private static RolloutResult of(String network, String result, String message, TimeNetworkStatus status) {
         Optional<RolloutStatus> rollout = Optional.ofNullable(status.rollout());
         return new RolloutResult(
                 network,

@@ -14,9 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code timenet history}, which lists a network's rollouts. */
-@Command(
-        name = "history",
-        description = "Lists a network's rollouts and their outcomes, the oldest first.")
+@Command(name = "history", description = "Lists a network's rollouts and their outcomes, the oldest first.")
 public final class ShowHistory extends NetworkCommand {
 
     @Mixin private final NetworkArgument named = new NetworkArgument();
@@ -35,8 +33,7 @@ public final class ShowHistory extends NetworkCommand {
         network.takeArgument(named.name());
         NetworkClient shown = platform.network(network.name());
         RolloutHistory history =
-                RolloutHistory.of(
-                        shown.name(), shown.isPaused(), shown.status(), context.clock().instant());
+                RolloutHistory.of(shown.name(), shown.isPaused(), shown.status(), context.clock().instant());
         switch (format) {
             case TEXT -> print(history);
             case JSON -> context.terminal().print(StateFiles.toJson(history));

@@ -19,27 +19,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet upgrade}, which rolls out another image in waves. */
-@Command(
-        name = "upgrade",
-        description = "Upgrades a network's masternodes to another image in gated waves.")
+@Command(name = "upgrade", description = "Upgrades a network's masternodes to another image in gated waves.")
 public final class Upgrade extends RolloutCommand {
 
     @Option(
             names = "--image",
             paramLabel = "NAME:TAG",
-            description =
-                    "The image, such as time-node:1.6.1; built from this checkout if missing.")
+            description = "The image, such as time-node:1.6.1; built from this checkout if missing.")
     private Optional<String> option = Optional.empty();
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "IMAGE",
-            description = "The image, in place of --image.")
+    @Parameters(arity = "0..1", paramLabel = "IMAGE", description = "The image, in place of --image.")
     private Optional<String> argument = Optional.empty();
 
-    @Option(
-            names = "--dry-run",
-            description = "Preview the change like timenet plan, with its exit codes.")
+    @Option(names = "--dry-run", description = "Preview the change like timenet plan, with its exit codes.")
     private boolean dryRun;
 
     public Upgrade(CliContext context) {
@@ -49,8 +41,7 @@ public final class Upgrade extends RolloutCommand {
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
         if (dryRun) {
-            return new PlanPrinter(context, format)
-                    .show("timenet upgrade", () -> propose(platform));
+            return new PlanPrinter(context, format).show("timenet upgrade", () -> propose(platform));
         }
         requireOneImage();
         return super.run(platform);
@@ -88,9 +79,7 @@ public final class Upgrade extends RolloutCommand {
         if (isWanted && image.equals(status.image()) && status.failedRevision() == null) {
             control.context()
                     .terminal()
-                    .print(
-                            "network %s runs %s already: nothing to do"
-                                    .formatted(running.name(), image));
+                    .print("network %s runs %s already: nothing to do".formatted(running.name(), image));
             return new Outcome.Done();
         }
         return control.changeImage(wanted);

@@ -59,8 +59,7 @@ public final class Wait extends NamedRolloutCommand {
 
     @Override
     Outcome await(RolloutControl control) throws InterruptedException {
-        image.ifPresent(
-                name -> CommandException.validate("--image: ", () -> ImageReference.parse(name)));
+        image.ifPresent(name -> CommandException.validate("--image: ", () -> ImageReference.parse(name)));
         return control.follow(image.map(WaitCondition::image).orElseGet(WaitCondition::latestSpec));
     }
 

@@ -32,13 +32,11 @@ record AbortWait(Instant startedAt, String stableRevision) {
                             .findIn(status)
                             .filter(ConditionReason.QUORUM_LOST::matches)
                             .map(waiting -> new Outcome.Held(waiting.getMessage()));
-            case FAILED, PAUSED ->
-                    failed("the stable revision was not restored: " + rollout.failure());
+            case FAILED, PAUSED -> failed("the stable revision was not restored: " + rollout.failure());
             case UPGRADING, FINAL_GATE ->
                     failed(
                             "the rollout was not aborted: "
-                                    + AbortAnnotation.refusal(status)
-                                            .orElse("the annotation was removed or replaced"));
+                                    + AbortAnnotation.refusal(status).orElse("the annotation was removed or replaced"));
             case COMPLETE -> failed("the rollout completed before it could be aborted");
         };
     }

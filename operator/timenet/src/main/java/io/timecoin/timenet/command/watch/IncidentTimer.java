@@ -12,7 +12,9 @@ import java.util.Optional;
 
 /** Ends a wait if an incident keeps the operator from applying the spec. */
 final class IncidentTimer {
-    /** Three retries of the operator: enough for a Secret that was applied with the network, or a webhook that restarts. */
+    /**
+     * Three retries of the operator: enough for a Secret that was applied with the network, or a webhook that restarts.
+     */
     static final Duration GRACE = Duration.ofSeconds(30);
 
     private Optional<Instant> blockedSince = Optional.empty();
@@ -21,8 +23,7 @@ final class IncidentTimer {
     static Optional<Condition> incidentIn(TimeNetworkStatus status) {
         return ConditionType.READY
                 .findIn(status)
-                .filter(ready ->
-                        ConditionReason.of(ready).filter(ConditionReason::isIncident).isPresent());
+                .filter(ready -> ConditionReason.of(ready).filter(ConditionReason::isIncident).isPresent());
     }
 
     /** Records a poll, and returns a failure once an incident has outlasted its grace period. */
@@ -31,11 +32,8 @@ final class IncidentTimer {
         Optional<Condition> incident =
                 incidentIn(status)
                         .filter(one ->
-                                Objects.equals(
-                                        one.getObservedGeneration(),
-                                        desired.getMetadata().getGeneration()));
-        Optional<Duration> grace =
-                incident.flatMap(ConditionReason::of).flatMap(IncidentTimer::grace);
+                                Objects.equals(one.getObservedGeneration(), desired.getMetadata().getGeneration()));
+        Optional<Duration> grace = incident.flatMap(ConditionReason::of).flatMap(IncidentTimer::grace);
         if (grace.isEmpty()) {
             blockedSince = Optional.empty();
             return Optional.empty();
@@ -50,8 +48,7 @@ final class IncidentTimer {
     private static Optional<Duration> grace(ConditionReason reason) {
         return switch (reason) {
             case PREDECESSOR_GOING -> Optional.empty();
-            case SPEC_UNREADABLE, GENESIS_REFUSED, KEY_SOURCE_CHANGED, NAMESPACE_GOING ->
-                    Optional.of(Duration.ZERO);
+            case SPEC_UNREADABLE, GENESIS_REFUSED, KEY_SOURCE_CHANGED, NAMESPACE_GOING -> Optional.of(Duration.ZERO);
             default -> Optional.of(GRACE);
         };
     }

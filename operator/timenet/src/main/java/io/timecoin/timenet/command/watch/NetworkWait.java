@@ -57,11 +57,7 @@ public final class NetworkWait {
      *
      * @param earlierEvents events from before the change, which are not printed
      */
-    public NetworkWait(
-            CliContext context,
-            NetworkClient network,
-            WaitCondition condition,
-            Set<String> earlierEvents) {
+    public NetworkWait(CliContext context, NetworkClient network, WaitCondition condition, Set<String> earlierEvents) {
         this.context = context;
         this.network = network;
         this.condition = condition;
@@ -94,10 +90,8 @@ public final class NetworkWait {
         await(limit, () -> {}, "; " + sequel);
     }
 
-    private Outcome await(WaitLimit limit, Runnable onSuccess, String sequel)
-            throws InterruptedException {
-        String notice =
-                backgroundNotice(network.arguments(), network.desired(), network.status()) + sequel;
+    private Outcome await(WaitLimit limit, Runnable onSuccess, String sequel) throws InterruptedException {
+        String notice = backgroundNotice(network.arguments(), network.desired(), network.status()) + sequel;
         context.terminal().onInterrupt(notice);
         Outcome outcome;
         try {
@@ -107,8 +101,7 @@ public final class NetworkWait {
         }
         switch (outcome) {
             case Outcome.Done _ -> onSuccess.run();
-            case Outcome.Held held ->
-                    new ResultPrinter(context.terminal(), network).held(held.reason());
+            case Outcome.Held held -> new ResultPrinter(context.terminal(), network).held(held.reason());
             case Outcome.Failed failed -> throw CommandException.failed(failed.reason());
             case Outcome.Superseded other ->
                     throw new CommandException(
@@ -124,8 +117,7 @@ public final class NetworkWait {
      *
      * @param arguments the options that select this network in other commands
      */
-    static String backgroundNotice(
-            String arguments, TimeNetwork desired, TimeNetworkStatus status) {
+    static String backgroundNotice(String arguments, TimeNetwork desired, TimeNetworkStatus status) {
         String revision = Revision.of(desired.getSpec()).id();
         String back =
                 Optional.ofNullable(status.stable())
@@ -140,9 +132,7 @@ public final class NetworkWait {
     }
 
     private static String describe(StableRevision stable, TimeNetwork desired) {
-        return stable.image().equals(desired.getSpec().image())
-                ? "the stable revision"
-                : stable.image();
+        return stable.image().equals(desired.getSpec().image()) ? "the stable revision" : stable.image();
     }
 
     /** Whether the spec's revision was aborted, or is about to be. */
@@ -151,8 +141,7 @@ public final class NetworkWait {
         return rollout != null
                 && rollout.revision().equals(Revision.of(desired.getSpec()).id())
                 && (rollout.abortedAt() != null
-                        || AbortAnnotation.isPending(
-                                rollout, desired.getMetadata().getAnnotations()));
+                        || AbortAnnotation.isPending(rollout, desired.getMetadata().getAnnotations()));
     }
 
     private Outcome pollUntilDone(WaitLimit limit, String notice) throws InterruptedException {
@@ -164,8 +153,7 @@ public final class NetworkWait {
             TimeNetworkStatus status = network.status();
             showEvents(status);
             if (desired.isMarkedForDeletion()) {
-                throw CommandException.notFound(
-                        "network %s is being deleted".formatted(network.name()));
+                throw CommandException.notFound("network %s is being deleted".formatted(network.name()));
             }
             if (current) {
                 catchUp.poll(status, context.clock().instant()).ifPresent(progress::printLine);
@@ -175,9 +163,7 @@ public final class NetworkWait {
                 outcome =
                         incidents
                                 .poll(desired, status, context.clock().instant())
-                                .or(() ->
-                                        condition.reached(
-                                                desired, status, network.stoppedNodes().isEmpty()));
+                                .or(() -> condition.reached(desired, status, network.stoppedNodes().isEmpty()));
             }
             if (outcome.isPresent()) {
                 showLastEvents(status);
@@ -205,28 +191,22 @@ public final class NetworkWait {
                                 desired.getSpec().chain(),
                                 context.clock().instant()));
             }
-            Thread.sleep(
-                    pollInterval(
-                            Duration.between(since, context.clock().instant()),
-                            status.members().size()));
+            Thread.sleep(pollInterval(Duration.between(since, context.clock().instant()), status.members().size()));
         }
     }
 
     /**
-     * Returns the pause before the next poll, which on Kubernetes is five requests. It grows with the time already waited, so that it
-     * adds little to any wait, and with the network, whose status takes more CPU to parse.
+     * Returns the pause before the next poll, which on Kubernetes is five requests. It grows with the time already
+     * waited, so that it adds little to any wait, and with the network, whose status takes more CPU to parse.
      */
     static Duration pollInterval(Duration waited, int masternodes) {
-        Duration ofLongWait =
-                Collections.min(List.of(waited.dividedBy(POLLS_PER_WAIT), LONG_WAIT_POLL_INTERVAL));
-        return Collections.max(
-                List.of(POLL_INTERVAL.multipliedBy(1 + masternodes / 10), ofLongWait));
+        Duration ofLongWait = Collections.min(List.of(waited.dividedBy(POLLS_PER_WAIT), LONG_WAIT_POLL_INTERVAL));
+        return Collections.max(List.of(POLL_INTERVAL.multipliedBy(1 + masternodes / 10), ofLongWait));
     }
 
     private void showUsable(TimeNetwork desired, TimeNetworkStatus status) {
         if (!usableNoticeShown) {
-            Optional<String> line =
-                    FirstStartNotice.usable(desired.getSpec(), status, context.clock().instant());
+            Optional<String> line = FirstStartNotice.usable(desired.getSpec(), status, context.clock().instant());
             line.ifPresent(progress::printLine);
             usableNoticeShown = line.isPresent();
         }

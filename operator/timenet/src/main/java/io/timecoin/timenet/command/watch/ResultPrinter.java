@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prints the end of a command that has changed a network. On a terminal, the result and the next step come last, where they stay
- * on the screen. A pipe gets the whole report, which scripts parse.
+ * Prints the end of a command that has changed a network. On a terminal, the result and the next step come last, where
+ * they stay on the screen. A pipe gets the whole report, which scripts parse.
  */
 public record ResultPrinter(Terminal terminal, NetworkClient network) {
     /** Reports a network that has come up. */
@@ -41,8 +41,7 @@ public record ResultPrinter(Terminal terminal, NetworkClient network) {
         if (isShown()) {
             printSection(network.report().notices());
             terminal.printText(result);
-            terminal.printText(
-                    "next: timenet status shows the masternodes, timenet history the rollouts");
+            terminal.printText("next: timenet status shows the masternodes, timenet history the rollouts");
         } else {
             terminal.printText(result);
             network.report().print(terminal);
@@ -78,9 +77,7 @@ public record ResultPrinter(Terminal terminal, NetworkClient network) {
                                 ": %d of %s ready"
                                         .formatted(
                                                 counts.ready(),
-                                                RolloutText.nodes(
-                                                        network.desired().getSpec(),
-                                                        counts.desired())))
+                                                RolloutText.nodes(network.desired().getSpec(), counts.desired())))
                         .orElse("");
         return "network %s is up%s%s".formatted(network.name(), image, ready);
     }

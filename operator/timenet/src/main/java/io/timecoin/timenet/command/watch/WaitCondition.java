@@ -30,21 +30,16 @@ import java.util.function.Predicate;
  * @param abort the rollout that this command has aborted
  */
 public record WaitCondition(
-        Predicate<TimeNetworkSpec> isWanted,
-        Optional<Instant> rolledBackStart,
-        Optional<AbortWait> abort) {
+        Predicate<TimeNetworkSpec> isWanted, Optional<Instant> rolledBackStart, Optional<AbortWait> abort) {
     /** Waits until all masternodes run this image. */
     public static WaitCondition image(String image) {
-        return new WaitCondition(
-                spec -> spec.image().equals(image), Optional.empty(), Optional.empty());
+        return new WaitCondition(spec -> spec.image().equals(image), Optional.empty(), Optional.empty());
     }
 
     /** Waits until the image and masternodes match this spec. */
     public static WaitCondition spec(TimeNetworkSpec asked) {
         return new WaitCondition(
-                spec ->
-                        spec.image().equals(asked.image())
-                                && spec.masternodes().equals(asked.masternodes()),
+                spec -> spec.image().equals(asked.image()) && spec.masternodes().equals(asked.masternodes()),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -71,9 +66,7 @@ public record WaitCondition(
      */
     public static WaitCondition abort(TimeNetworkStatus before) {
         AbortWait abort =
-                new AbortWait(
-                        requireNonNull(before.rollout()).startedAt(),
-                        requireNonNull(before.stable()).revision());
+                new AbortWait(requireNonNull(before.rollout()).startedAt(), requireNonNull(before.stable()).revision());
         return new WaitCondition(_ -> true, Optional.empty(), Optional.of(abort));
     }
 
@@ -96,8 +89,7 @@ public record WaitCondition(
         if (desired.getSpec().hibernated()) {
             return Optional.of(status)
                     .filter(known -> known.phase() == Phase.HIBERNATED)
-                    .map(_ ->
-                            new Outcome.Held("the network is hibernated, as spec.hibernated asks"));
+                    .map(_ -> new Outcome.Held("the network is hibernated, as spec.hibernated asks"));
         }
         RolloutStatus current = status.rollout();
         if (current != null && awaitsAbort(desired, current)) {
@@ -111,8 +103,7 @@ public record WaitCondition(
                         .filter(rollout -> hasFailed(rollout.step()))
                         .filter(_ -> !ConditionType.ROLLOUT_COMPLETE.isTrueIn(status));
         boolean known = failed.filter(this::wasAlreadyRolledBack).isPresent();
-        boolean complete =
-                status.phase() == Phase.RUNNING && ConditionType.ROLLOUT_COMPLETE.isTrueIn(status);
+        boolean complete = status.phase() == Phase.RUNNING && ConditionType.ROLLOUT_COMPLETE.isTrueIn(status);
         if (known || complete) {
             boolean connected =
                     ConditionType.READY.isTrueIn(status)
@@ -122,11 +113,8 @@ public record WaitCondition(
             return scaled(desired, status)
                     .filter(outcome -> connected && (ready || !(outcome instanceof Outcome.Done)));
         }
-        if (desired.getSpec().rollout().paused()
-                && status.phase() == Phase.PAUSED
-                && !isAborting(status)) {
-            return Optional.of(
-                    new Outcome.Held("the rollout is paused; to resume it, " + PauseText.ADVICE));
+        if (desired.getSpec().rollout().paused() && status.phase() == Phase.PAUSED && !isAborting(status)) {
+            return Optional.of(new Outcome.Held("the rollout is paused; to resume it, " + PauseText.ADVICE));
         }
         Optional<Condition> waiting =
                 ConditionType.ROLLOUT_COMPLETE
@@ -147,17 +135,15 @@ public record WaitCondition(
             return stalled.map(Condition::getMessage).map(Outcome.Failed::new);
         }
         // Scaling continues after a rollback, so wait for it.
-        return failed.filter(rollout ->
-                        rollout.step() != RolloutStep.ROLLED_BACK
-                                || scaled(desired, status).isPresent())
+        return failed.filter(
+                        rollout -> rollout.step() != RolloutStep.ROLLED_BACK || scaled(desired, status).isPresent())
                 .map(_ -> new Outcome.Failed(StatusLines.failure(status)));
     }
 
     /** Annotations do not change the generation, so the status may not reflect a promotion yet. */
     private static boolean isPromoted(TimeNetwork desired, TimeNetworkStatus status) {
         RolloutStatus rollout = status.rollout();
-        return rollout != null
-                && Promotions.isPromoted(rollout, desired.getMetadata().getAnnotations());
+        return rollout != null && Promotions.isPromoted(rollout, desired.getMetadata().getAnnotations());
     }
 
     /** As with a promotion, the generation does not show whether the status reflects the annotation. */
@@ -179,25 +165,21 @@ public record WaitCondition(
     /** A status from an older generation says nothing about the current spec. */
     private static boolean isObserved(TimeNetworkStatus status, TimeNetwork desired) {
         Long observed = status.observedGeneration();
-        return observed != null
-                && observed >= requireNonNullElse(desired.getMetadata().getGeneration(), 0L);
+        return observed != null && observed >= requireNonNullElse(desired.getMetadata().getGeneration(), 0L);
     }
 
     /** Returns empty while scaling is in progress, unless it needs manual action. */
     private static Optional<Outcome> scaled(TimeNetwork desired, TimeNetworkStatus status) {
-        Optional<Condition> unfinished =
-                ConditionType.SCALED.findIn(status).filter(ConditionStatus.FALSE::matches);
+        Optional<Condition> unfinished = ConditionType.SCALED.findIn(status).filter(ConditionStatus.FALSE::matches);
         if (unfinished.isEmpty()) {
             return Optional.of(new Outcome.Done());
         }
         Condition scaled = unfinished.get();
-        if (ConditionReason.COLLATERAL_MISSING.matches(scaled)
-                && desired.getSpec().chain().join() != null) {
+        if (ConditionReason.COLLATERAL_MISSING.matches(scaled) && desired.getSpec().chain().join() != null) {
             // A joining network's funding address is new, so it cannot have been funded yet.
             return Optional.of(
                     new Outcome.Held(
-                            scaled.getMessage()
-                                    + ". Once that is provided, the masternodes register automatically"));
+                            scaled.getMessage() + ". Once that is provided, the masternodes register automatically"));
         }
         return ConditionReason.SCALING.matches(scaled)
                 ? Optional.empty()

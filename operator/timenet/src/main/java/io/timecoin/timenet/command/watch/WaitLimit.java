@@ -31,8 +31,7 @@ public record WaitLimit(Duration time, boolean isFixed) {
                 Optional.ofNullable(status.rollout())
                         .map(RolloutStatus::deadlineAt)
                         .map(deadline -> deadline.plus(AFTER_DEADLINE));
-        Optional<Instant> scaling =
-                Optional.ofNullable(status.scaling()).map(step -> step.since().plus(SCALING_STEP));
+        Optional<Instant> scaling = Optional.ofNullable(status.scaling()).map(step -> step.since().plus(SCALING_STEP));
         Optional<Instant> soak =
                 Optional.ofNullable(status.rollout())
                         .flatMap(Promotions::hold)

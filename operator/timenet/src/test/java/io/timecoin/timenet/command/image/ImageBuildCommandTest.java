@@ -11,11 +11,7 @@ class ImageBuildCommandTest {
     private static final Path CHECKOUT = Path.of("../..");
 
     @ParameterizedTest
-    @CsvSource({
-        "time-node, node-image/node",
-        "time-operator, operator/controller",
-        "time-testnet, operator/timenet"
-    })
+    @CsvSource({"time-node, node-image/node", "time-operator, operator/controller", "time-testnet, operator/timenet"})
     void anArchiveGoesToTheBuildOutputOfAModuleThatExists(String image, String module) {
         assertThat(ImageBuildCommand.defaultOutput(CHECKOUT, new ImageReference(image, "1.3.0")))
                 .isEqualTo(CHECKOUT.resolve(module).resolve("target/jib-image.tar"));

@@ -67,8 +67,7 @@ class PlanTest {
                         Path.of(System.getProperty("java.home"), "bin", "java"),
                         Optional.empty(),
                         Clock.systemUTC(),
-                        new Terminal(
-                                stream, new PrintStream(OutputStream.nullOutputStream()), false));
+                        new Terminal(stream, new PrintStream(OutputStream.nullOutputStream()), false));
     }
 
     @BeforeEach
@@ -93,8 +92,7 @@ class PlanTest {
 
         JsonNode plan = new JsonMapper().readTree(output());
         assertThat(code).isEqualTo(2);
-        assertThat(plan.at("/fields/0").asText())
-                .isEqualTo("spec.image: time-node:1.0.0 -> time-node:1.0.1");
+        assertThat(plan.at("/fields/0").asText()).isEqualTo("spec.image: time-node:1.0.0 -> time-node:1.0.1");
         assertThat(plan.at("/started")).hasSize(4);
         assertThat(plan.at("/restarted")).hasSize(4);
         assertThat(plan.at("/waves")).hasSize(4);
@@ -118,8 +116,7 @@ class PlanTest {
         RevisionTemplate current = RevisionTemplate.of(TimeNetworkCodec.parse(YAML).getSpec());
         StateFiles.write(
                 network.revision(current.id()),
-                new RevisionTemplate(
-                        current.id(), current.image(), current.environment(), new TreeMap<>()));
+                new RevisionTemplate(current.id(), current.image(), current.environment(), new TreeMap<>()));
 
         new DesiredState(context, network).store(TestNetworks.without("free"));
 
@@ -130,15 +127,9 @@ class PlanTest {
     void aPlanThatCannotBeWrittenDoesNotExitAsOneWithChanges() throws IOException {
         Terminal full = new Terminal(FullDisk.output(), context.terminal().out(), false);
         CliContext onFullDisk =
-                new CliContext(
-                        context.directories(),
-                        context.java(),
-                        context.checkout(),
-                        context.clock(),
-                        full);
+                new CliContext(context.directories(), context.java(), context.checkout(), context.clock(), full);
 
-        assertThat(Timenet.run(onFullDisk, "plan", file(YAML.replace("1.0.0", "1.0.1"))))
-                .isEqualTo(6);
+        assertThat(Timenet.run(onFullDisk, "plan", file(YAML.replace("1.0.0", "1.0.1")))).isEqualTo(6);
         assertThat(output()).contains("timenet: cannot write to standard output");
     }
 
@@ -166,14 +157,12 @@ class PlanTest {
         String genesis = GenesisFile.render(founded, founders, Instant.EPOCH);
         StateFiles.writeText(network.genesis(), genesis);
         String hash = Genesis.parse(genesis).hash().toHex();
-        String join =
-                "join: {genesisHash: '%s', trusted: {height: 0, hash: '%s'}}".formatted(hash, hash);
+        String join = "join: {genesisHash: '%s', trusted: {height: 0, hash: '%s'}}".formatted(hash, hash);
         String joined =
                 YAML.replace("tier: Gold}", "tier: Gold, replicas: 2}")
                         .replace("blockInterval: 2s, admission: Free", join);
 
-        ChangePlan plan =
-                new LocalNetwork(context, network).forecast(TimeNetworkCodec.parse(joined));
+        ChangePlan plan = new LocalNetwork(context, network).forecast(TimeNetworkCodec.parse(joined));
 
         assertThat(plan.steps()).extracting(ChangePlan.Step::masternode).contains("gold-1");
         assertThat(plan.estimate().orElseThrow().time()).isLessThan(Duration.ofMinutes(10));
@@ -187,9 +176,7 @@ class PlanTest {
 
         assertThat(run("plan", file(goldAlone))).isEqualTo(2);
 
-        assertThat(output())
-                .contains("silver-0 leaves", "bronze-0 leaves", "free-0 leaves")
-                .doesNotContain("held");
+        assertThat(output()).contains("silver-0 leaves", "bronze-0 leaves", "free-0 leaves").doesNotContain("held");
     }
 
     @Test
@@ -215,9 +202,7 @@ class PlanTest {
     void aFileWithoutEndorsementsKeepsThoseOfTheCommandButRemovesItsOwn() throws IOException {
         String guest = "ab".repeat(32);
         NetworkFolder network = Networks.of(context).network("testnet");
-        TimeNetwork endorsing =
-                TimeNetworkCodec.parse(
-                        YAML.replace("spec:\n", "spec:\n  endorse: [" + guest + "]\n"));
+        TimeNetwork endorsing = TimeNetworkCodec.parse(YAML.replace("spec:\n", "spec:\n  endorse: [" + guest + "]\n"));
         new DesiredState(context, network).store(endorsing);
 
         run("plan", file(YAML));

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the installation and the CI job of docs/automate-upgrades.md as written, with the real timenet under the page's Role. */
+/**
+ * Runs the installation and the CI job of docs/automate-upgrades.md as written, with the real timenet under the page's
+ * Role.
+ */
 @Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the job is for a Linux runner")
 class CiJobPageTest {
@@ -135,10 +138,7 @@ class CiJobPageTest {
         server.createContext(
                 QUERY_PATH,
                 exchange -> {
-                    queries.add(
-                            URLDecoder.decode(
-                                    new String(exchange.getRequestBody().readAllBytes(), UTF_8),
-                                    UTF_8));
+                    queries.add(URLDecoder.decode(new String(exchange.getRequestBody().readAllBytes(), UTF_8), UTF_8));
                     StubCluster.send(
                             exchange,
                             200,
@@ -181,9 +181,7 @@ class CiJobPageTest {
 
     private Result bash(String script, String image) throws IOException, InterruptedException {
         ProcessBuilder bash =
-                new ProcessBuilder("bash", "-c", script)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true);
+                new ProcessBuilder("bash", "-c", script).directory(folder.toFile()).redirectErrorStream(true);
         bash.environment().keySet().retainAll(List.of("PATH"));
         bash.environment()
                 .putAll(
@@ -194,9 +192,7 @@ class CiJobPageTest {
                                 "KUBECONFIG", folder.resolve("kubeconfig").toString(),
                                 "HOME", folder.toString(),
                                 "VERSION", Version.NUMBER,
-                                "JAVA",
-                                        Path.of(System.getProperty("java.home"), "bin", "java")
-                                                .toString(),
+                                "JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "CLASSPATH", System.getProperty("java.class.path"),
                                 "MAIN", Timenet.class.getName()));
         Process process = bash.start();

@@ -36,9 +36,7 @@ class ResultPrinterTest {
     void onATerminalARolloutEndsWithItsResultAndTheNextStep() {
         assertThat(printed(true, printer -> printer.rolledOut("done")))
                 .containsExactly(
-                        "",
-                        "done",
-                        "next: timenet status shows the masternodes, timenet history the rollouts");
+                        "", "done", "next: timenet status shows the masternodes, timenet history the rollouts");
     }
 
     @Test
@@ -66,8 +64,7 @@ class ResultPrinterTest {
                 new ResultPrinter(
                         new Terminal(stream, stream, isTerminal),
                         ScriptedNetwork.proxy(
-                                NetworkClient.class,
-                                new ScriptedNetwork(List.of(Optional.of(network))))));
+                                NetworkClient.class, new ScriptedNetwork(List.of(Optional.of(network))))));
         return bytes.toString(StandardCharsets.UTF_8).lines().toList();
     }
 }

@@ -48,8 +48,7 @@ class RolloutCommandTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final CliContext context =
-            CliContext.ofProcess().with(new Terminal(printing(out), printing(err), false));
+    private final CliContext context = CliContext.ofProcess().with(new Terminal(printing(out), printing(err), false));
 
     @Test
     void theStatusOfThePreviousGenerationIsNotTakenForTheResult() throws Exception {
@@ -105,10 +104,9 @@ class RolloutCommandTest {
         "FAILED, Failed, 1, Failed",
         "ROLLED_BACK, RolledBack, 1, Failed",
     })
-    void anEndThatWasReachedEarlierIsReported(
-            RolloutStep step, String reason, int expected, String result) throws Exception {
-        assertResult(
-                await(network(2, NEW, status(2, NEW, step, reason))), expected, result, reason);
+    void anEndThatWasReachedEarlierIsReported(RolloutStep step, String reason, int expected, String result)
+            throws Exception {
+        assertResult(await(network(2, NEW, status(2, NEW, step, reason))), expected, result, reason);
     }
 
     @Test
@@ -122,17 +120,12 @@ class RolloutCommandTest {
     void anInterruptedChangeSaysThatItContinues() throws Exception {
         run(new Upgrade(context), List.of(NEW), network(2, NEW, held()));
 
-        assertThat(context.terminal().interruptNotice().orElseThrow())
-                .startsWith("it continues in the background");
+        assertThat(context.terminal().interruptNotice().orElseThrow()).startsWith("it continues in the background");
     }
 
     @Test
     void anUpgradeWithNothingToDoPrintsOnlyJson() throws Exception {
-        int code =
-                run(
-                        new Upgrade(context),
-                        List.of("--image", NEW),
-                        network(2, NEW, complete(2, NEW)));
+        int code = run(new Upgrade(context), List.of("--image", NEW), network(2, NEW, complete(2, NEW)));
 
         assertResult(code, 0, "Complete", "");
     }
@@ -149,10 +142,7 @@ class RolloutCommandTest {
         TimeNetwork aborted = network(2, NEW, held());
         aborted.getMetadata().setAnnotations(Map.of(AbortAnnotation.ANNOTATION, "b"));
 
-        int code =
-                await(
-                        aborted,
-                        network(2, NEW, status(2, NEW, RolloutStep.ROLLED_BACK, "RolledBack")));
+        int code = await(aborted, network(2, NEW, status(2, NEW, RolloutStep.ROLLED_BACK, "RolledBack")));
 
         assertResult(code, 1, "Failed", "RolledBack");
     }
@@ -160,8 +150,7 @@ class RolloutCommandTest {
     @Test
     void aHibernatedNetworkIsHeld() throws Exception {
         TimeNetwork network =
-                TimeNetworkCodec.parse(
-                        TestNetworks.YAML.replace("spec:\n", "spec:\n  hibernated: true\n"));
+                TimeNetworkCodec.parse(TestNetworks.YAML.replace("spec:\n", "spec:\n  hibernated: true\n"));
         network.setStatus(complete(2, OLD).toBuilder().phase(Phase.HIBERNATED).build());
 
         assertResult(await(network), 7, "Held", "Hibernated");
@@ -177,9 +166,7 @@ class RolloutCommandTest {
     @Test
     void anIncidentOfThePreviousGenerationIsNoFailure() throws Exception {
         int code =
-                await(
-                        network(2, NEW, withIncident(held(), "KeySourceChanged", 1)),
-                        network(2, NEW, complete(2, NEW)));
+                await(network(2, NEW, withIncident(held(), "KeySourceChanged", 1)), network(2, NEW, complete(2, NEW)));
 
         assertResult(code, 0, "Complete", "");
     }
@@ -195,30 +182,21 @@ class RolloutCommandTest {
     @Test
     void aDeletionEndsTheWait() throws Exception {
         ScriptedNetwork network =
-                new ScriptedNetwork(
-                        List.of(Optional.of(network(2, NEW, complete(1, OLD))), Optional.empty()));
+                new ScriptedNetwork(List.of(Optional.of(network(2, NEW, complete(1, OLD))), Optional.empty()));
 
         assertResult(run(new Wait(context), List.of(), network), 3, "NotFound", "");
     }
 
     @Test
     void aGenerationThatIsNeverObservedTimesOut() throws Exception {
-        int code =
-                run(
-                        new Wait(context),
-                        List.of("--timeout", "1s"),
-                        network(2, NEW, complete(1, OLD)));
+        int code = run(new Wait(context), List.of("--timeout", "1s"), network(2, NEW, complete(1, OLD)));
 
         assertResult(code, 4, "TimedOut", "");
     }
 
     @Test
     void aMalformedImageIsInvalidInput() throws Exception {
-        int code =
-                run(
-                        new Wait(context),
-                        List.of("--image", "no image"),
-                        network(2, NEW, complete(2, NEW)));
+        int code = run(new Wait(context), List.of("--image", "no image"), network(2, NEW, complete(2, NEW)));
 
         assertResult(code, 2, "Invalid", "");
     }
@@ -234,9 +212,7 @@ class RolloutCommandTest {
                         });
 
         assertThatThrownBy(() -> new Wait(context).run(failing))
-                .isInstanceOfSatisfying(
-                        CommandException.class,
-                        e -> assertThat(e.exitCode().number()).isEqualTo(3));
+                .isInstanceOfSatisfying(CommandException.class, e -> assertThat(e.exitCode().number()).isEqualTo(3));
     }
 
     @Test
@@ -267,12 +243,7 @@ class RolloutCommandTest {
 
     @Test
     void aPauseThatAnotherClientUndoesIsSuperseded() throws Exception {
-        int code =
-                run(
-                        new Pause(context),
-                        List.of(),
-                        network(2, NEW, upgrading(2)),
-                        network(4, NEW, upgrading(4)));
+        int code = run(new Pause(context), List.of(), network(2, NEW, upgrading(2)), network(4, NEW, upgrading(4)));
 
         assertResult(code, 5, "Superseded", "InProgress");
     }
@@ -305,23 +276,15 @@ class RolloutCommandTest {
 
     @ParameterizedTest
     @CsvSource({"PAUSED, Paused", "FAILED, Failed"})
-    void resumeFailsForARolloutThatStoppedAfterAFailure(RolloutStep step, String reason)
-            throws Exception {
-        int code =
-                run(new Resume(context), List.of(), network(2, NEW, status(2, NEW, step, reason)));
+    void resumeFailsForARolloutThatStoppedAfterAFailure(RolloutStep step, String reason) throws Exception {
+        int code = run(new Resume(context), List.of(), network(2, NEW, status(2, NEW, step, reason)));
 
         assertResult(code, 1, "Failed", reason);
     }
 
     @Test
     void waitNamesTheCommandThatEndsAPause() throws Exception {
-        int code =
-                await(
-                        paused(
-                                network(
-                                        3,
-                                        NEW,
-                                        upgrading(3).toBuilder().phase(Phase.PAUSED).build())));
+        int code = await(paused(network(3, NEW, upgrading(3).toBuilder().phase(Phase.PAUSED).build())));
 
         assertThat(code).isEqualTo(7);
         assertThat(json().path("message").asText()).contains("timenet resume");
@@ -333,15 +296,12 @@ class RolloutCommandTest {
         status.conditions().getLast().setMessage(OLD + " on every masternode; " + PauseText.NOTICE);
 
         assertThat(await(paused(network(3, OLD, status)))).isZero();
-        assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("rollouts are paused", "timenet resume");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("rollouts are paused", "timenet resume");
     }
 
     private static TimeNetwork paused(TimeNetwork network) {
         network.setSpec(
-                new ManifestLoader()
-                        .withPaused(TestNetworks.withImage(network.getSpec().image()), true)
-                        .getSpec());
+                new ManifestLoader().withPaused(TestNetworks.withImage(network.getSpec().image()), true).getSpec());
         return network;
     }
 
@@ -349,8 +309,7 @@ class RolloutCommandTest {
         return status(generation, NEW, RolloutStep.UPGRADING, "InProgress");
     }
 
-    private void assertResult(int code, int expected, String result, String reason)
-            throws IOException {
+    private void assertResult(int code, int expected, String result, String reason) throws IOException {
         assertThat(json().path("result").asText()).isEqualTo(result);
         assertThat(json().path("reason").asText()).isEqualTo(reason);
         assertThat(code).isEqualTo(expected);
@@ -358,29 +317,20 @@ class RolloutCommandTest {
 
     /** Fails if standard output has anything but one JSON value. */
     private JsonNode json() throws IOException {
-        return new JsonMapper()
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .readTree(out.toByteArray());
+        return new JsonMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(out.toByteArray());
     }
 
     private int await(TimeNetwork... states) throws Exception {
         return run(new Wait(context), List.of(), states);
     }
 
-    private static int run(RolloutCommand command, List<String> options, TimeNetwork... states)
-            throws Exception {
-        return run(
-                command,
-                options,
-                new ScriptedNetwork(Stream.of(states).map(Optional::of).toList()));
+    private static int run(RolloutCommand command, List<String> options, TimeNetwork... states) throws Exception {
+        return run(command, options, new ScriptedNetwork(Stream.of(states).map(Optional::of).toList()));
     }
 
-    private static int run(RolloutCommand command, List<String> options, ScriptedNetwork network)
-            throws Exception {
+    private static int run(RolloutCommand command, List<String> options, ScriptedNetwork network) throws Exception {
         new CommandLine(command)
-                .parseArgs(
-                        Stream.concat(Stream.of("-o", "JSON"), options.stream())
-                                .toArray(String[]::new));
+                .parseArgs(Stream.concat(Stream.of("-o", "JSON"), options.stream()).toArray(String[]::new));
         try {
             return command.run(network.platform());
         } catch (CommandException failure) {
@@ -403,19 +353,13 @@ class RolloutCommandTest {
         return status(2, NEW, RolloutStep.UPGRADING, "AwaitingPromotion");
     }
 
-    private static TimeNetworkStatus status(
-            long generation, String image, RolloutStep step, String reason) {
+    private static TimeNetworkStatus status(long generation, String image, RolloutStep step, String reason) {
         boolean isComplete = step == RolloutStep.COMPLETE;
         return TimeNetworkStatus.builder()
                 .observedGeneration(generation)
                 .phase(isComplete ? Phase.RUNNING : Phase.ROLLING_OUT)
                 .image(isComplete ? image : OLD)
-                .rollout(
-                        RolloutStatus.builder("b", image, step, START)
-                                .wave(1)
-                                .waves(4)
-                                .missedSlots(2)
-                                .build())
+                .rollout(RolloutStatus.builder("b", image, step, START).wave(1).waves(4).missedSlots(2).build())
                 .conditions(
                         List.of(
                                 condition("Ready", true, "AsExpected", generation),
@@ -424,8 +368,7 @@ class RolloutCommandTest {
                 .build();
     }
 
-    private static TimeNetworkStatus withIncident(
-            TimeNetworkStatus status, String reason, long generation) {
+    private static TimeNetworkStatus withIncident(TimeNetworkStatus status, String reason, long generation) {
         return status.toBuilder()
                 .phase(Phase.DEGRADED)
                 .conditions(
@@ -436,8 +379,7 @@ class RolloutCommandTest {
                 .build();
     }
 
-    private static Condition condition(
-            String type, boolean isTrue, String reason, long generation) {
+    private static Condition condition(String type, boolean isTrue, String reason, long generation) {
         return new ConditionBuilder()
                 .withType(type)
                 .withStatus(isTrue ? "True" : "False")

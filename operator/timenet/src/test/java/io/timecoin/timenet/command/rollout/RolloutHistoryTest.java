@@ -37,11 +37,7 @@ class RolloutHistoryTest {
                 TimeNetworkStatus.builder()
                         .history(List.of(failed, UNTIMED))
                         .rollout(
-                                RolloutStatus.builder(
-                                                "c",
-                                                "node:3",
-                                                RolloutStep.UPGRADING,
-                                                START.plusSeconds(60))
+                                RolloutStatus.builder("c", "node:3", RolloutStep.UPGRADING, START.plusSeconds(60))
                                         .wave(2)
                                         .build())
                         .build();

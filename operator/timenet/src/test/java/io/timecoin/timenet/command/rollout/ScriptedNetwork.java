@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A network that takes the next of its states at each poll, and stays in the last. An empty state is a deleted network. */
+/**
+ * A network that takes the next of its states at each poll, and stays in the last. An empty state is a deleted network.
+ */
 final class ScriptedNetwork implements InvocationHandler {
     private final List<Optional<TimeNetwork>> states;
     private int polls;
@@ -28,8 +30,7 @@ final class ScriptedNetwork implements InvocationHandler {
     }
 
     @Override
-    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments)
-            throws Throwable {
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (method.isDefault()) {
             return InvocationHandler.invokeDefault(proxy, method, arguments);
         }
@@ -64,7 +65,6 @@ final class ScriptedNetwork implements InvocationHandler {
     }
 
     static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }

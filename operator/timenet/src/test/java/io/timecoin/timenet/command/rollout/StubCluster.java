@@ -30,7 +30,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An API server that allows what one Role does. Its network {@code testnet} holds each rollout at the canary, unless the image is bad. */
+/**
+ * An API server that allows what one Role does. Its network {@code testnet} holds each rollout at the canary, unless
+ * the image is bad.
+ */
 final class StubCluster implements HttpHandler {
     static final String STABLE_IMAGE = "time-node:1.0.0";
     static final String GOOD_IMAGE = "time-node:1.0.1";
@@ -96,10 +99,7 @@ final class StubCluster implements HttpHandler {
                     request.group("resource").equals("timenetworks")
                             ? TimeNetworkCodec.toTree(network()).toString()
                             : "";
-            send(
-                    exchange,
-                    200,
-                    request.group("name") == null ? "{\"items\": [" + network + "]}" : network);
+            send(exchange, 200, request.group("name") == null ? "{\"items\": [" + network + "]}" : network);
         } else {
             send(
                     exchange,
@@ -129,10 +129,7 @@ final class StubCluster implements HttpHandler {
                                         && has(rule, "apiGroups", group)
                                         && has(rule, "resources", request.group("resource"))
                                         && (!rule.has("resourceNames")
-                                                || has(
-                                                        rule,
-                                                        "resourceNames",
-                                                        request.group("name"))));
+                                                || has(rule, "resourceNames", request.group("name"))));
     }
 
     private static boolean has(JsonNode rule, String field, String value) {
@@ -147,11 +144,7 @@ final class StubCluster implements HttpHandler {
         } else if (body.contains(GOOD_IMAGE)) {
             state = State.HELD;
         }
-        image =
-                Stream.of(STABLE_IMAGE, GOOD_IMAGE, BAD_IMAGE)
-                        .filter(body::contains)
-                        .findFirst()
-                        .orElse(image);
+        image = Stream.of(STABLE_IMAGE, GOOD_IMAGE, BAD_IMAGE).filter(body::contains).findFirst().orElse(image);
     }
 
     private TimeNetwork network() {
@@ -167,18 +160,14 @@ final class StubCluster implements HttpHandler {
                                 RolloutStatus.builder("new", image, state.step, Instant.EPOCH)
                                         .hold(
                                                 state == State.HELD
-                                                        ? new HoldStatus(
-                                                                Instant.EPOCH, Instant.EPOCH, null)
+                                                        ? new HoldStatus(Instant.EPOCH, Instant.EPOCH, null)
                                                         : null)
                                         .build())
                         .conditions(
                                 List.of(
                                         condition("Ready", true, "AsExpected"),
                                         condition("HandshakesHealthy", true, "AsExpected"),
-                                        condition(
-                                                "RolloutComplete",
-                                                state == State.COMPLETE,
-                                                state.reason)))
+                                        condition("RolloutComplete", state == State.COMPLETE, state.reason)))
                         .build();
         TimeNetwork network = TestNetworks.withImage(image);
         network.getMetadata().setGeneration(1L);

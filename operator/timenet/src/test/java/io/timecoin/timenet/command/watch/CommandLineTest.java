@@ -77,8 +77,7 @@ class CommandLineTest {
 
         assertThat(run("up", file.toString())).isEqualTo(2);
 
-        assertThat(output())
-                .contains("spec.chain.blockInterval", "spec.masternodes[0].tier", "Gold");
+        assertThat(output()).contains("spec.chain.blockInterval", "spec.masternodes[0].tier", "Gold");
         assertThat(Networks.of(context).all()).isEmpty();
     }
 
@@ -98,8 +97,7 @@ class CommandLineTest {
     void aLineBecomesAFileThatIsGood(String chain, int masternodes, Tier tier, int nodes) {
         Path file = folder.resolve("joined.yaml");
         String hash = "ab".repeat(32);
-        String line =
-                "time-join:%s/%s/700/%s/a.example:24100,::1:24100".formatted(chain, hash, hash);
+        String line = "time-join:%s/%s/700/%s/a.example:24100,::1:24100".formatted(chain, hash, hash);
 
         run(
                 "join",
@@ -110,8 +108,7 @@ class CommandLineTest {
                 "--advertise=here.example");
 
         TimeNetwork written = new ManifestLoader().read(file, _ -> {});
-        assertThat(written.getSpec().chain().join())
-                .isEqualTo(new JoinSpec(hash, new TrustedBlock(700L, hash)));
+        assertThat(written.getSpec().chain().join()).isEqualTo(new JoinSpec(hash, new TrustedBlock(700L, hash)));
         assertThat(written.getSpec().peers())
                 .extracting(Peer::address)
                 .containsExactly("a.example:24100", "[::1]:24100");
@@ -135,11 +132,7 @@ class CommandLineTest {
         Path file = Files.writeString(folder.resolve("mine.yaml"), "mine");
         String hash = "ab".repeat(32);
 
-        int code =
-                run(
-                        "join",
-                        "time-join:testnet/%s/0/%s/a:1".formatted(hash, hash),
-                        "--file=" + file);
+        int code = run("join", "time-join:testnet/%s/0/%s/a:1".formatted(hash, hash), "--file=" + file);
 
         assertThat(code).isEqualTo(2);
         assertThat(file).hasContent("mine");
@@ -154,8 +147,7 @@ class CommandLineTest {
 
     @Test
     void aRegistryIsAHostAndAPath() {
-        assertThat(run("up", "--on", "current", "--registry", "https://registry.example/time"))
-                .isEqualTo(2);
+        assertThat(run("up", "--on", "current", "--registry", "https://registry.example/time")).isEqualTo(2);
         assertThat(output()).contains("give its host and path, such as registry.example/time");
     }
 
@@ -169,13 +161,11 @@ class CommandLineTest {
     void anImageThatIsNotThereIsToldBeforeAnythingStarts() throws IOException {
         Path file =
                 Files.writeString(
-                        folder.resolve("net.yaml"),
-                        TestNetworks.YAML.replace("time-node:1.0.0", "other:1.0.0"));
+                        folder.resolve("net.yaml"), TestNetworks.YAML.replace("time-node:1.0.0", "other:1.0.0"));
 
         assertThat(run("up", file.toString())).isEqualTo(3);
 
-        assertThat(output())
-                .contains("there is no image other:1.0.0", "timenet check --image other:1.0.0");
+        assertThat(output()).contains("there is no image other:1.0.0", "timenet check --image other:1.0.0");
         assertThat(Networks.of(context).all()).isEmpty();
     }
 
@@ -198,21 +188,12 @@ class CommandLineTest {
         FakeImages.add(ImageStore.of(context), "time-node:1.0.0", Map.of(), folder);
         PortBlock ports = FreePorts.block();
 
-        int up =
-                run(
-                        "up",
-                        file().toString(),
-                        "--port-base",
-                        Integer.toString(ports.base()),
-                        "--timeout",
-                        "1s");
+        int up = run("up", file().toString(), "--port-base", Integer.toString(ports.base()), "--timeout", "1s");
         NetworkFolder network = Networks.of(context).all().getFirst();
         boolean started =
                 Poller.until(
                         Duration.ofMinutes(1),
-                        () ->
-                                network.nodes().stream()
-                                        .allMatch(node -> node.running().isPresent()));
+                        () -> network.nodes().stream().allMatch(node -> node.running().isPresent()));
         int status = run("status");
         int stop = run("stop", "free-0");
         int kill = run("kill", "free-0");
@@ -242,8 +223,7 @@ class CommandLineTest {
                 .doesNotContain("connections", "Starting", "CrashLoop");
         assertThat(again).as("up without a file, and there is no checkout with one").isEqualTo(4);
         assertThat(removed).isZero();
-        assertThat(output())
-                .contains("network testnet resumes unchanged; timenet up FILE", "down and removed");
+        assertThat(output()).contains("network testnet resumes unchanged; timenet up FILE", "down and removed");
         assertThat(network.path()).doesNotExist();
     }
 
@@ -253,10 +233,7 @@ class CommandLineTest {
         folder.setDesired(TestNetworks.withImage("time-node:1.0.2"));
         NetworkWait upgrade =
                 new NetworkWait(
-                        context,
-                        new LocalNetwork(context, folder),
-                        WaitCondition.image("time-node:1.0.1"),
-                        Set.of());
+                        context, new LocalNetwork(context, folder), WaitCondition.image("time-node:1.0.1"), Set.of());
 
         assertThatExceptionOfType(CommandException.class)
                 .isThrownBy(() -> upgrade.await(WaitLimit.DEFAULT, () -> {}))
@@ -266,9 +243,7 @@ class CommandLineTest {
 
     @Test
     void waitingForANetworkThatIsDownIsNoFailedRollout() {
-        Networks.of(context)
-                .network("testnet")
-                .setDesired(TestNetworks.withImage("time-node:1.0.0"));
+        Networks.of(context).network("testnet").setDesired(TestNetworks.withImage("time-node:1.0.0"));
 
         assertThat(run("wait")).isEqualTo(3);
         assertThat(output()).contains("network testnet is down");
@@ -291,11 +266,7 @@ class CommandLineTest {
 
     @Test
     void imagesAreListedWithTheirSettings() throws IOException {
-        FakeImages.add(
-                ImageStore.of(context),
-                "time-node:1.0.1",
-                Map.of("TIME_NETWORK", "Mainnet"),
-                folder);
+        FakeImages.add(ImageStore.of(context), "time-node:1.0.1", Map.of("TIME_NETWORK", "Mainnet"), folder);
 
         assertThat(run("image", "ls")).isZero();
 
@@ -306,17 +277,7 @@ class CommandLineTest {
     void everyCommandHasHelp() {
         for (String command :
                 new String[] {
-                    "up",
-                    "status",
-                    "upgrade",
-                    "rollback",
-                    "logs",
-                    "kill",
-                    "stop",
-                    "start",
-                    "down",
-                    "ls",
-                    "image"
+                    "up", "status", "upgrade", "rollback", "logs", "kill", "stop", "start", "down", "ls", "image"
                 }) {
             assertThat(run(command, "--help")).as(command).isZero();
         }

@@ -49,8 +49,6 @@ class IncidentTimerTest {
                         .withObservedGeneration(1L)
                         .build();
         return timer.poll(
-                desired,
-                TimeNetworkStatus.builder().conditions(List.of(ready)).build(),
-                Instant.ofEpochSecond(second));
+                desired, TimeNetworkStatus.builder().conditions(List.of(ready)).build(), Instant.ofEpochSecond(second));
     }
 }

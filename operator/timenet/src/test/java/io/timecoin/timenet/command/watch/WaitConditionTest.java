@@ -32,9 +32,7 @@ class WaitConditionTest {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
 
     private static final List<Condition> HEALTHY =
-            List.of(
-                    condition("Ready", "True", "AsExpected"),
-                    condition("HandshakesHealthy", "True", "AsExpected"));
+            List.of(condition("Ready", "True", "AsExpected"), condition("HandshakesHealthy", "True", "AsExpected"));
 
     @Test
     void anUpgradeGivesWayToAnotherImageAndNotToAnotherSize() {
@@ -43,8 +41,7 @@ class WaitConditionTest {
         assertThat(upgrade.superseded(TestNetworks.withImage("time-node:1.0.2")))
                 .contains(new Outcome.Superseded("time-node:1.0.2"));
         assertThat(upgrade.superseded(grown())).isEmpty();
-        assertThat(WaitCondition.spec(DESIRED.getSpec()).superseded(grown()))
-                .contains(new Outcome.Superseded(NEW));
+        assertThat(WaitCondition.spec(DESIRED.getSpec()).superseded(grown())).contains(new Outcome.Superseded(NEW));
         assertThat(WaitCondition.spec(DESIRED.getSpec()).superseded(DESIRED)).isEmpty();
     }
 
@@ -63,28 +60,22 @@ class WaitConditionTest {
     void itIsNoFailureOfACommandThatCameLater() {
         TimeNetworkStatus before = rolledBack("AsExpected");
 
-        assertThat(WaitCondition.running(before).reached(DESIRED, before, true))
-                .contains(new Outcome.Done());
+        assertThat(WaitCondition.running(before).reached(DESIRED, before, true)).contains(new Outcome.Done());
     }
 
     @Test
     void whatTheNetworkStillGrowsByIsWaitedForBeforeAFailureIsTold() {
-        assertThat(
-                        WaitCondition.spec(DESIRED.getSpec())
-                                .reached(DESIRED, rolledBack("Scaling"), true))
-                .isEmpty();
+        assertThat(WaitCondition.spec(DESIRED.getSpec()).reached(DESIRED, rolledBack("Scaling"), true)).isEmpty();
     }
 
     @Test
     void aNetworkThatIsToSleepIsThereOnceItSleeps() {
         TimeNetwork asleep =
-                TimeNetworkCodec.parse(
-                        TestNetworks.YAML.replace("spec:\n", "spec:\n  hibernated: true\n"));
+                TimeNetworkCodec.parse(TestNetworks.YAML.replace("spec:\n", "spec:\n  hibernated: true\n"));
         TimeNetworkStatus.Builder status = TimeNetworkStatus.builder().observedGeneration(7L);
         WaitCondition condition = WaitCondition.spec(asleep.getSpec());
 
-        assertThat(condition.reached(asleep, status.phase(Phase.HIBERNATING).build(), true))
-                .isEmpty();
+        assertThat(condition.reached(asleep, status.phase(Phase.HIBERNATING).build(), true)).isEmpty();
         assertThat(condition.reached(asleep, status.phase(Phase.HIBERNATED).build(), true))
                 .contains(new Outcome.Held("the network is hibernated, as spec.hibernated asks"));
     }
@@ -105,22 +96,15 @@ class WaitConditionTest {
     @Test
     void aQuorumIsNotEnoughWhileAMasternodeThatShouldRunIsNotReady() {
         MemberStatus syncing =
-                new MemberStatus(
-                        "gold-0", "gold", null, null, "1.0.0", "a", false, 40, 3, null, 40, null,
-                        null, null);
-        TimeNetworkStatus status =
-                rolledBack("AsExpected").toBuilder().members(List.of(syncing)).build();
+                new MemberStatus("gold-0", "gold", null, null, "1.0.0", "a", false, 40, 3, null, 40, null, null, null);
+        TimeNetworkStatus status = rolledBack("AsExpected").toBuilder().members(List.of(syncing)).build();
         WaitCondition running = WaitCondition.running(status);
 
         assertThat(running.reached(DESIRED, status, true)).isEmpty();
         assertThat(StatusLines.waitingFor(status.toBuilder().conditions(HEALTHY).build()))
                 .isEqualTo("gold-0 to become ready");
         assertThat(running.reached(DESIRED, status, false)).contains(new Outcome.Done());
-        assertThat(
-                        running.reached(
-                                DESIRED,
-                                status.toBuilder().hibernated(List.of("gold-0")).build(),
-                                true))
+        assertThat(running.reached(DESIRED, status.toBuilder().hibernated(List.of("gold-0")).build(), true))
                 .contains(new Outcome.Done());
     }
 
@@ -129,14 +113,12 @@ class WaitConditionTest {
         TimeNetwork changed = TestNetworks.withImage(NEW);
         changed.getMetadata().setGeneration(8L);
 
-        assertThat(WaitCondition.image(NEW).reached(changed, rolledBack("AsExpected"), true))
-                .isEmpty();
+        assertThat(WaitCondition.image(NEW).reached(changed, rolledBack("AsExpected"), true)).isEmpty();
     }
 
     @Test
     void whoWaitsNoLongerIsToldHowToSeeAndChangeWhatGoesOn() {
-        TimeNetworkStatus before =
-                TimeNetworkStatus.builder().stable(new StableRevision("a", OLD, Map.of())).build();
+        TimeNetworkStatus before = TimeNetworkStatus.builder().stable(new StableRevision("a", OLD, Map.of())).build();
 
         assertThat(NetworkWait.backgroundNotice(" -n testnet", DESIRED, before))
                 .isEqualTo(
@@ -151,20 +133,12 @@ class WaitConditionTest {
     @Test
     void aChangeOfSettingsCanBeRolledBackUntilItIsAborted() {
         RolloutStatus.Builder rollout =
-                RolloutStatus.builder(
-                        Revision.of(DESIRED.getSpec()).id(), NEW, RolloutStep.UPGRADING, START);
-        TimeNetworkStatus.Builder status =
-                TimeNetworkStatus.builder().stable(new StableRevision("a", NEW, Map.of()));
+                RolloutStatus.builder(Revision.of(DESIRED.getSpec()).id(), NEW, RolloutStep.UPGRADING, START);
+        TimeNetworkStatus.Builder status = TimeNetworkStatus.builder().stable(new StableRevision("a", NEW, Map.of()));
 
-        assertThat(
-                        NetworkWait.backgroundNotice(
-                                "", DESIRED, status.rollout(rollout.build()).build()))
+        assertThat(NetworkWait.backgroundNotice("", DESIRED, status.rollout(rollout.build()).build()))
                 .contains("timenet rollback goes back to the stable revision");
-        assertThat(
-                        NetworkWait.backgroundNotice(
-                                "",
-                                DESIRED,
-                                status.rollout(rollout.abortedAt(START).build()).build()))
+        assertThat(NetworkWait.backgroundNotice("", DESIRED, status.rollout(rollout.abortedAt(START).build()).build()))
                 .doesNotContain("rollback");
     }
 
@@ -201,29 +175,16 @@ class WaitConditionTest {
         WaitCondition abort = WaitCondition.abort(paused(aborting(RolloutStep.UPGRADING)));
         Instant later = START.plusSeconds(1);
 
-        assertThat(
-                        abort.reached(
-                                DESIRED,
-                                paused(
-                                        RolloutStatus.builder(
-                                                "a", OLD, RolloutStep.UPGRADING, later)),
-                                true))
+        assertThat(abort.reached(DESIRED, paused(RolloutStatus.builder("a", OLD, RolloutStep.UPGRADING, later)), true))
                 .isEmpty();
-        assertThat(
-                        abort.reached(
-                                DESIRED,
-                                paused(
-                                        RolloutStatus.builder(
-                                                "c", NEW, RolloutStep.UPGRADING, later)),
-                                true))
+        assertThat(abort.reached(DESIRED, paused(RolloutStatus.builder("c", NEW, RolloutStep.UPGRADING, later)), true))
                 .contains(new Outcome.Superseded(NEW));
     }
 
     /** A network with {@code rollout.paused}, whose annotation aborts revision b. */
     private static TimeNetwork aborted() {
         ManifestLoader manifests = new ManifestLoader();
-        return manifests.withAnnotation(
-                manifests.withPaused(DESIRED, true), AbortAnnotation.ANNOTATION, "b");
+        return manifests.withAnnotation(manifests.withPaused(DESIRED, true), AbortAnnotation.ANNOTATION, "b");
     }
 
     private static RolloutStatus.Builder aborting(RolloutStep step) {
@@ -241,9 +202,7 @@ class WaitConditionTest {
 
     private static TimeNetwork grown() {
         return TimeNetworkCodec.parse(
-                TestNetworks.YAML
-                        .replace(OLD, NEW)
-                        .replace("tier: Bronze", "tier: Bronze, replicas: 2"));
+                TestNetworks.YAML.replace(OLD, NEW).replace("tier: Bronze", "tier: Bronze, replicas: 2"));
     }
 
     private static TimeNetworkStatus rolledBack(String scaled) {
