@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
 import io.timecoin.node.wire.Message;
+import io.timecoin.simulator.actor.SurvivorGroup;
 import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,14 +35,37 @@ class BackfilledCertificatesTest {
         simulation.rewind(voters, voters.getFirst().disk().snapshot());
         network.startAll();
         network.await(SOON, () -> network.reached(8), "the new branch");
-        network.crashAll();
-        network.nodes().forEach(VirtualNode::exemptFromLiveness);
-        VirtualNode liar = voters.getLast();
-        liar.corrupt((message, _) -> List.of(forge(message, round)));
-        VirtualNode late = network.add(network.keys().signer("late"));
-        late.exemptFromLiveness();
-        late.disk().importSnapshot(liar.disk());
 
+        assertRefusesTheForgery(addNodeFromSnapshot(), round);
+    }
+
+    @Test
+    void aNodeWithoutTheIdOfARecoveryTakesOnlyThatRecoverysBlocksOnTrust() {
+        recover();
+
+        assertRefusesTheForgery(addNodeFromSnapshot(), RecoveryId.ROUND);
+    }
+
+    private void recover() {
+        network.startAll();
+        network.await(SOON, () -> network.reached(3), "three blocks");
+        List.copyOf(voters.subList(2, 4)).forEach(network::remove);
+        RecoveryPlan plan = new SurvivorGroup(simulation, network, network.nodes()).recover();
+        network.await(SOON, () -> network.reached(plan.id().height() + 3), "blocks after the recovery");
+    }
+
+    /** Stops all nodes, and adds a stopped one that has imported a snapshot. */
+    private VirtualNode addNodeFromSnapshot() {
+        network.crashAll();
+        VirtualNode late = network.add("late");
+        network.nodes().forEach(VirtualNode::exemptFromLiveness);
+        late.disk().importSnapshot(network.node(1).disk());
+        return late;
+    }
+
+    private void assertRefusesTheForgery(VirtualNode late, int round) {
+        VirtualNode liar = network.node(1);
+        liar.corrupt((message, _) -> List.of(forge(message, round)));
         network.start(liar);
         network.start(late);
         network.run(SOON);

@@ -9,6 +9,7 @@ import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.masternode.Branch;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Verifies the certificates of backfilled blocks. The hash chain proves such a block, but this node will serve its
@@ -42,13 +43,25 @@ final class BackfillCheck {
         if (past.isEmpty()) {
             return consensus.faultOfBackfilled(certificate);
         }
-        // A node that began above a recovery need not have its ID.
-        boolean lacksRecovery = past.get().recoveries() > chain.recovery().reached().size();
-        if (chain.recovery().certifies(certificate) || (lacksRecovery && certificate.round() == RecoveryId.ROUND)) {
+        if (chain.recovery().certifies(certificate)
+                || (certificate.round() == RecoveryId.ROUND && mayBeOfUnknownRecovery(past.get(), block.height()))) {
             return Optional.empty();
         }
         PastVoters.Era era = past.get().at(block.height());
         Branch branch = era.branch().after(block.block());
         return consensus.faultFor(era.voters(), certificate, branch);
+    }
+
+    /**
+     * A node that began above a recovery need not have its ID, and then cannot verify the survivors' certificates. A
+     * record has at most one ordinary block, which is directly below a recovery block.
+     */
+    private boolean mayBeOfUnknownRecovery(PastVoters voters, long height) {
+        return LongStream.of(height, height + 1).filter(voters::isRecoveryBlock).anyMatch(this::lacksIdOf);
+    }
+
+    private boolean lacksIdOf(long recoveryBlock) {
+        return chain.recovery().reached().stream()
+                .noneMatch(id -> recoveryBlock <= id.height() && recoveryBlock > id.height() - id.seals().size());
     }
 }

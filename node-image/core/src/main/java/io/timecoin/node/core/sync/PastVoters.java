@@ -11,7 +11,9 @@ import io.timecoin.node.sync.BlockSource;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The voters of every height up to a head, as they follow from the stored blocks that changed the membership. Pruning
@@ -24,9 +26,11 @@ final class PastVoters {
     /** By the first height of each. */
     private final NavigableMap<Long, Era> eras = new TreeMap<>();
 
+    /** The heights of the recovery blocks. */
+    private final Set<Long> recoveries = new TreeSet<>();
+
     private Membership membership;
     private long height;
-    private int recoveries;
 
     private PastVoters(Genesis genesis) {
         membership = Membership.genesis(genesis.memberSet());
@@ -48,7 +52,7 @@ final class PastVoters {
                 return Optional.empty();
             }
             past.passQuietBlocks(change - 1);
-            past.recoveries += RecoveryMark.of(block.get()).isPresent() ? 1 : 0;
+            RecoveryMark.of(block.get()).ifPresent(_ -> past.recoveries.add(change));
             past.reach(change, past.membership.after(block.get(), genesis.type(), genesis.admission()));
         }
         past.passQuietBlocks(head);
@@ -61,9 +65,8 @@ final class PastVoters {
         return Objects.requireNonNull(eras.floorEntry(decided)).getValue();
     }
 
-    /** Returns how many recoveries the chain has had. */
-    int recoveries() {
-        return recoveries;
+    boolean isRecoveryBlock(long decided) {
+        return recoveries.contains(decided);
     }
 
     /** Changes that wait in the queue take effect in blocks that carry none. */
