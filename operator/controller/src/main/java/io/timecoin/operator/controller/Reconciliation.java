@@ -53,7 +53,8 @@ import java.util.Optional;
  * Runs one reconcile of one network, in nine steps:
  *
  * <ol>
- *   <li>Settle: apply the reclaim policy, a console request and inherited metadata, and recover a lost status.
+ *   <li>Settle: apply the reclaim policy and a console request, stop while the namespace or an earlier network of this
+ *       name is being deleted, apply inherited metadata, and recover a lost status.
  *   <li>Prepare: create the keys, the genesis and the other objects of the network, and advance a restore.
  *   <li>Preflight: run the Jobs that the stored status waits for.
  *   <li>Observe: read the Pods and StatefulSets, and poll each masternode's status. This step writes nothing.
@@ -62,7 +63,8 @@ import java.util.Optional;
  *   <li>Maintain: run the repair Job and look up the collateral, and add both to that status.
  *   <li>Store: write that status and its checkpoint, and delete the Jobs of a preflight that has ended. After a
  *       conflict, the reconcile starts again and performs none of the actions.
- *   <li>Act: perform the actions, such as giving a masternode its new revision.
+ *   <li>Act: perform the actions, such as giving a masternode its new revision. If none changed a workload, revert
+ *       manual changes to the StatefulSets and delete unused revisions. Then clear an earlier incident from the status.
  * </ol>
  *
  * <p>If a step fails, the masternodes are still observed, so status and metrics never show stale health.
@@ -155,7 +157,7 @@ final class Reconciliation {
     }
 
     /**
-     * Applies the reclaim policy and inherited metadata, executes a console request, and recovers a lost status.
+     * Runs the step Settle.
      *
      * @return false if the cached objects are out of date, so the reconcile must start again
      */

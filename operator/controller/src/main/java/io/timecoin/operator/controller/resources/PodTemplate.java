@@ -108,17 +108,10 @@ final class PodTemplate {
         if (!Objects.equals(annotations.get(Labels.RESTART_AT), network.getSpec().rollout().restartAt())) {
             annotations.remove(Labels.RESTART_AT);
         }
-        return new PodTemplateSpecBuilder(RpcVolumes.withoutClientTokens(template))
+        return new PodTemplateSpecBuilder(EarlierTemplates.normalized(template, network.getMetadata().getName()))
                 .editMetadata()
                 .withAnnotations(annotations)
                 .endMetadata()
-                .editSpec()
-                .withTerminationGracePeriodSeconds(null)
-                .withAffinity(HostAntiAffinity.addTo(template.getSpec().getAffinity(), network.getMetadata().getName()))
-                .editMatchingContainer(container -> Names.CONTAINER.equals(container.getName()))
-                .withTerminationMessagePolicy(null)
-                .endContainer()
-                .endSpec()
                 .build();
     }
 

@@ -1,7 +1,5 @@
 package io.timecoin.operator.controller.resources;
 
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -47,18 +45,6 @@ public final class RpcVolumes {
             mounts.add(NodeContainer.mount(TLS, String.valueOf(certificate.getParent())));
         }
         return mounts;
-    }
-
-    /** The template as an operator of 1.0.0 renders it. */
-    static PodTemplateSpec withoutClientTokens(PodTemplateSpec template) {
-        return new PodTemplateSpecBuilder(template)
-                .editSpec()
-                .removeMatchingFromVolumes(volume -> CLIENT_TOKENS.equals(volume.getName()))
-                .editMatchingContainer(container -> Names.CONTAINER.equals(container.getName()))
-                .removeMatchingFromVolumeMounts(mount -> CLIENT_TOKENS.equals(mount.getName()))
-                .endContainer()
-                .endSpec()
-                .build();
     }
 
     private static Volume secret(String volume, String secret) {

@@ -52,7 +52,7 @@ class RevisionContentTest {
     void olderRevisionWithoutClientTokensRestartsNoPod() {
         RevisionContent current = revision(NETWORK);
         SortedMap<String, PodTemplateSpec> pools = new TreeMap<>(current.pools());
-        pools.replaceAll((_, template) -> RpcVolumes.withoutClientTokens(template));
+        pools.replaceAll((_, template) -> EarlierTemplates.withoutClientTokens(template));
         RevisionContent earlier = new RevisionContent(current.id(), current.image(), pools);
 
         assertThat(earlier).isNotEqualTo(current);
