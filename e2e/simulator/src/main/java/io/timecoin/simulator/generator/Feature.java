@@ -39,7 +39,7 @@ public enum Feature {
     /** A node that never votes, such as a shop's. */
     FULL_NODE(25),
     /** See {@code ConflictingPayer}. */
-    RIVALS(75),
+    LATE_CONFLICTS(75),
     /** See {@code HostilePayer}. */
     HOSTILE_PAYER(20),
     /** A voter lies crudely. */

@@ -232,7 +232,7 @@ final class GeneratedScenario {
             churn.next();
         }
         spender.start();
-        if (has(Feature.RIVALS)) {
+        if (has(Feature.LATE_CONFLICTS)) {
             payer.start();
         }
         List<Feature> left = new ArrayList<>(features);
@@ -337,7 +337,7 @@ final class GeneratedScenario {
             case LONE_CERTIFICATES -> certifyAtSingleNodes();
             case BOUNDARIES -> boundaries.strike(node);
             case FORMER_KEYS -> showFormerKeys();
-            case RIVALS -> payer.sendLateConflicts();
+            case LATE_CONFLICTS -> payer.sendLateConflicts();
             case HOSTILE_PAYER -> hostile.move();
             case GRACEFUL_STOPS -> owners.stopGracefully(node);
             case REPAIRS -> owners.repair(faults.aloneOrWithOthers(node));
@@ -379,7 +379,7 @@ final class GeneratedScenario {
             time.passQuietStretch();
         }
         payer.sendLateConflicts();
-        if (has(Feature.RIVALS)) {
+        if (has(Feature.LATE_CONFLICTS)) {
             payer.start();
         }
     }

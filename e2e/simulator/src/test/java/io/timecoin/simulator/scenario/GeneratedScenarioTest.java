@@ -72,7 +72,7 @@ class GeneratedScenarioTest {
                                     Scenario.GENERATED,
                                     "completes the lock handover"),
                             Feature.FORGER,
-                            Feature.RIVALS,
+                            Feature.LATE_CONFLICTS,
                             Feature.MEMBERSHIP_CHANGES),
                     new Planted(
                             new Defect(
@@ -90,7 +90,7 @@ class GeneratedScenarioTest {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "and the conflicting|which conflicts with"),
-                            Feature.RIVALS),
+                            Feature.LATE_CONFLICTS),
                     new Planted(
                             new Defect(
                                     "a lock report is empty",

@@ -318,7 +318,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
-    void theFinalPaymentsOfTheBackupAreApprovedAgainEvenOverALockOfTheirRival() {
+    void theFinalPaymentsOfTheBackupAreApprovedAgainEvenOverALockOfAConflictingTransaction() {
         Transaction child = world.paymentAfter(payment);
         finalOverOwnLock();
         show(child, 0);

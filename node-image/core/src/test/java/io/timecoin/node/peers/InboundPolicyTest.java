@@ -29,7 +29,7 @@ class InboundPolicyTest {
     void repeatedFaultsBanAnAddress() {
         misbehaveUntilBanned();
 
-        ConnectionId id = actors.dialIn(table, actors.node("stranger", 1), BAD_HOST + ":50000");
+        ConnectionId id = actors.dialIn(table, actors.node("outsider", 1), BAD_HOST + ":50000");
 
         assertThat(table.closed(id)).contains(CloseReason.BANNED);
         assertThat(table.ready()).isEmpty();
@@ -83,7 +83,7 @@ class InboundPolicyTest {
         }
         table.pass(since);
 
-        ConnectionId id = actors.dialIn(table, actors.node("stranger", 1), BAD_HOST + ":50000");
+        ConnectionId id = actors.dialIn(table, actors.node("outsider", 1), BAD_HOST + ":50000");
 
         assertThat(table.closed(id)).isEqualTo(Optional.of(CloseReason.BANNED).filter(_ -> banned));
     }
@@ -91,7 +91,7 @@ class InboundPolicyTest {
     @Test
     void byDefaultOneAddressHoldsEightUnknownPeersAndSixtyFourHandshakes() {
         for (int i = 1; i <= 9; i++) {
-            ConnectionId id = actors.dialIn(table, actors.node("stranger-" + i, 1), "10.0.0.1:" + i);
+            ConnectionId id = actors.dialIn(table, actors.node("outsider-" + i, 1), "10.0.0.1:" + i);
             assertThat(table.closed(id).isPresent()).as("unknown peer %d", i).isEqualTo(i == 9);
         }
         for (int i = 1; i <= 65; i++) {
@@ -138,9 +138,9 @@ class InboundPolicyTest {
     @Test
     void oneAddressHoldsFewConnectionsOfUnknownPeersButAnyOfMasternodes() {
         RunningTable small = table(new Slots(100, 5, 1));
-        actors.dialIn(small, actors.node("stranger-1", 1), "10.0.0.1:50001");
+        actors.dialIn(small, actors.node("outsider-1", 1), "10.0.0.1:50001");
 
-        ConnectionId refused = actors.dialIn(small, actors.node("stranger-2", 1), "10.0.0.1:50002");
+        ConnectionId refused = actors.dialIn(small, actors.node("outsider-2", 1), "10.0.0.1:50002");
         actors.dialIn(small, actors.lowest, "10.0.0.1:50003");
         actors.dialIn(small, actors.middle, "10.0.0.1:50004");
 
@@ -199,7 +199,7 @@ class InboundPolicyTest {
     }
 
     private ConnectionId unknownPeer(RunningTable small, int number) {
-        return actors.dialIn(small, actors.node("stranger-" + number, 1), "10.0.0." + number + ":50000");
+        return actors.dialIn(small, actors.node("outsider-" + number, 1), "10.0.0." + number + ":50000");
     }
 
     private RunningTable table(Slots slots) {

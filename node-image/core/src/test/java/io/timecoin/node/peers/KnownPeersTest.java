@@ -108,7 +108,7 @@ class KnownPeersTest {
         table.lose(actors.dialIn(table, actors.highest));
 
         for (int i = 0; i < 300; i++) {
-            table.lose(actors.answerDial(table, actors.node("stranger-" + i, 1)));
+            table.lose(actors.answerDial(table, actors.node("outsider-" + i, 1)));
             assertThat(saved()).startsWith(known(actors.middle)).contains(known(actors.highest));
             table.forgetEffects();
         }

@@ -57,14 +57,14 @@ class PeerExchangeTest {
     @Test
     void theOperatorsListIsToldBeforeWhatWasLearned() {
         table.configure(Actors.configured(actors.middle));
-        actors.dialIn(table, actors.node("a-stranger", 1));
+        actors.dialIn(table, actors.node("an-outsider", 1));
         ConnectionId id = actors.dialIn(table, actors.highest);
 
         table.receive(id, new GetPeers());
 
         assertThat(table.sent(id, PeersResponse.class).getFirst().peers())
                 .startsWith(Actors.address(actors.middle).toString())
-                .contains("a-stranger.time:24100");
+                .contains("an-outsider.time:24100");
     }
 
     @ParameterizedTest
@@ -146,7 +146,7 @@ class PeerExchangeTest {
         table.step(
                 new PeerEvent.Advertised(List.of(new ConfiguredPeer(Optional.of(actors.middle.id()), external, ""))));
         table.lose(actors.answerDial(table, actors.middle));
-        table.lose(actors.dialIn(table, actors.node("a-stranger", 1)));
+        table.lose(actors.dialIn(table, actors.node("an-outsider", 1)));
         assertThat(table.entrances()).containsExactly(Actors.address(actors.lowest));
 
         ConnectionId id = actors.dialIn(table, actors.highest);

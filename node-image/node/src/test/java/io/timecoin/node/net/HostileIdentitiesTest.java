@@ -58,7 +58,7 @@ class HostileIdentitiesTest {
 
         assertThat(closed(CloseReason.WRONG_NETWORK)).isEqualTo(10);
         assertThat(closed(CloseReason.WRONG_GENESIS)).isEqualTo(10);
-        assertThat(peer(local("stranger", "Testnet", Hash.ZERO), 99).join()).isTrue();
+        assertThat(peer(local("outsider", "Testnet", Hash.ZERO), 99).join()).isTrue();
     }
 
     @Test
@@ -105,7 +105,7 @@ class HostileIdentitiesTest {
     void manyIdentitiesOfOneAddressAreEightAtMostAndLeaveRoomForAMember() throws Exception {
         int joined = 0;
         for (int i = 0; i < 20; i++) {
-            joined += peer(local("stranger " + i, "Testnet", Hash.ZERO), i).join() ? 1 : 0;
+            joined += peer(local("outsider " + i, "Testnet", Hash.ZERO), i).join() ? 1 : 0;
         }
 
         assertThat(joined).isEqualTo(8);
@@ -120,7 +120,7 @@ class HostileIdentitiesTest {
             bad.awaitEnd();
         }
 
-        assertThat(peer(local("stranger", "Testnet", Hash.ZERO), 50).join()).isFalse();
+        assertThat(peer(local("outsider", "Testnet", Hash.ZERO), 50).join()).isFalse();
         assertThat(closed(CloseReason.BANNED)).isEqualTo(1);
         assertThat(peer(member, 99).join()).isTrue();
     }

@@ -141,7 +141,7 @@ class SeatingTest {
         assertThat(admissible("a")).containsExactly(Kind.UNSEAT);
         assertThat(admissible("b")).containsExactly(Kind.DEPART);
         assertThat(admissible("f")).containsExactly(Kind.SEAT, Kind.ABSENT);
-        assertThat(admissible("stranger")).isEmpty();
+        assertThat(admissible("outsider")).isEmpty();
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LedgerTest {
     private static final Hash PAYMENT = hash("payment");
-    private static final Hash CONFLICT = hash("rival");
+    private static final Hash CONFLICT = hash("conflict");
 
     private final Ledger ledger = new Ledger();
 

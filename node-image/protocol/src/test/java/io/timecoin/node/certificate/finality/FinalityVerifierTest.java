@@ -30,7 +30,7 @@ class FinalityVerifierTest {
     private static final Hash TXID = hash("payment");
     private static final List<Signer> VOTERS = Stream.of("a", "b", "c", "d").map(TestKeys::signer).toList();
     private static final Signer VOTER = VOTERS.getFirst();
-    private static final Signer OUTSIDER = TestKeys.signer("stranger");
+    private static final Signer OUTSIDER = TestKeys.signer("outsider");
     private static final FinalityVerifier VERIFIER =
             new FinalityVerifier(
                     CHAIN,

@@ -82,7 +82,7 @@ class SenderTest {
     void aConflictIsSentUntilABlockHasThePayment() {
         Hash txid = sender.tick().getFirst().payment().txid();
         sender.stop();
-        assertThat(sender.challenge()).as("rivals of payments that are not final").isEmpty();
+        assertThat(sender.challenge()).as("conflicts with payments that are not final").isEmpty();
         ledger.reportedFinal("gold-0", txid);
 
         assertThat(sender.challenge()).containsExactly(coin(0));
