@@ -69,8 +69,7 @@ class EncryptedSocketsTest {
                 connected(Encryption.PREFERRED, Encryption.REQUIRED, Encryption.PREFERRED, Encryption.REQUIRED);
 
         for (TableNode node : nodes) {
-            node.await(isComplete(3));
-            PeersSnapshot snapshot = node.snapshot();
+            PeersSnapshot snapshot = node.await(isComplete(3));
             assertThat(snapshot.peers()).allMatch(peer -> peer.peer().encrypted());
             assertThat(snapshot.counters().failed()).isZero();
         }
@@ -96,8 +95,7 @@ class EncryptedSocketsTest {
 
         int encrypted = 0;
         for (TableNode node : nodes) {
-            node.await(isComplete(3));
-            PeersSnapshot snapshot = node.snapshot();
+            PeersSnapshot snapshot = node.await(isComplete(3));
             assertThat(snapshot.counters().failed()).isZero();
             assertThat(snapshot.counters().refused()).isZero();
             encrypted += (int) snapshot.peers().stream().filter(peer -> peer.peer().encrypted()).count();

@@ -49,7 +49,7 @@ class PeersOverSocketsTest {
             node.await(snapshot -> isComplete(snapshot, 3));
         }
         for (TableNode node : nodes) {
-            PeersSnapshot snapshot = node.snapshot();
+            PeersSnapshot snapshot = node.await(later -> isComplete(later, 3));
             assertThat(snapshot.peers())
                     .allMatch(peer -> peer.roundTrip().isPresent())
                     .allMatch(peer -> peer.peer().hasCapability(Capability.CONSENSUS));

@@ -133,13 +133,19 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
         step(new PeerEvent.PathLost(connection));
     }
 
-    /** Waits until the table's snapshot satisfies the condition. */
-    void await(Predicate<PeersSnapshot> condition) throws Exception {
+    /**
+     * Returns the first snapshot of the table that satisfies the condition. A later one may not: if both nodes of a
+     * pair have dialled, the second connection can still replace the first.
+     */
+    PeersSnapshot await(Predicate<PeersSnapshot> condition) throws Exception {
         long end = System.nanoTime() + LIMIT.toNanos();
-        while (!condition.test(snapshot())) {
+        PeersSnapshot snapshot = snapshot();
+        while (!condition.test(snapshot)) {
             assertThat(System.nanoTime()).as("still waiting").isLessThan(end);
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            snapshot = snapshot();
         }
+        return snapshot;
     }
 
     @Override

@@ -57,7 +57,8 @@ class StoppingIT {
     @Test
     void aReconcileWritesNothingOnceItsNamespaceIsNotWatched(ApiServer.Running server) {
         try (RunningOperator operator = start(server)) {
-            duringAPoll(operator, running -> running.watch("default"));
+            // Other tests leave networks in their namespaces, which this operator would then reconcile.
+            duringAPoll(operator, running -> running.watch(cluster.namespace() + "-empty"));
 
             assertThat(requests.writes()).isEmpty();
         }
