@@ -71,13 +71,8 @@
     <tests.jvm.timeout>1800</tests.jvm.timeout>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
-    <!--
-      Simulations run long enough for the optimizing compiler, if it inlines less and starts later: with its defaults,
-      compiling costs more than it saves.
-    -->
-    <simulations.jit>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -XX:Tier3InvocationThreshold=1000 -XX:Tier4InvocationThreshold=15000</simulations.jit>
-    <!-- With C1 alone the default is 48 MB, and the JVM collects garbage again and again to unload code. -->
-    <code.cache>-XX:ReservedCodeCacheSize=256m</code.cache>
+    <!-- With the defaults, the JVM repeats full collections, to unload code and before its metaspace grows. -->
+    <code.memory>-XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m</code.memory>
     <!-- A release publishes the libraries, and a bill of materials for each program. -->
     <library.skip>false</library.skip>
     <program.skip>true</program.skip>
@@ -498,7 +493,7 @@
           <version>3.5.6</version>
           <configuration>
             <!-- These tests mostly wait: C2 would only take CPU from the processes that they wait for. -->
-            <argLine>@{argLine} ${huge.pages} -XX:TieredStopAtLevel=1 ${code.cache} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>@{argLine} ${huge.pages} -XX:TieredStopAtLevel=1 ${code.memory} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${integration-tests.timeout}</junit.jupiter.execution.timeout.default>
@@ -611,7 +606,7 @@
           <includes>
             <include>**/*Test.java</include>
           </includes>
-          <argLine>@{argLine} ${huge.pages} ${tests.jit} ${code.cache} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
+          <argLine>@{argLine} ${huge.pages} ${tests.jit} ${code.memory} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
           <trimStackTrace>false</trimStackTrace>
           <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>

@@ -17,7 +17,11 @@
 
   <properties>
     <library.skip>true</library.skip>
-    <tests.jit>${simulations.jit}</tests.jit>
+    <!--
+      With all their seeds, simulations run long enough for the optimizing compiler, if it inlines less and starts
+      later: with its defaults, compiling costs more than it saves.
+    -->
+    <simulations.jit>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -XX:Tier3InvocationThreshold=1000 -XX:Tier4InvocationThreshold=15000</simulations.jit>
   </properties>
 
   <dependencies>
@@ -67,4 +71,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <properties>
+        <tests.jit>${simulations.jit}</tests.jit>
+      </properties>
+    </profile>
+    <profile>
+      <id>all</id>
+      <properties>
+        <tests.jit>${simulations.jit}</tests.jit>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -44,17 +44,6 @@
 
   <build>
     <plugins>
-      <!--
-        Tests wait for child processes. They replace System.out and hold one port block, so they need processes, not
-        threads.
-      -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
       <!-- The tests of the command use its fake nodes and free ports. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -74,17 +74,6 @@
 
   <build>
     <plugins>
-      <!--
-        Tests wait for child processes. They replace System.out and hold one port block, so they need processes, not
-        threads.
-      -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
       <!-- target/lib is the whole class path that the launcher runs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -56,6 +56,12 @@ public record Masternode(
         this(name, pool, tier, assigned, instance, container, ready, zone, health, equivalentRevisions, restart, false);
     }
 
+    /** Hashes only the name, because the status has an entry for every peer and every member. */
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
     /** Returns a hibernated copy. */
     Masternode asHibernated() {
         return new Masternode(
