@@ -81,7 +81,12 @@ class ClusterNetworkTest {
     void theApiServerCutsTheTailOfALog() throws InterruptedException {
         network.showLog("gold-0", false, OptionalInt.of(7));
 
-        assertThat(requests.getLast()).contains("/pods/testnet-gold-0-0/log", "tailLines=7");
+        // The client also looks the Pod up in the background, so the request for the log need not be the last.
+        assertThat(requests)
+                .filteredOn(request -> request.contains("/log"))
+                .singleElement()
+                .asString()
+                .contains("/pods/testnet-gold-0-0/log", "tailLines=7");
     }
 
     private void answer(HttpExchange exchange) throws IOException {
