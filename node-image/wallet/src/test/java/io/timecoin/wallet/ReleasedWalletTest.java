@@ -67,7 +67,12 @@ class ReleasedWalletTest {
                         "wallet-38cdc2cb",
                         List.of("TIME03uUDABUJTVi3rBZigLJKwZAMW1j5SAiay"),
                         AddressBook.EMPTY,
-                        List.of(order("87eda9190b1d932df94868034436d10c68dd0da04b9052d5dee5854076c0e85e"))));
+                        List.of(order("87eda9190b1d932df94868034436d10c68dd0da04b9052d5dee5854076c0e85e"))),
+                new Release(
+                        "wallet-cc3321cf",
+                        List.of("TIME04z5GSz3vxX5HK21cB1suVJbhedETH9dxr"),
+                        AddressBook.EMPTY,
+                        List.of(order("1b8d76e9ad60ebdd8cf6b5aa319bc2729c7124e308fc4c323fcc237186e7a182"))));
     }
 
     private static Order order(String txid) {

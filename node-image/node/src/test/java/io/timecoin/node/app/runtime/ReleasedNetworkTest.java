@@ -91,10 +91,19 @@ class ReleasedNetworkTest {
                     30,
                     "f2017f2baaa7436e4123e13cb46861ee89c89b5af38a9155625212d5213ae338");
 
-    private static final Set<Release> WITH_ARCHIVE =
-            Set.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0, WITH_VERIFIED_MARK);
+    private static final Release OF_1_6_0 =
+            new Release(
+                    "cc3321cf",
+                    "/fixture",
+                    "snapshot",
+                    5,
+                    72,
+                    "4b30003b60c6e32d1f2047d79a5278a6e897eda1802fa845367fe949a15739d4");
 
-    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-05T00:00:00Z");
+    private static final Set<Release> WITH_ARCHIVE =
+            Set.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0, WITH_VERIFIED_MARK, OF_1_6_0);
+
+    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-06T00:00:00Z");
 
     static Stream<Release> releases() {
         return Stream.of(
@@ -116,7 +125,8 @@ class ReleasedNetworkTest {
                 WITH_LATEST,
                 WITH_KNOWN_PEERS,
                 OF_1_4_0,
-                WITH_VERIFIED_MARK);
+                WITH_VERIFIED_MARK,
+                OF_1_6_0);
     }
 
     @TempDir private Path folder;
