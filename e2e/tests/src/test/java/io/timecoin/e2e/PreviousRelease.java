@@ -18,11 +18,11 @@ import java.util.List;
  * the user's cache directory.
  */
 public record PreviousRelease(Path folder) {
-    public static final String VERSION = "1.5.0";
+    public static final String VERSION = "1.6.0";
     public static final String NODE_IMAGE = "time-node:" + VERSION;
 
     /** The commit as the release's programs report it. */
-    public static final String COMMIT = "38cdc2cb";
+    public static final String COMMIT = "cc3321cf";
 
     /** The files of its checkout that its archive ships, besides Java and native libraries. */
     static final List<String> PRODUCT =
