@@ -116,7 +116,7 @@ final class BenchCpu extends Benchmark {
     /** As a supervisor would. Until then, nodes write an older store format. */
     private void finalizeVersions(UnsupervisedNetwork network) {
         try (NodeClient client = new NodeClient(context.clock())) {
-            network.addresses().forEach(node -> client.finalizeUpgrade(node, Optional.empty()));
+            network.funds().access().forEach(node -> client.finalizeUpgrade(node.get()));
             BooleanSupplier hasNewestRules =
                     () ->
                             client.health(network.addresses().getFirst(), "") instanceof Health.Answered answer

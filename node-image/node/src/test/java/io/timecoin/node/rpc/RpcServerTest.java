@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,6 +155,14 @@ class RpcServerTest extends ServedNode {
         assertThat(first.path("changed").booleanValue()).isTrue();
         assertThat(second.path("changed").booleanValue()).isFalse();
         assertThat(second.path("message").textValue()).contains("nothing to do");
+    }
+
+    @Test
+    void finalizingNeedsATokenOnLoopbackToo() throws Exception {
+        HttpRequest anonymous = HttpRequest.newBuilder(uri("/finalize")).POST(BodyPublishers.noBody()).build();
+
+        assertThat(client.send(anonymous, BodyHandlers.ofString()).statusCode()).isEqualTo(401);
+        assertThat(json(post("/finalize", "")).path("changed").booleanValue()).isTrue();
     }
 
     @Test

@@ -33,7 +33,8 @@ record ActionExecutor(
             case Action.DeleteStuck(String masternode, String instance) ->
                     applier.podDeletion().delete(cluster.names().pod(masternode), instance);
             case Action.Terminate(String masternode) -> sets.terminate(masternode);
-            case Action.FinalizeUpgrade(String masternode) -> finalizeUpgrade(masternode);
+            case Action.FinalizeUpgrade(String masternode) ->
+                    access(masternode).ifPresent(operator.nodes()::finalizeUpgrade);
             case Action.Register(String masternode) ->
                     registrations.register(masternode, firstReady(), operator.clock());
             case Action.Deregister(String masternode) ->
@@ -63,10 +64,9 @@ record ActionExecutor(
         return operator.observer().firstReady(network, cluster);
     }
 
-    private void finalizeUpgrade(String masternode) {
-        Optional<String> token = cluster.rpcToken(masternode);
-        cluster.pod(masternode)
+    private Optional<NodeAccess> access(String masternode) {
+        return cluster.pod(masternode)
                 .flatMap(pod -> operator.observer().rpc(network, pod))
-                .ifPresent(rpc -> operator.nodes().finalizeUpgrade(rpc, token));
+                .map(rpc -> new NodeAccess(rpc, cluster.rpcToken(masternode)));
     }
 }

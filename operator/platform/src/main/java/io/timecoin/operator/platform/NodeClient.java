@@ -110,11 +110,11 @@ public final class NodeClient implements AutoCloseable {
     /**
      * Notifies a node that the rollout is complete. A node that is unreachable or lacks the endpoint is skipped.
      *
-     * @param token the bearer token that the node requires of remote clients; empty on loopback
+     * @param node its address, and its own token or cookie
      */
-    public void finalizeUpgrade(URI rpc, Optional<String> token) {
-        HttpRequest.Builder request = request(rpc, "/finalize").POST(HttpRequest.BodyPublishers.noBody());
-        new NodeAccess(rpc, token).authorization().ifPresent(value -> request.header("Authorization", value));
+    public void finalizeUpgrade(NodeAccess node) {
+        HttpRequest.Builder request = request(node.uri(), "/finalize").POST(HttpRequest.BodyPublishers.noBody());
+        node.authorization().ifPresent(value -> request.header("Authorization", value));
         try {
             http.send(request.build(), BodyHandlers.discarding());
         } catch (IOException away) {

@@ -6,10 +6,7 @@ import java.util.Map;
 public enum NodeRole {
     /** On a host, or in a container that the operator does not manage. */
     STANDALONE,
-    /**
-     * In an operator-managed Pod. A sidecar may forward anyone's requests from loopback, and a Service keeps routing
-     * calls briefly after the Pod starts terminating.
-     */
+    /** In an operator-managed Pod. A Service keeps routing calls briefly after the Pod starts terminating. */
     POD,
     /** As a {@code ChainMirror}. */
     MIRROR;

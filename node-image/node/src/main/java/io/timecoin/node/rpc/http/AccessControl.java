@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Authorizes requests to routes (api.md, Status).
+ * Authorizes requests to routes (api.md, Status). The client's address grants nothing: a reverse proxy, a sidecar or a
+ * forwarded port delivers anybody's request from loopback.
  *
  * <p>Any web page can make a browser send requests to this port, even on loopback, and form-like requests skip the CORS
  * preflight. Two checks prevent cross-site request forgery, whatever the content type:
@@ -24,10 +25,8 @@ import java.util.stream.Stream;
  * @param clients the client tokens, which have fewer permissions
  * @param origins the web origins allowed besides the server's own, such as {@code https://wallet.example}; one without
  *     a scheme matches every scheme
- * @param trustsLoopback whether loopback clients may use trusted routes without a credential
  */
-public record AccessControl(
-        List<BearerToken> credentials, ClientAccess clients, Set<String> origins, boolean trustsLoopback) {
+public record AccessControl(List<BearerToken> credentials, ClientAccess clients, Set<String> origins) {
     private static final String FETCH_SITE = "sec-fetch-site";
 
     private static final String OFFERED_SECRET = "bearer.";
@@ -40,9 +39,9 @@ public record AccessControl(
         origins = Set.copyOf(origins);
     }
 
-    /** Creates rules without client tokens, trusting loopback. */
+    /** Creates rules without client tokens. */
     public AccessControl(List<BearerToken> credentials, Set<String> origins) {
-        this(credentials, ClientAccess.NONE, origins, true);
+        this(credentials, ClientAccess.NONE, origins);
     }
 
     /** Returns the error response for a request that may not use a route of this audience; empty if allowed. */
@@ -64,8 +63,7 @@ public record AccessControl(
         if (presentsOneOf(clients.tokens().get(), request)) {
             return refusalOfClient(request, audience);
         }
-        boolean trusted = trustsLoopback && audience == Audience.TRUSTED && request.client().isLoopbackAddress();
-        return trusted ? Optional.empty() : Optional.of(unauthorized(fromPage));
+        return Optional.of(unauthorized(fromPage));
     }
 
     /** Returns whether the request carries the node's cookie or administrator token. */
@@ -73,7 +71,6 @@ public record AccessControl(
         return presentsOneOf(credentials, request);
     }
 
-    /** Applies on loopback too, where a proxy or a forwarded port may deliver remote clients. */
     private Optional<Response> refusalOfClient(Request request, Audience audience) {
         if (audience == Audience.TRUSTED) {
             return Optional.of(

@@ -8,7 +8,7 @@ public record Route(String method, String path, Audience audience, Endpoint endp
         PROBES,
         /** Public: read by operators, scrapers and browsers. */
         ANYONE,
-        /** Clients with an administrator credential, and loopback clients where loopback is trusted. */
+        /** Clients with an administrator credential. */
         TRUSTED,
         /** Clients with any valid credential. */
         AUTHENTICATED

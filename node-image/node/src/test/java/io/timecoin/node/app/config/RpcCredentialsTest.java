@@ -115,7 +115,7 @@ class RpcCredentialsTest {
     }
 
     @Test
-    void onlyAPodOfTheOperatorDistrustsLoopback() throws Exception {
+    void onlyAPodWithATokenFileIsOneOfTheOperator() throws Exception {
         Map<String, String> pod = Map.of("KUBERNETES_SERVICE_HOST", "10.0.0.1", "POD_NAME", "gold-0");
         NodeConfig withToken = node.setup(Map.of("rpc.tokenFile", tokens.resolve("token").toString())).config();
 

@@ -35,18 +35,12 @@ class AccessControlTest {
     }
 
     @Test
-    void behindASidecarLoopbackNeedsTheTokenToo() throws Exception {
-        AccessControl inPod = new AccessControl(access.credentials(), ClientAccess.NONE, Set.of(), false);
-
-        assertThat(inPod.refusal(request("127.0.0.6", ""), Audience.TRUSTED)).isPresent();
-        assertThat(inPod.refusal(request("127.0.0.6", "Bearer " + SECRET), Audience.TRUSTED)).isEmpty();
-    }
-
-    @Test
-    void trustedRoutesAskNothingOfProgramsOnThisMachine() throws Exception {
-        assertThat(access.refusal(request("127.0.0.1", ""), Audience.TRUSTED)).isEmpty();
-        assertThat(access.refusal(request("::1", ""), Audience.TRUSTED)).isEmpty();
-        assertUnauthorized(Audience.TRUSTED, "192.0.2.7", "");
+    void trustedRoutesAskForACredentialWhereverTheClientIs() throws Exception {
+        // A proxy on the node's host, and a service mesh's sidecar, forward from loopback.
+        for (String client : List.of("127.0.0.1", "127.0.0.6", "::1", "192.0.2.7")) {
+            assertUnauthorized(Audience.TRUSTED, client, "");
+            assertThat(access.refusal(request(client, "Bearer " + SECRET), Audience.TRUSTED)).isEmpty();
+        }
     }
 
     @Test
@@ -68,8 +62,7 @@ class AccessControlTest {
     @Test
     void clientTokenOpensCallsButNoTrustedRouteEvenOnLoopback() throws Exception {
         AccessControl withClient =
-                new AccessControl(
-                        List.of(), new ClientAccess(() -> List.of(new BearerToken(SECRET)), false), Set.of(), true);
+                new AccessControl(List.of(), new ClientAccess(() -> List.of(new BearerToken(SECRET)), false), Set.of());
 
         for (String address : List.of("127.0.0.1", "192.0.2.7")) {
             Request request = request(address, "Bearer " + SECRET);
@@ -159,8 +152,9 @@ class AccessControlTest {
 
     @Test
     void requestThatAnotherSiteHasCausedIsRefusedWithoutAnOriginToo() throws Exception {
-        Request caused = request("127.0.0.1", Map.of("sec-fetch-site", "cross-site"));
-        Request typed = request("127.0.0.1", Map.of("sec-fetch-site", "none"));
+        Request caused =
+                request("127.0.0.1", Map.of("sec-fetch-site", "cross-site", "authorization", "Bearer " + SECRET));
+        Request typed = request("127.0.0.1", Map.of("sec-fetch-site", "none", "authorization", "Bearer " + SECRET));
 
         assertThat(access.refusal(caused, Audience.TRUSTED)).map(Response::status).contains(403);
         assertThat(access.refusal(typed, Audience.TRUSTED)).isEmpty();

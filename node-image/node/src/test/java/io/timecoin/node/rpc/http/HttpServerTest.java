@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 class HttpServerTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final int MAX_BODY = 20_000;
+    private static final String SECRET = "the-secret-of-the-node";
+    private static final String WORK = "GET /work HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + SECRET + "\r\n\r\n";
 
     private final CountDownLatch working = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
@@ -44,7 +46,7 @@ class HttpServerTest {
             return HttpServer.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                     limits,
-                    new Router(routes, List.of(), new AccessControl(List.of(), Set.of())),
+                    new Router(routes, List.of(), new AccessControl(List.of(new BearerToken(SECRET)), Set.of())),
                     Optional::empty);
         } catch (IOException e) {
             throw new AssertionError(e);
@@ -72,7 +74,7 @@ class HttpServerTest {
         Duration quiet = Duration.ofMillis(200);
         AtomicLong drainEnd = new AtomicLong();
         try (RawClient client = new RawClient(server)) {
-            client.send("GET /work HTTP/1.1\r\nHost: x\r\n\r\n");
+            client.send(WORK);
             working.await();
             FutureTask<Long> drained =
                     new FutureTask<>(() -> {
@@ -268,10 +270,10 @@ class HttpServerTest {
     void callsLeaveRoomForWhatIsOpenToAnyone() throws Exception {
         try (RawClient busy = new RawClient(server);
                 RawClient late = new RawClient(server)) {
-            busy.send("GET /work HTTP/1.1\r\nHost: x\r\n\r\n");
+            busy.send(WORK);
             assertThat(working.await(30, TimeUnit.SECONDS)).isTrue();
 
-            late.send("GET /work HTTP/1.1\r\nHost: x\r\n\r\n");
+            late.send(WORK);
             assertThat(late.answer()).startsWith("HTTP/1.1 503").contains("in progress: try again");
             late.send("GET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(late.answer()).endsWith("hello");

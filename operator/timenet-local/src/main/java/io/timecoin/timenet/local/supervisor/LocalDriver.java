@@ -1,5 +1,6 @@
 package io.timecoin.timenet.local.supervisor;
 
+import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.StateLock;
@@ -218,13 +219,15 @@ public final class LocalDriver implements AutoCloseable {
             case Action.Recreate(_, String revision) -> assign(node, revision);
             case Action.DeleteStuck stuck -> deleteStuck(node, stuck.instance());
             case Action.Terminate _ -> NodeProcesses.skipShutdownWait(node);
-            case Action.FinalizeUpgrade _ ->
-                    node.assignment()
-                            .ifPresent(known -> client.finalizeUpgrade(ports.rpcUri(known.slot()), Optional.empty()));
+            case Action.FinalizeUpgrade _ -> access(node).ifPresent(client::finalizeUpgrade);
             case Action.Register _ -> wanted(node).ifPresent(registrar::attempt);
             case Action.Deregister _ -> registrar.attempt(new RegistrationRequest.Deregister(node.name()));
             case Action.Remove _ -> remove(node);
         }
+    }
+
+    private Optional<NodeAccess> access(NodeFolder node) {
+        return node.assignment().map(_ -> node.access(ports));
     }
 
     /** Stops the masternodes that the status lists as hibernated, and lets the others run. */
