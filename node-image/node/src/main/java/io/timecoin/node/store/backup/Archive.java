@@ -49,6 +49,8 @@ public record Archive(Path directory) {
     /** File with the name of the verified backup that was added last, which the operator uploads. */
     private static final String LATEST = "latest";
 
+    private static final String NEXT_LATEST = LATEST + ".new";
+
     /** File in each backup with the chain's genesis. */
     private static final String GENESIS = "genesis.json";
 
@@ -63,12 +65,16 @@ public record Archive(Path directory) {
      * backup does not become {@link #LATEST}, moves no other aside, and never replaces the newest proven one.
      *
      * @param keep how many backups to retain, including the new one
+     * @throws StoreException if the directory has a file of the user's under a name that an archive needs
      */
     public Added add(Path data, ChainVerifier verifier, Instant now, int keep, ProgressListener progress) {
+        ForeignFiles.requireOwnLock(directory);
+        ForeignFiles.requireOwnLine(directory.resolve(LATEST), NAME);
+        ForeignFiles.requireOwnLine(directory.resolve(NEXT_LATEST), NAME);
         try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
             Hash genesis = verifier.genesis().hash();
             List<ArchivedBackup> earlier = readable(directory, genesis);
-            StoreFiles.deleteTree(directory.resolve(UNFINISHED));
+            ForeignFiles.deleteLeftover(directory.resolve(UNFINISHED));
             CopyVerdict verdict = create(data, verifier, earlier, progress);
             describe(directory.resolve(UNFINISHED), verifier.genesis());
             ArchivedBackup made = ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, unusedName(now)));
@@ -111,7 +117,7 @@ public record Archive(Path directory) {
     }
 
     private void retainAfterVerified(ArchivedBackup made, List<ArchivedBackup> earlier, int keep) throws IOException {
-        Path latest = directory.resolve(LATEST + ".new");
+        Path latest = directory.resolve(NEXT_LATEST);
         Fsync.rename(Files.writeString(latest, made.directory().getFileName() + "\n"), directory.resolve(LATEST));
         int kept = 1;
         for (ArchivedBackup backup : earlier) {
@@ -173,7 +179,7 @@ public record Archive(Path directory) {
     }
 
     private void delete(ArchivedBackup backup) throws IOException {
-        StoreFiles.deleteTree(Files.move(backup.directory(), directory.resolve(UNFINISHED)));
+        ForeignFiles.deleteBackup(Files.move(backup.directory(), directory.resolve(UNFINISHED)));
     }
 
     /** Lists a chain's backups, newest first. Skips unreadable ones, so that they cannot block a new backup. */

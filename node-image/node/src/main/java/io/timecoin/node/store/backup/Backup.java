@@ -53,6 +53,9 @@ public final class Backup {
             ChainVerifier verifier,
             Predicate<CommitCertificate> wasVerified,
             ProgressListener progress) {
+        if (!StoreFiles.exists(target)) {
+            ForeignFiles.requireNoneInBackup(target);
+        }
         try (DirectoryLock _ = DirectoryLock.acquire(target);
                 Database source = open(directory, verifier.genesis())) {
             if (StoreFiles.exists(target)) {

@@ -6,6 +6,7 @@ import io.timecoin.node.store.verify.CopyVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * Records beside a backup what its verification found, in a file named {@code verified} or {@code unproven}. Backups of
@@ -31,6 +32,10 @@ public final class BackupMark {
         } catch (IOException e) {
             throw StoreException.ofFileError(backup, e);
         }
+    }
+
+    static Stream<Path> files(Path backup) {
+        return Stream.of(VERIFIED, UNPROVEN).map(backup::resolve);
     }
 
     public static boolean isVerified(Path backup) {

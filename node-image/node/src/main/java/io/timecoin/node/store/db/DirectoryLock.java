@@ -29,6 +29,11 @@ public final class DirectoryLock implements AutoCloseable {
         this.channel = channel;
     }
 
+    /** Returns the lock file of a directory, which holds the ID of the process that locked it last. */
+    public static Path file(Path directory) {
+        return directory.resolve(FILE);
+    }
+
     /**
      * Creates the directory if necessary and locks it.
      *
@@ -39,7 +44,7 @@ public final class DirectoryLock implements AutoCloseable {
             Files.createDirectories(directory);
             FileChannel channel =
                     FileChannel.open(
-                            directory.resolve(FILE),
+                            file(directory),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.READ,
                             StandardOpenOption.WRITE);
@@ -63,11 +68,11 @@ public final class DirectoryLock implements AutoCloseable {
      * @throws StoreException if the directory cannot be read
      */
     public static Optional<ProcessHandle> holder(Path directory) {
-        if (!Files.exists(directory.resolve(FILE))) {
+        if (!Files.exists(file(directory))) {
             return Optional.empty();
         }
         try (FileChannel channel =
-                        FileChannel.open(directory.resolve(FILE), StandardOpenOption.READ, StandardOpenOption.WRITE);
+                        FileChannel.open(file(directory), StandardOpenOption.READ, StandardOpenOption.WRITE);
                 FileLock free = tryLock(channel)) {
             return free == null ? ProcessHandle.of(Long.parseLong(owner(channel))) : Optional.empty();
         } catch (IOException e) {

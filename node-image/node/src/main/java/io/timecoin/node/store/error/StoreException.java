@@ -122,6 +122,15 @@ public final class StoreException extends RuntimeException {
                 "Check the path; a node creates its store when it first starts");
     }
 
+    /** Refuses to replace or delete something that no backup has written. */
+    public static StoreException foreignFile(Path file) {
+        return new StoreException(
+                Reason.NOT_WRITABLE,
+                file,
+                "a backup needs this name, but did not write what is there; nothing was deleted",
+                "Move it away, or name another directory");
+    }
+
     public static StoreException noBackup(Path directory, String genesis) {
         return new StoreException(
                 Reason.NOT_WRITABLE,

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ArchiveTest {
@@ -70,6 +72,49 @@ class ArchiveTest {
         assertThat(first).doesNotExist();
         assertThat(List.of(notes, second, third)).allMatch(Files::exists);
         assertThat(third).hasFileName("1970-01-04T000000Z");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unfinished/thesis.txt", "unfinished/lock", "unfinished", "latest", "latest.new", "lock"})
+    void aUsersFileWithANameThatTheArchiveNeedsIsKept(String name) throws IOException {
+        Path own = writeFileOfUser("archive/" + name);
+
+        assertThatThrownBy(() -> add("archive", 1))
+                .isInstanceOf(StoreException.class)
+                .hasMessageContaining("did not write");
+
+        assertThat(own).hasContent("the only copy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"chain.new/thesis.txt", "verified", "unproven", "lock"})
+    void aSingleBackupKeepsAUsersFilesToo(String name) throws IOException {
+        Path own = writeFileOfUser("documents/" + name);
+
+        assertThatThrownBy(() ->
+                        Backup.create(
+                                directory.resolve("data"),
+                                directory.resolve("documents"),
+                                chain.proof(),
+                                ProgressListener.NONE))
+                .isInstanceOf(StoreException.class)
+                .hasMessageContaining("did not write");
+
+        assertThat(own).hasContent("the only copy");
+    }
+
+    private Path writeFileOfUser(String name) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, "the only copy");
+    }
+
+    @Test
+    void whatAnInterruptedRunLeftIsDeleted() throws IOException {
+        Path left = Files.move(add("archive", 1), directory.resolve("archive/unfinished"));
+
+        assertThat(add("archive", 2)).exists();
+        assertThat(left).doesNotExist();
     }
 
     @Test

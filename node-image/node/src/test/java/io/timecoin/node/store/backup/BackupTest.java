@@ -20,6 +20,7 @@ import io.timecoin.node.store.StoredState;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.store.verify.CopyVerdict;
 import io.timecoin.node.sync.Checkpoint;
@@ -248,6 +249,7 @@ class BackupTest {
     @Test
     void whatAnInterruptedCopyLeftIsNoBackup() throws IOException {
         openWith(2).close();
+        DirectoryLock.acquire(backup()).close();
         Files.createDirectories(backup().resolve("chain.new"));
         Files.writeString(backup().resolve("chain.new/CURRENT"), "half");
 

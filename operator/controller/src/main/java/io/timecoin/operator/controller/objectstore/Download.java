@@ -16,8 +16,11 @@ import java.util.stream.Stream;
 
 /** Downloads and checks a backup. It never falls back to an older one, which would silently lose blocks. */
 record Download(ChainFolder folder, Path target) {
-    /** Holds the files until all are checked, so that {@code time-node restore} never sees a part of them. */
-    private static final String STAGING = "unfinished";
+    /**
+     * Holds the files until all are checked, so that {@code time-node restore} never sees a part of them. A download
+     * deletes it, so its name must be none that a user's folder has.
+     */
+    private static final String STAGING = ".time-operator-download";
 
     /** How many names a message lists; a termination message is cut to 2 KB. */
     private static final int MAX_LISTED = 8;
