@@ -18,6 +18,7 @@ public final class Release {
     /** Returns the command line for the given context. */
     public static CommandLine commandLine(CliContext context) {
         return new CommandLine(new ReleaseCommand(context))
+                .setExpandAtFiles(false)
                 .setExecutionExceptionHandler(new FailureHandler(context.terminal()));
     }
 }

@@ -144,6 +144,7 @@ public final class Main {
 
     public static CommandLine commandLine() {
         return new CommandLine(new Main())
+                .setExpandAtFiles(false)
                 .setExecutionExceptionHandler(
                         (failure, command, _) -> reportFailure(failure, command.getErr()).orElseThrow(() -> failure));
     }

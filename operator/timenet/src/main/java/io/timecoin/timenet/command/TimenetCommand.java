@@ -171,6 +171,7 @@ public final class TimenetCommand {
     private static CommandLine configure(CommandLine program, CommandTree tree, CliContext context) {
         program.getCommandSpec().usageMessage().footer(FOOTER);
         return program.setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false)
                 .setParameterExceptionHandler(new UsageErrors(context.terminal(), tree, HABITS))
                 .setExecutionExceptionHandler(new FailureHandler(context.terminal()));
     }
