@@ -330,6 +330,23 @@ class LauncherTest {
                 .hasSize(9);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS, -Xshare:off, false",
+        "JDK_JAVA_OPTIONS, -Da=b -XX:SharedArchiveFile=own.jsa, false",
+        "_JAVA_OPTIONS, -XX:ArchiveClassesAtExit=own.jsa, false",
+        "JAVA_TOOL_OPTIONS, -Da=b, true"
+    })
+    void theCacheYieldsToAnOptionThatJavaRefusesBesideIt(String variable, String options, boolean isUsed)
+            throws Exception {
+        launch(Map.of(variable, options), "jdk 25", "ls");
+
+        assertThat(takeCalls())
+                .contains("java ls")
+                .filteredOn(call -> call.startsWith("java -XX:AOTCache=") || call.startsWith("java -Dtimenet.cache="))
+                .hasSize(isUsed ? 2 : 0);
+    }
+
     @Test
     void missingToolsAreInstalledWithConsent() throws Exception {
         Map<String, String> environment = machineWithoutTools("micromamba");
