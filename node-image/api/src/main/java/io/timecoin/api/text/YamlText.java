@@ -1,9 +1,9 @@
 package io.timecoin.api.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -11,7 +11,6 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.Node;
 
 /**
  * Parses user-written YAML or JSON. It resolves aliases and merge keys, and ignores artifacts of copying from web pages
@@ -44,16 +43,23 @@ public final class YamlText {
      * @throws IllegalArgumentException if the text is not valid YAML; the message gives the line, column and cause
      */
     public static List<JsonNode> read(String text, Values values) {
+        List<JsonNode> documents = new ArrayList<>();
+        read(text, values, documents::add);
+        return documents;
+    }
+
+    /** Like {@link #read(String, Values)}, but passes each document on, and keeps none in memory. */
+    public static void read(String text, Values values, Consumer<JsonNode> documents) {
         String unfenced = withoutFence(text);
         refuseControlCharacters(unfenced);
         YamlTree tree = new YamlTree(values);
-        List<JsonNode> documents = new ArrayList<>();
         try {
-            String plain = WhitespaceNormalizer.normalize(yaml(), unfenced);
-            for (Node document : yaml().composeAll(new StringReader(plain))) {
-                JsonNode root = tree.of(document);
+            String plain = WhitespaceNormalizer.normalize(new Yaml(options()), unfenced);
+            BoundedComposer composer = new BoundedComposer(plain, options());
+            while (composer.checkNode()) {
+                JsonNode root = tree.ofDocument(composer.getNode());
                 if (!root.isNull()) {
-                    documents.add(root);
+                    documents.accept(root);
                 }
             }
         } catch (MarkedYAMLException e) {
@@ -67,16 +73,15 @@ public final class YamlText {
         } catch (YAMLException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        return documents;
     }
 
     /** Disables the parser's limits: the caller limits the text length, and {@link YamlTree} limits alias expansion. */
-    private static Yaml yaml() {
+    private static LoaderOptions options() {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         options.setMergeOnCompose(true);
-        return new Yaml(options);
+        return options;
     }
 
     /** Removes a code fence and preserves line numbers. */

@@ -23,21 +23,33 @@ final class YamlTree {
      */
     private static final int MAX_REPEATED = 100_000;
 
+    /** An alias of a long text costs nothing until the tree is printed. Kubernetes stores no object of this size. */
+    private static final int MAX_REPEATED_CHARACTERS = 4 << 20;
+
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final YAMLMapper TYPES = new YAMLMapper();
 
     private final YamlText.Values values;
-    private final Set<Node> known = new HashSet<>();
+    private Set<Node> known = new HashSet<>();
     private final Set<Node> open = new HashSet<>();
     private int repeated;
+    private long repeatedCharacters;
 
     YamlTree(YamlText.Values values) {
         this.values = values;
     }
 
-    JsonNode of(Node node) {
-        if (!known.add(node) && ++repeated > MAX_REPEATED) {
-            throw refused(node, "aliases repeat more than " + MAX_REPEATED + " values: write them out");
+    /** Converts the next document. The limits on aliases apply to all documents together. */
+    JsonNode ofDocument(Node root) {
+        JsonNode tree = of(root);
+        // Clearing would take as long as the largest document for each later one.
+        known = new HashSet<>();
+        return tree;
+    }
+
+    private JsonNode of(Node node) {
+        if (!known.add(node)) {
+            countRepetition(node);
         }
         if (!open.add(node)) {
             throw refused(node, "this value holds an alias of itself");
@@ -51,6 +63,20 @@ final class YamlTree {
                 };
         open.remove(node);
         return tree;
+    }
+
+    private void countRepetition(Node node) {
+        if (++repeated > MAX_REPEATED) {
+            throw refused(node, "aliases repeat more than " + MAX_REPEATED + " values: write them out");
+        }
+        countRepeatedText(node);
+    }
+
+    private void countRepeatedText(Node node) {
+        repeatedCharacters += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
+        if (repeatedCharacters > MAX_REPEATED_CHARACTERS) {
+            throw refused(node, "aliases repeat more than " + MAX_REPEATED_CHARACTERS + " characters: write them out");
+        }
     }
 
     private ArrayNode array(SequenceNode items) {
@@ -67,6 +93,9 @@ final class YamlTree {
             }
             if (object.has(key.getValue())) {
                 throw refused(key, "the key " + key.getValue() + " appears twice");
+            }
+            if (!known.add(key)) {
+                countRepeatedText(key);
             }
             object.set(key.getValue(), of(field.getValueNode()));
         }

@@ -2,7 +2,6 @@ package io.timecoin.timenet.platform;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.timecoin.api.text.YamlText;
 import io.timecoin.cli.CommandException;
 import io.timecoin.crds.check.CheckResult;
 import io.timecoin.crds.check.Problem;
@@ -26,13 +25,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Loads and edits TimeNetwork manifests, and validates them as an API server would. */
 public final class ManifestLoader {
-    private static final String KIND = "TimeNetwork";
-
     /** The size limit in bytes; a cluster rejects objects of even half this size. */
     private static final int MAX_SIZE = 4 << 20;
 
@@ -63,18 +58,11 @@ public final class ManifestLoader {
      * @param source names the stream in messages
      */
     public TimeNetwork read(InputStream in, String source, Consumer<String> notices) {
-        List<JsonNode> objects = objects(in, source);
-        List<JsonNode> networks =
-                objects.size() == 1 ? objects : objects.stream().filter(object -> kind(object).equals(KIND)).toList();
-        if (networks.size() != 1) {
-            throw CommandException.badInput(
-                    source
-                            + (objects.isEmpty() ? " is empty" : " holds " + names(objects))
-                            + ": it must hold one "
-                            + KIND);
-        }
-        convertGenesisTimeToUtc(networks.getFirst(), notices);
-        TimeNetwork network = accepted(source, CHECKER.check(networks.getFirst()));
+        ManifestObjects objects =
+                CommandException.validate(source + ": ", () -> ManifestObjects.parse(text(in, source), source));
+        JsonNode tree = objects.network();
+        convertGenesisTimeToUtc(tree, notices);
+        TimeNetwork network = accepted(source, CHECKER.check(tree));
         List<String> mistyped = SpecAddresses.problems(network.getSpec());
         if (!mistyped.isEmpty()) {
             throw CommandException.refused(source, mistyped);
@@ -86,16 +74,7 @@ public final class ManifestLoader {
                     "spec.chain.blockInterval is %s, but a chain counts whole seconds: an existing one has blocks every %d s, and a new one is refused"
                             .formatted(interval, interval.duration().toSeconds()));
         }
-        List<JsonNode> others = objects.stream().filter(object -> !kind(object).equals(KIND)).toList();
-        if (!others.isEmpty()) {
-            notices.accept(
-                    names(others)
-                            + " of "
-                            + source
-                            + " is ignored: timenet applies the "
-                            + KIND
-                            + " only; kubectl apply -f applies all objects");
-        }
+        objects.noticeOfOthers().ifPresent(notices);
         return network;
     }
 
@@ -121,31 +100,6 @@ public final class ManifestLoader {
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
-    }
-
-    private static List<JsonNode> objects(InputStream in, String source) {
-        try {
-            return YamlText.read(text(in, source), YamlText.Values.TYPES).stream()
-                    .flatMap(ManifestLoader::members)
-                    .toList();
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(source + ": " + e.getMessage());
-        }
-    }
-
-    /** {@code kubectl get -o yaml} writes several objects as one list. */
-    private static Stream<JsonNode> members(JsonNode document) {
-        return kind(document).equals("List") ? document.path("items").valueStream() : Stream.of(document);
-    }
-
-    private static String kind(JsonNode object) {
-        return object.path("kind").asText();
-    }
-
-    private static String names(List<JsonNode> objects) {
-        return objects.stream()
-                .map(object -> kind(object) + " " + object.at("/metadata/name").asText())
-                .collect(Collectors.joining(", "));
     }
 
     /** Validates an update, including that immutable fields are unchanged. */
