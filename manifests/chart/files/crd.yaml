@@ -1826,6 +1826,14 @@ spec:
                           signedByUpgraded: true
                         description: The blocks gate.
                         properties:
+                          early:
+                            description: 'Whether the voters decide a block before
+                              its slot if a rollout waits only for that block. The
+                              chain gets at most two slots ahead, so the following
+                              block can take three intervals. Never with other owners''
+                              voters, a block interval under a minute, or nodes before
+                              1.7.0. Default: true on a Testnet, false on a Mainnet.'
+                            type: boolean
                           minAdvance:
                             default: 2
                             description: Number of blocks by which the chain must
@@ -2207,6 +2215,19 @@ spec:
                         type: string
                       since:
                         description: When the chain was first seen to catch up.
+                        format: date-time
+                        type: string
+                    type: object
+                  earlyBlock:
+                    description: Present from a rollout's request for a block before
+                      its slot until a block has come on schedule. No upgrade is finalized
+                      meanwhile.
+                    properties:
+                      height:
+                        description: Height of that block.
+                        type: integer
+                      nextBlockAt:
+                        description: When the slot of the chain's next block opens.
                         format: date-time
                         type: string
                     type: object

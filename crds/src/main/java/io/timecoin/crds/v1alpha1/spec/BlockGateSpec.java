@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.Defaults;
+import org.jspecify.annotations.Nullable;
 
 /** Configures the rollout gate that checks for new blocks. */
 @ApiBlock
@@ -22,7 +23,10 @@ public record BlockGateSpec(
                 @Max(1000)
                 Integer minAdvance,
         @JsonPropertyDescription("Whether each upgraded masternode must be seen to sign a block.") @Default("true")
-                Boolean signedByUpgraded) {
+                Boolean signedByUpgraded,
+        @JsonPropertyDescription(
+                        "Whether the voters decide a block before its slot if a rollout waits only for that block. The chain gets at most two slots ahead, so the following block can take three intervals. Never with other owners' voters, a block interval under a minute, or nodes before 1.7.0. Default: true on a Testnet, false on a Mainnet.")
+                @Nullable Boolean early) {
 
     /** The value used when the field is omitted. */
     public static final BlockGateSpec DEFAULT = Defaults.of(BlockGateSpec.class);

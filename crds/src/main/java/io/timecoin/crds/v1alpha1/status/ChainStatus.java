@@ -34,120 +34,12 @@ public record ChainStatus(
         @JsonPropertyDescription("Voting seats and standbys; absent before rule set 3.") @Nullable SeatsStatus seats,
         @JsonPropertyDescription(
                         "Present while the chain decides overdue slots. BlocksAdvancing says how long that takes.")
-                @Nullable CatchUpStatus catchUp) {
+                @Nullable CatchUpStatus catchUp,
+        @JsonPropertyDescription(
+                        "Present from a rollout's request for a block before its slot until a block has come on schedule. No upgrade is finalized meanwhile.")
+                @Nullable EarlyBlockStatus earlyBlock) {
     public ChainStatus {
         masternodes = masternodes == null ? List.of() : List.copyOf(masternodes);
-    }
-
-    /**
-     * Creates the status of a chain that is not catching up.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public ChainStatus(
-            long height,
-            @Nullable String headHash,
-            @Nullable Instant lastBlockTime,
-            @Nullable Instant advancedAt,
-            int members,
-            int quorum,
-            @Nullable Instant quorumLostSince,
-            long missedSlots,
-            @Nullable String join,
-            int live,
-            int outdated,
-            List<ChainMemberStatus> masternodes,
-            @Nullable RulesStatus rules,
-            int registered,
-            @Nullable SeatsStatus seats) {
-        this(
-                height,
-                headHash,
-                lastBlockTime,
-                advancedAt,
-                members,
-                quorum,
-                quorumLostSince,
-                missedSlots,
-                join,
-                live,
-                outdated,
-                masternodes,
-                rules,
-                registered,
-                seats,
-                null);
-    }
-
-    /**
-     * Creates the status of a chain without seats.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public ChainStatus(
-            long height,
-            @Nullable String headHash,
-            @Nullable Instant lastBlockTime,
-            @Nullable Instant advancedAt,
-            int members,
-            int quorum,
-            @Nullable Instant quorumLostSince,
-            long missedSlots,
-            @Nullable String join,
-            int live,
-            int outdated,
-            List<ChainMemberStatus> masternodes,
-            @Nullable RulesStatus rules) {
-        this(
-                height,
-                headHash,
-                lastBlockTime,
-                advancedAt,
-                members,
-                quorum,
-                quorumLostSince,
-                missedSlots,
-                join,
-                live,
-                outdated,
-                masternodes,
-                rules,
-                0,
-                null);
-    }
-
-    /**
-     * Creates a status without masternodes, rules or seats.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public ChainStatus(
-            long height,
-            @Nullable String headHash,
-            @Nullable Instant lastBlockTime,
-            @Nullable Instant advancedAt,
-            int members,
-            int quorum,
-            @Nullable Instant quorumLostSince,
-            long missedSlots,
-            @Nullable String join) {
-        this(
-                height,
-                headHash,
-                lastBlockTime,
-                advancedAt,
-                members,
-                quorum,
-                quorumLostSince,
-                missedSlots,
-                join,
-                0,
-                0,
-                List.of(),
-                null);
     }
 
     /** Returns a copy with these masternodes and rule sets. */
@@ -169,7 +61,8 @@ public record ChainStatus(
                 rules,
                 registered,
                 seats,
-                catchUp);
+                catchUp,
+                earlyBlock);
     }
 
     /** Returns a copy with these seats and this number of the network's registered masternodes. */
@@ -190,7 +83,8 @@ public record ChainStatus(
                 rules,
                 registered,
                 seats,
-                catchUp);
+                catchUp,
+                earlyBlock);
     }
 
     /** Returns a copy with this start of a catch-up, or none. */
@@ -211,25 +105,30 @@ public record ChainStatus(
                 rules,
                 registered,
                 seats,
-                catchUp);
+                catchUp,
+                earlyBlock);
     }
 
-    /**
-     * Creates a status without a join string, masternodes, rules or seats.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public ChainStatus(
-            long height,
-            @Nullable String headHash,
-            @Nullable Instant lastBlockTime,
-            @Nullable Instant advancedAt,
-            int members,
-            int quorum,
-            @Nullable Instant quorumLostSince,
-            long missedSlots) {
-        this(height, headHash, lastBlockTime, advancedAt, members, quorum, quorumLostSince, missedSlots, null);
+    /** Returns a copy with this requested block, or none. */
+    public ChainStatus withEarlyBlock(@Nullable EarlyBlockStatus earlyBlock) {
+        return new ChainStatus(
+                height,
+                headHash,
+                lastBlockTime,
+                advancedAt,
+                members,
+                quorum,
+                quorumLostSince,
+                missedSlots,
+                join,
+                live,
+                outdated,
+                masternodes,
+                rules,
+                registered,
+                seats,
+                catchUp,
+                earlyBlock);
     }
 
     /** Returns the status of a head and its quorum. The {@code with} methods add the join string, rules and seats. */
@@ -257,6 +156,7 @@ public record ChainStatus(
                 List.of(),
                 null,
                 0,
+                null,
                 null,
                 null);
     }

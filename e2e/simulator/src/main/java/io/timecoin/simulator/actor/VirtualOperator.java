@@ -205,6 +205,7 @@ public final class VirtualOperator {
                     pod.assign(revision, Optional.ofNullable(images.get(revision)).orElseThrow(), atOnce);
             case Action.DeleteStuck _ -> pod.kill();
             case Action.FinalizeUpgrade _ -> pod.finalizeUpgrade();
+            case Action.RequestBlock _ -> throw new Violation("no node supports early blocks, but: " + action);
             case Action.Register _ -> submitOnce(action, paying -> paying.register(pod.node()));
             case Action.Deregister _ -> submitOnce(action, paying -> paying.leave(pod.node()));
             case Action.Remove _ -> pod.remove();

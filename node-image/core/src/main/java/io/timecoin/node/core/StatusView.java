@@ -93,7 +93,8 @@ final class StatusView {
                 rules,
                 seats,
                 joinString(),
-                Optional.empty());
+                Optional.empty(),
+                NodeStatus.EarlyBlocks.UNTOLD);
     }
 
     /** Returns the join string. Its checkpoint is stable for many blocks, so it does not change while being shared. */

@@ -106,7 +106,8 @@ public final class FakeNode implements NodeQuery {
             "lastHeartbeat":"2026-11-20T10:00:10Z","absentSeconds":0,"waitsFor":"an endorsement by this node's owner"}],\
             "endorses":["%1$s"],"firstSet":0,"frozenUntil":null},\
             "join":"time-join:testnet/%3$s/0/%3$s/seed.example:24100",\
-            "disk":{"totalBytes":9000,"freeBytes":5000,"dataBytes":3000,"bytesPerSecond":2.0,"secondsLeft":2500.0}}\
+            "disk":{"totalBytes":9000,"freeBytes":5000,"dataBytes":3000,"bytesPerSecond":2.0,"secondsLeft":2500.0},\
+            "earlyBlocks":{"supported":true,"backlogged":false}}\
             """
                     .formatted(
                             GOLD.nodeId().toHex(),

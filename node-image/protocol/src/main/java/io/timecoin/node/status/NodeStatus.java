@@ -28,6 +28,7 @@ import java.util.OptionalDouble;
  * @param waitingToStop masternodes, including this one, that are delaying their shutdown to protect the quorum
  * @param join the {@link JoinString}; empty while no node address is known
  * @param disk the space on its file system; empty before release 1.5.0
+ * @param earlyBlocks whether the chain may run ahead of the clock, as far as this node is concerned
  */
 public record NodeStatus(
         String version,
@@ -55,7 +56,8 @@ public record NodeStatus(
         Rules rules,
         Seats seats,
         Optional<String> join,
-        Optional<DiskSpace> disk) {
+        Optional<DiskSpace> disk,
+        EarlyBlocks earlyBlocks) {
     /** The tier that a full node reports. */
     public static final String NO_TIER = "None";
 
@@ -73,67 +75,7 @@ public record NodeStatus(
         waitingToStop = List.copyOf(waitingToStop);
         rules = requireNonNullElse(rules, Rules.UNTOLD);
         seats = requireNonNullElse(seats, Seats.UNTOLD);
-    }
-
-    /**
-     * Creates a status without disk space.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public NodeStatus(
-            String version,
-            String commit,
-            String network,
-            int protocolVersion,
-            String nodeId,
-            String name,
-            String tier,
-            Instant startedAt,
-            double uptimeSeconds,
-            boolean synced,
-            Optional<String> halted,
-            long clockOffsetMillis,
-            Readiness readiness,
-            Payments payments,
-            Sync sync,
-            Chain chain,
-            Consensus consensus,
-            Handshakes handshakes,
-            long connectionsLost,
-            List<Peer> peers,
-            List<FlappingPeer> flappingPeers,
-            List<WaitingToStop> waitingToStop,
-            Rules rules,
-            Seats seats,
-            Optional<String> join) {
-        this(
-                version,
-                commit,
-                network,
-                protocolVersion,
-                nodeId,
-                name,
-                tier,
-                startedAt,
-                uptimeSeconds,
-                synced,
-                halted,
-                clockOffsetMillis,
-                readiness,
-                payments,
-                sync,
-                chain,
-                consensus,
-                handshakes,
-                connectionsLost,
-                peers,
-                flappingPeers,
-                waitingToStop,
-                rules,
-                seats,
-                join,
-                Optional.empty());
+        earlyBlocks = requireNonNullElse(earlyBlocks, EarlyBlocks.UNTOLD);
     }
 
     /** Creates a status for planning and simulating rollouts. Fields that rollouts ignore get defaults. */
@@ -179,7 +121,8 @@ public record NodeStatus(
                 Rules.UNTOLD,
                 Seats.UNTOLD,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                EarlyBlocks.UNTOLD);
     }
 
     /** Returns a copy with other seats, for planning and simulating rollouts. */
@@ -210,7 +153,40 @@ public record NodeStatus(
                 rules,
                 other,
                 join,
-                disk);
+                disk,
+                earlyBlocks);
+    }
+
+    /** Returns a copy with another report on early blocks, for planning and simulating rollouts. */
+    public NodeStatus withEarlyBlocks(EarlyBlocks other) {
+        return new NodeStatus(
+                version,
+                commit,
+                network,
+                protocolVersion,
+                nodeId,
+                name,
+                tier,
+                startedAt,
+                uptimeSeconds,
+                synced,
+                halted,
+                clockOffsetMillis,
+                readiness,
+                payments,
+                sync,
+                chain,
+                consensus,
+                handshakes,
+                connectionsLost,
+                peers,
+                flappingPeers,
+                waitingToStop,
+                rules,
+                seats,
+                join,
+                disk,
+                other);
     }
 
     /** Returns a copy with this disk space, which the node measures outside its event loop. */
@@ -241,7 +217,8 @@ public record NodeStatus(
                 rules,
                 seats,
                 join,
-                Optional.of(measured));
+                Optional.of(measured),
+                earlyBlocks);
     }
 
     /** Returns what this node is waiting for, as a sentence fragment, if it is delaying its shutdown. */
@@ -309,6 +286,18 @@ public record NodeStatus(
         public boolean waitsForBlocks() {
             return !approves && (reason.equals(ABSTAINS) || reason.startsWith(BUSY));
         }
+    }
+
+    /**
+     * What the node says about blocks that are decided before their slots.
+     *
+     * @param supported whether its release is safe on a chain that is ahead of the clock, and opens a slot on request
+     * @param backlogged whether its final payments do not fit into one block, so that the gap after an early block
+     *     would hold up new ones
+     */
+    public record EarlyBlocks(boolean supported, boolean backlogged) {
+        /** The default for a release before 1.7.0. */
+        public static final EarlyBlocks UNTOLD = new EarlyBlocks(false, false);
     }
 
     /** The state of block synchronization. */

@@ -35,6 +35,8 @@ record ActionExecutor(
             case Action.Terminate(String masternode) -> sets.terminate(masternode);
             case Action.FinalizeUpgrade(String masternode) ->
                     access(masternode).ifPresent(operator.nodes()::finalizeUpgrade);
+            case Action.RequestBlock(String masternode, long height) ->
+                    access(masternode).ifPresent(node -> operator.nodes().requestBlock(node, height));
             case Action.Register(String masternode) ->
                     registrations.register(masternode, firstReady(), operator.clock());
             case Action.Deregister(String masternode) ->
@@ -47,7 +49,12 @@ record ActionExecutor(
     static boolean changesWorkloads(Action action) {
         return switch (action) {
             case Action.Assign _, Action.Recreate _, Action.DeleteStuck _, Action.Remove _ -> true;
-            case Action.Terminate _, Action.FinalizeUpgrade _, Action.Register _, Action.Deregister _ -> false;
+            case Action.Terminate _,
+                    Action.FinalizeUpgrade _,
+                    Action.RequestBlock _,
+                    Action.Register _,
+                    Action.Deregister _ ->
+                    false;
         };
     }
 

@@ -113,12 +113,28 @@ public final class NodeClient implements AutoCloseable {
      * @param node its address, and its own token or cookie
      */
     public void finalizeUpgrade(NodeAccess node) {
-        HttpRequest.Builder request = request(node.uri(), "/finalize").POST(HttpRequest.BodyPublishers.noBody());
+        // The next rollout retries; until then the node keeps the older formats.
+        post(node, "/finalize", "");
+    }
+
+    /**
+     * Asks a voter to open the slot of a height now. A node that is unreachable or refuses is skipped: the block then
+     * comes on schedule.
+     *
+     * @param node its address, and its own token or cookie
+     */
+    public void requestBlock(NodeAccess node, long height) {
+        post(node, "/open-slot", JSON.createObjectNode().put("height", height).toString());
+    }
+
+    /** Sends a request whose effect only later polls show. */
+    private void post(NodeAccess node, String path, String body) {
+        HttpRequest.Builder request = request(node.uri(), path).POST(HttpRequest.BodyPublishers.ofString(body));
         node.authorization().ifPresent(value -> request.header("Authorization", value));
         try {
             http.send(request.build(), BodyHandlers.discarding());
         } catch (IOException away) {
-            // The next rollout retries; until then the node keeps the older formats.
+            // The next poll reports a node that does not answer.
             return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -42,6 +42,12 @@ class NodeClientTest {
         assertThat(requestsOf(NodeClient::finalizeUpgrade)).containsExactly("POST /finalize, Bearer its-cookie: ");
     }
 
+    @Test
+    void aRequestForABlockNamesItsHeight() throws Exception {
+        assertThat(requestsOf((client, node) -> client.requestBlock(node, 7)))
+                .containsExactly("POST /open-slot, Bearer its-cookie: {\"height\":7}");
+    }
+
     /** Returns the method, path, credential and body of each request that a node receives. */
     private static List<String> requestsOf(BiConsumer<NodeClient, NodeAccess> call)
             throws IOException, InterruptedException {

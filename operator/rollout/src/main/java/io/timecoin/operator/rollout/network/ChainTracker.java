@@ -53,6 +53,7 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                         null,
                         0,
                         null,
+                        null,
                         null);
         ChainLiveness liveness = evaluateLiveness(network, next, interval, now);
         Optional<CatchUpStatus> catchUp =

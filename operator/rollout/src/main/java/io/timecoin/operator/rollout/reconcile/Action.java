@@ -36,6 +36,12 @@ public sealed interface Action {
     record FinalizeUpgrade(String masternode) implements Action {}
 
     /**
+     * Asks the voter to open the slot of this height now, with {@code POST /open-slot}. It is repeated until the block
+     * exists, and a node that refuses is unaffected.
+     */
+    record RequestBlock(String masternode, long height) implements Action {}
+
+    /**
      * Locks the masternode's collateral and registers its key. It is repeated until the registration takes effect, and
      * each repetition resends the same transaction.
      */

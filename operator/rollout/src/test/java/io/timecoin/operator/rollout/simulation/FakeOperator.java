@@ -190,7 +190,7 @@ public final class FakeOperator {
                     }
                     network.remove(owner + name);
                 }
-                case Action.DeleteStuck _, Action.FinalizeUpgrade _, Action.Terminate _ -> {}
+                case Action.DeleteStuck _, Action.FinalizeUpgrade _, Action.RequestBlock _, Action.Terminate _ -> {}
             }
         }
     }
@@ -198,7 +198,12 @@ public final class FakeOperator {
     private static boolean stops(Action action) {
         return switch (action) {
             case Action.Assign _, Action.DeleteStuck _, Action.Terminate _, Action.Remove _ -> true;
-            case Action.Recreate _, Action.FinalizeUpgrade _, Action.Register _, Action.Deregister _ -> false;
+            case Action.Recreate _,
+                    Action.FinalizeUpgrade _,
+                    Action.RequestBlock _,
+                    Action.Register _,
+                    Action.Deregister _ ->
+                    false;
         };
     }
 

@@ -237,6 +237,7 @@ class ScalingTest {
                     Action.Recreate _,
                     Action.DeleteStuck _,
                     Action.FinalizeUpgrade _,
+                    Action.RequestBlock _,
                     Action.Terminate _ ->
                     Stream.of();
         };

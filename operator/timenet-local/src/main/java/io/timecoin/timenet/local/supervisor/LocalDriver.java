@@ -220,6 +220,7 @@ public final class LocalDriver implements AutoCloseable {
             case Action.DeleteStuck stuck -> deleteStuck(node, stuck.instance());
             case Action.Terminate _ -> NodeProcesses.skipShutdownWait(node);
             case Action.FinalizeUpgrade _ -> access(node).ifPresent(client::finalizeUpgrade);
+            case Action.RequestBlock(_, long height) -> access(node).ifPresent(rpc -> client.requestBlock(rpc, height));
             case Action.Register _ -> wanted(node).ifPresent(registrar::attempt);
             case Action.Deregister _ -> registrar.attempt(new RegistrationRequest.Deregister(node.name()));
             case Action.Remove _ -> remove(node);
