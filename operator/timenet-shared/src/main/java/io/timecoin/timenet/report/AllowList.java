@@ -32,7 +32,7 @@ public final class AllowList {
             ofObject(
                     under("spec", "image imagePullPolicy imagePullSecrets chain peers endorse rollout"),
                     under("spec", "backup restore recovery hibernate hibernated deregistered"),
-                    under("spec", "console monitoring networkPolicy p2p.tls rpc.tls"),
+                    under("spec", "console monitoring networkPolicy p2p.tls rpc.tls rpc.tlsOffloaded"),
                     under("spec.inheritedMetadata", "labels"),
                     under("spec.p2p.service", SERVICE),
                     under("spec.rpc.service", SERVICE),

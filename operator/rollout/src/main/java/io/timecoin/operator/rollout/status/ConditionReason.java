@@ -30,6 +30,10 @@ public enum ConditionReason {
     PEER_FLAPPING("PeerFlapping"),
     /** A masternode has halted and no longer signs. */
     MASTERNODES_HALTED("MasternodesHalted"),
+    /** Another container keeps the Pods of some running masternodes from being ready. */
+    SIDECAR_NOT_READY("SidecarNotReady"),
+    /** As {@link #SIDECAR_NOT_READY}, and no Pod is left for the RPC Service. */
+    NO_READY_POD("NoReadyPod"),
     /** The network is hibernated, as its spec asks. */
     HIBERNATED("Hibernated"),
     /** A masternode in {@code spec.hibernate} must keep running for now, or does not exist. */
@@ -133,7 +137,9 @@ public enum ConditionReason {
     IMAGE_UNKNOWN("ImageUnknown"),
     /** The console's Pod is not ready. */
     NOT_READY("NotReady"),
-    /** The Secret with the funding key is gone. */
+    /** Backups lack keys that the operator generated, because the spec names no usable public key for them. */
+    RECIPIENT_MISSING("RecipientMissing"),
+    /** The Secret with the funding key is gone, or has not arrived yet. */
     FUNDING_SECRET_MISSING("FundingSecretMissing"),
     /** Some Pods have no host yet. */
     PODS_UNSCHEDULED("PodsUnscheduled"),
@@ -169,6 +175,8 @@ public enum ConditionReason {
     STORAGE_CLASS_MISSING("StorageClassMissing", true),
     /** The Secret that spec.rpc.tls names is missing or incomplete. */
     TLS_SECRET_MISSING("TlsSecretMissing", true),
+    /** The spec of a new network would expose tokens in clear text, or make backups that lack its keys. */
+    SPEC_UNSAFE("SpecUnsafe", true),
     /** A new network cannot be restored from the backup that its spec names. */
     RESTORE_FAILED("RestoreFailed", true),
     /** The Pod templates of a revision are missing. */
