@@ -389,13 +389,13 @@ public final class SyncDriver {
 
     public void received(ConnectionId from, List<CertifiedBlockData> data) {
         List<CertifiedBlock> blocks = data.stream().flatMap(block -> certified(block).stream()).toList();
-        if (sync.hasRequestInFlight(from)) {
+        boolean isAboveHead = sync.hasRequestInFlight(from);
+        if (isAboveHead) {
             blocks.forEach(block -> conflicting.check(from, block));
             if (conflicting.contains(from)) {
                 disregard(from);
                 return;
             }
-            blocks.forEach(block -> consensus.expect(block.certificate()));
         }
         // Do not blame the peer: it may follow a recovery that this node's owner has yet to accept.
         List<CertifiedBlock> usable = blocks.stream().takeWhile(block -> !isUnaccepted(block)).toList();
@@ -403,7 +403,12 @@ public final class SyncDriver {
             step.add(new NodeReport.MessageRefused(from, faultOfCertificate(blocks.get(usable.size())).orElseThrow()));
         }
         if (!usable.isEmpty() || blocks.isEmpty()) {
-            perform(sync.received(from, usable));
+            List<SyncEffect> effects = sync.received(from, usable);
+            // Only for an answer that was taken: a peer can repeat any other without limit.
+            if (isAboveHead && effects.contains(new SyncEffect.Arm(new SyncTimer.BlocksArrived(), Duration.ZERO))) {
+                usable.forEach(block -> consensus.expect(block.certificate()));
+            }
+            perform(effects);
         }
     }
 
