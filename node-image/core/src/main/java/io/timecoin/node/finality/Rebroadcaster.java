@@ -33,7 +33,7 @@ final class Rebroadcaster {
 
     /**
      * An uncertified transaction expires after this time; its locks remain and it can be resubmitted. The timeout
-     * restarts while approvals are paused, which can last a whole block interval.
+     * restarts while approvals are paused, which can last a whole block interval, and when an outage ends.
      */
     static final Duration EXPIRES_AFTER = Duration.ofMinutes(10);
 
@@ -44,7 +44,7 @@ final class Rebroadcaster {
     static final int LIMIT = 500;
 
     /** Maximum bytes of transactions resent per round, so that votes do not queue behind them. */
-    private static final long LIMIT_BYTES = TransactionRules.MAX_BYTES;
+    static final long LIMIT_BYTES = TransactionRules.MAX_BYTES;
 
     /**
      * Transactions up to this size never wait for larger ones; a whole round of them is another {@link #LIMIT_BYTES}.

@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.KeyState;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,9 @@ class LocksTest extends ScriptedVoters {
     @Test
     void aLockOutlivesItsExpiredPayment() {
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+        // A quorum approves something else meanwhile, so this is no outage.
+        world.approvals(world.payments(1).getFirst(), 3)
+                .forEach(batch -> world.settle(node, new FinalityEvent.Approved(batch), NOW.plusSeconds(60)));
         resendAfter(Duration.ofMinutes(11));
 
         assertThat(node.state(payment.spends().getFirst())).containsInstanceOf(UtxoState.Locked.class);

@@ -12,12 +12,14 @@ public enum PaymentSource {
     CERTIFICATE,
     /** The lock handover, which has locked its inputs. */
     TAKEOVER,
+    /** This node, which locked its inputs while no quorum approved payments, and resends it now that one does. */
+    OUTAGE,
     /** This node's store. The node checked the transaction and locked its inputs before it restarted. */
     STORE;
 
     /** Whether other nodes may learn of the transaction only through this one. */
     public boolean isEntry() {
-        return this == CLIENT || this == PEER;
+        return this == CLIENT || this == PEER || this == OUTAGE;
     }
 
     /** Whether another node sent it, without proof that it is final. */
@@ -27,6 +29,6 @@ public enum PaymentSource {
 
     /** Whether the store has its locks. */
     public boolean isLocked() {
-        return this == TAKEOVER || this == STORE;
+        return this == TAKEOVER || this == OUTAGE || this == STORE;
     }
 }

@@ -40,6 +40,7 @@ public final class PendingTransaction {
     private boolean isCertificateStored;
     private boolean isConfirmed;
     private boolean isReturned;
+    private boolean isPassedOver;
     private boolean awaitsOnlyParents;
     private boolean awaitsReapproval;
     private PendingState state = Waiting.NEW;
@@ -93,6 +94,15 @@ public final class PendingTransaction {
 
     public void setReturned(boolean returned) {
         isReturned = returned;
+    }
+
+    /** Whether it fails for another reason than an outage: a quorum has ignored it, or a voter has approved a rival. */
+    public boolean isPassedOver() {
+        return isPassedOver;
+    }
+
+    public void passOver() {
+        isPassedOver = true;
     }
 
     /**
