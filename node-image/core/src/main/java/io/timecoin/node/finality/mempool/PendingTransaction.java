@@ -17,7 +17,6 @@ import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -31,8 +30,8 @@ public final class PendingTransaction {
 
     private final Instant arrivedAt;
 
-    /** Kept only until they form a certificate, because each retains its whole batch. */
-    private final NavigableMap<PublicKey, ApprovalBatch.Entry> approvals = new TreeMap<>();
+    /** Kept only until they form a certificate, and without their batches, which may be hundreds of times as large. */
+    private final NavigableMap<PublicKey, Approval> approvals = new TreeMap<>();
 
     /** The voters that have approved it in the current set, by the index that {@link Mempool} assigns. */
     private final BitSet voters = new BitSet();
@@ -253,13 +252,13 @@ public final class PendingTransaction {
     void count(ApprovalBatch.Entry approval, int voterNumber) {
         voters.set(voterNumber);
         if (!isCertified()) {
-            approvals.putIfAbsent(approval.batch().voter(), approval);
+            approvals.computeIfAbsent(approval.batch().voter(), _ -> approval.approval());
         }
     }
 
     /** Returns a voter's approval in the current set; empty once the transaction is certified. */
     public Optional<Approval> approvalOf(PublicKey voter) {
-        return Optional.ofNullable(approvals.get(voter)).map(ApprovalBatch.Entry::approval);
+        return Optional.ofNullable(approvals.get(voter));
     }
 
     public int votes() {
@@ -286,11 +285,7 @@ public final class PendingTransaction {
         if (shown.isPresent() || approvals.size() < quorum) {
             return shown;
         }
-        List<Approval> counted = new ArrayList<>(quorum);
-        Iterator<ApprovalBatch.Entry> entries = approvals.values().iterator();
-        while (counted.size() < quorum) {
-            counted.add(entries.next().approval());
-        }
+        List<Approval> counted = new ArrayList<>(approvals.values()).subList(0, quorum);
         return Optional.of(new FinalityCertificate(txid, set, counted));
     }
 
