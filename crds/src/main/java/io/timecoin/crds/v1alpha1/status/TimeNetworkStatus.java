@@ -34,103 +34,14 @@ public record TimeNetworkStatus(
         @JsonPropertyDescription("Status of each masternode. Above 60, only unhealthy ones are listed.")
                 List<MemberStatus> members,
         @JsonPropertyDescription(
-                        "Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal, VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or Stalled while true; Seated and FaultTolerant on an open chain under rule set 3; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable once nodes report their disks; VolumesMatch and MasternodesSpread on Kubernetes; BackedUp and ConsoleAvailable where the spec asks for them; VariablesApplied, RewardsSpendable, Monitored and FundingKeyAvailable only while false.")
+                        "Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal, VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or Stalled while true; Seated and FaultTolerant on an open chain under rule set 3; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable once nodes report their disks; VolumesMatch and MasternodesSpread on Kubernetes; BackedUp, KeysBackedUp and ConsoleAvailable where the spec asks for them; VariablesApplied, RewardsSpendable, Monitored and FundingKeyAvailable only while false.")
                 List<Condition> conditions,
         @JsonPropertyDescription(
                         "Unspent collateral that a pool's collateralAddress owns, also after its masternode or pool is removed. Lists at most 100 outputs, released ones first.")
-                List<CollateralStatus> collateral) {
-    /**
-     * Creates a status without collateral.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public TimeNetworkStatus(
-            @Nullable Long observedGeneration,
-            @Nullable Phase phase,
-            @Nullable String version,
-            @Nullable String image,
-            @Nullable MasternodeCounts masternodes,
-            @Nullable ConnectionCounts connections,
-            @Nullable ChainStatus chain,
-            @Nullable RolloutStatus rollout,
-            @Nullable ScalingStatus scaling,
-            @Nullable HibernationStatus hibernation,
-            List<String> hibernated,
-            @Nullable RepairStatus repair,
-            @Nullable StableRevision stable,
-            List<PlannedWave> plan,
-            @Nullable PendingChange pending,
-            @Nullable String failedRevision,
-            List<RolloutRecord> history,
-            List<MemberStatus> members,
-            List<Condition> conditions) {
-        this(
-                observedGeneration,
-                phase,
-                version,
-                image,
-                masternodes,
-                connections,
-                chain,
-                rollout,
-                scaling,
-                hibernation,
-                hibernated,
-                repair,
-                stable,
-                plan,
-                pending,
-                failedRevision,
-                history,
-                members,
-                conditions,
-                List.of());
-    }
-
-    /**
-     * Creates a status without hibernation, repair or a pending change.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public TimeNetworkStatus(
-            @Nullable Long observedGeneration,
-            @Nullable Phase phase,
-            @Nullable String version,
-            @Nullable String image,
-            @Nullable MasternodeCounts masternodes,
-            @Nullable ConnectionCounts connections,
-            @Nullable ChainStatus chain,
-            @Nullable RolloutStatus rollout,
-            @Nullable ScalingStatus scaling,
-            @Nullable StableRevision stable,
-            List<PlannedWave> plan,
-            @Nullable String failedRevision,
-            List<RolloutRecord> history,
-            List<MemberStatus> members,
-            List<Condition> conditions) {
-        this(
-                observedGeneration,
-                phase,
-                version,
-                image,
-                masternodes,
-                connections,
-                chain,
-                rollout,
-                scaling,
-                null,
-                List.of(),
-                null,
-                stable,
-                plan,
-                null,
-                failedRevision,
-                history,
-                members,
-                conditions);
-    }
+                List<CollateralStatus> collateral,
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. The running process of each masternode, and of each voter of another owner.")
+                List<ProcessStatus> processes) {
 
     public TimeNetworkStatus {
         hibernated = hibernated == null ? List.of() : List.copyOf(hibernated);
@@ -139,6 +50,7 @@ public record TimeNetworkStatus(
         members = members == null ? List.of() : List.copyOf(members);
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
         collateral = collateral == null ? List.of() : List.copyOf(collateral);
+        processes = processes == null ? List.of() : List.copyOf(processes);
     }
 
     /** Returns an empty builder. */
@@ -168,7 +80,8 @@ public record TimeNetworkStatus(
                 .history(history)
                 .members(members)
                 .conditions(conditions)
-                .collateral(collateral);
+                .collateral(collateral)
+                .processes(processes);
     }
 
     /** Builds a {@link TimeNetworkStatus}. */
@@ -193,6 +106,7 @@ public record TimeNetworkStatus(
         private List<MemberStatus> members = List.of();
         private List<Condition> conditions = List.of();
         private List<CollateralStatus> collateral = List.of();
+        private List<ProcessStatus> processes = List.of();
 
         private Builder() {}
 
@@ -296,6 +210,11 @@ public record TimeNetworkStatus(
             return this;
         }
 
+        public Builder processes(List<ProcessStatus> processes) {
+            this.processes = processes;
+            return this;
+        }
+
         public TimeNetworkStatus build() {
             return new TimeNetworkStatus(
                     observedGeneration,
@@ -317,7 +236,8 @@ public record TimeNetworkStatus(
                     history,
                     members,
                     conditions,
-                    collateral);
+                    collateral,
+                    processes);
         }
     }
 }
