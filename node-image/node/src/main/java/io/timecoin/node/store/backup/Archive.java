@@ -68,13 +68,13 @@ public record Archive(Path directory) {
      * @throws StoreException if the directory has a file of the user's under a name that an archive needs
      */
     public Added add(Path data, ChainVerifier verifier, Instant now, int keep, ProgressListener progress) {
-        ForeignFiles.requireOwnLock(directory);
-        ForeignFiles.requireOwnLine(directory.resolve(LATEST), NAME);
-        ForeignFiles.requireOwnLine(directory.resolve(NEXT_LATEST), NAME);
+        BackupOwnership.requireOwnLock(directory);
+        BackupOwnership.requireOwnLine(directory.resolve(LATEST), NAME);
+        BackupOwnership.requireOwnLine(directory.resolve(NEXT_LATEST), NAME);
         try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
             Hash genesis = verifier.genesis().hash();
             List<ArchivedBackup> earlier = readable(directory, genesis);
-            ForeignFiles.deleteLeftover(directory.resolve(UNFINISHED));
+            BackupOwnership.deleteLeftover(directory.resolve(UNFINISHED));
             CopyVerdict verdict = create(data, verifier, earlier, progress);
             describe(directory.resolve(UNFINISHED), verifier.genesis());
             ArchivedBackup made = ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, unusedName(now)));
@@ -179,7 +179,7 @@ public record Archive(Path directory) {
     }
 
     private void delete(ArchivedBackup backup) throws IOException {
-        ForeignFiles.deleteBackup(Files.move(backup.directory(), directory.resolve(UNFINISHED)));
+        BackupOwnership.deleteBackup(Files.move(backup.directory(), directory.resolve(UNFINISHED)));
     }
 
     /** Lists a chain's backups, newest first. Skips unreadable ones, so that they cannot block a new backup. */

@@ -54,7 +54,7 @@ public final class Backup {
             Predicate<CommitCertificate> wasVerified,
             ProgressListener progress) {
         if (!StoreFiles.exists(target)) {
-            ForeignFiles.requireNoneInBackup(target);
+            BackupOwnership.requireNoneInBackup(target);
         }
         try (DirectoryLock _ = DirectoryLock.acquire(target);
                 Database source = open(directory, verifier.genesis())) {

@@ -19,13 +19,13 @@ import java.util.stream.Stream;
  *
  * <p>A backup creates its lock file first and deletes it last, so that file marks all that an interrupted one leaves.
  */
-final class ForeignFiles {
+final class BackupOwnership {
     /** More than any of the one-line files has. */
     private static final int MAX_LINE_BYTES = 64;
 
     private static final Pattern PROCESS_ID = Pattern.compile("\\d+");
 
-    private ForeignFiles() {}
+    private BackupOwnership() {}
 
     /** Refuses a directory in which writing a backup would replace a user's file. Call it before locking. */
     static void requireNoneInBackup(Path target) {
