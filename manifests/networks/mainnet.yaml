@@ -7,6 +7,11 @@
 # placeholder, so the operator creates no genesis with it. The field cannot change later; without it, rewards pile up on
 # the signing keys in the cluster. The chain starts without coins: see "Fund a new Mainnet" in docs/production.md.
 #
+# Also put the public key that age-keygen prints into backup.keyRecipients. Each backup then carries the masternodes'
+# keys, encrypted to you; without it, the operator does not create this network.
+#
+# Only the network's own Pods reach the P2P port. To let other owners join, enable p2p.service with their addresses.
+#
 # Volumes double before they are full, up to maxSize, if their storage class allows expansion.
 #
 # Enable collateralAddress, with an address of a wallet outside the cluster, so that no key in the cluster can spend the
@@ -53,12 +58,16 @@ spec:
         requests: {cpu: 250m, memory: 256Mi}
         limits: {memory: 512Mi}
   # Create the PersistentVolumeClaim yourself (docs/backups.md). Until then the network runs, with BackedUp=False.
-  backup: {schedule: "0 3 * * *", claimName: mainnet-backups, keep: 7}
+  backup:
+    schedule: "0 3 * * *"
+    claimName: mainnet-backups
+    keep: 7
+    # keyRecipients: [age1...]
   rollout:
     canary: 1
     # Waves leave one voter to spare, so that a failure during an upgrade does not halt the chain.
     reserve: 1
     progressDeadline: 30m
-  p2p:
-    service: {type: LoadBalancer}
+  # p2p:
+  #   service: {type: LoadBalancer, loadBalancerSourceRanges: [203.0.113.0/24]}
   monitoring: {serviceMonitor: true}

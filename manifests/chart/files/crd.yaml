@@ -73,6 +73,17 @@ spec:
                     description: Number of backups to keep.
                     minimum: 1.0
                     type: integer
+                  keyRecipients:
+                    description: Public keys of age, as age-keygen prints them. Each
+                      backup then carries the generated keys and the genesis, encrypted
+                      so that any one of the private keys opens them. A new Mainnet
+                      with generated keys needs one.
+                    items:
+                      maxLength: 62
+                      pattern: ^age1[02-9ac-hj-np-z]{58}$
+                      type: string
+                    maxItems: 8
+                    type: array
                   objectStore:
                     description: Object store to which every backup is uploaded; the
                       claim is then a cache. Needs node image 1.2.0 or newer.
@@ -1575,6 +1586,86 @@ spec:
                     default: true
                     description: Whether to create a NetworkPolicy.
                     type: boolean
+                  p2pFrom:
+                    description: 'Who may reach the P2P port besides the network''s
+                      own Pods and p2p.service.loadBalancerSourceRanges, as in the
+                      from of a NetworkPolicy. Default: nobody, until p2p.service
+                      exposes the port or peers lists a node; everybody on a network
+                      created before 1.7.0.'
+                    items:
+                      properties:
+                        ipBlock:
+                          description: Addresses to admit. It cannot be combined with
+                            a selector.
+                          properties:
+                            cidr:
+                              description: Range to admit, such as 203.0.113.0/24.
+                              type: string
+                            except:
+                              description: Ranges within it that are not admitted.
+                              items:
+                                type: string
+                              type: array
+                          type: object
+                        namespaceSelector:
+                          description: Selects namespaces by label. Without podSelector,
+                            all their Pods are admitted.
+                          properties:
+                            matchExpressions:
+                              description: Label requirements, all of which must match.
+                              items:
+                                properties:
+                                  key:
+                                    description: Key that the requirement applies
+                                      to.
+                                    type: string
+                                  operator:
+                                    description: Comparison, such as In or Exists.
+                                    type: string
+                                  values:
+                                    description: Values to compare with.
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              description: Labels and their required values.
+                              type: object
+                          type: object
+                        podSelector:
+                          description: Selects Pods by label. Without namespaceSelector,
+                            they are in the network's namespace.
+                          properties:
+                            matchExpressions:
+                              description: Label requirements, all of which must match.
+                              items:
+                                properties:
+                                  key:
+                                    description: Key that the requirement applies
+                                      to.
+                                    type: string
+                                  operator:
+                                    description: Comparison, such as In or Exists.
+                                    type: string
+                                  values:
+                                    description: Values to compare with.
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              description: Labels and their required values.
+                              type: object
+                          type: object
+                      type: object
+                    maxItems: 32
+                    type: array
                 type: object
               p2p:
                 default:
@@ -1629,6 +1720,12 @@ spec:
                     required:
                     - secretName
                     type: object
+                  tlsOffloaded:
+                    description: 'For rpc, on a cluster only: a load balancer or proxy
+                      in front of the Service terminates TLS. A network created by
+                      1.7.0 or newer needs this or tls for a Service of type NodePort
+                      or LoadBalancer. Default: false.'
+                    type: boolean
                 type: object
               peers:
                 description: Additional peers outside this network, such as seeds
@@ -2102,6 +2199,12 @@ spec:
                     required:
                     - secretName
                     type: object
+                  tlsOffloaded:
+                    description: 'For rpc, on a cluster only: a load balancer or proxy
+                      in front of the Service terminates TLS. A network created by
+                      1.7.0 or newer needs this or tls for a Service of type NodePort
+                      or LoadBalancer. Default: false.'
+                    type: boolean
                 type: object
             required:
             - chain
@@ -2184,6 +2287,10 @@ spec:
               message: 'tls is for rpc: peers encrypt their connections with their
                 own keys'
               rule: '!has(self.p2p.tls)'
+            - fieldPath: .p2p.tlsOffloaded
+              message: 'tlsOffloaded is for rpc: peers encrypt their connections with
+                their own keys'
+              rule: '!has(self.p2p.tlsOffloaded) || !self.p2p.tlsOffloaded'
             - fieldPath: .restore.rewind
               message: 'a joined chain continues with the masternodes of other owners:
                 set rewind to false'
@@ -2413,9 +2520,9 @@ spec:
                   Stalled while true; Seated and FaultTolerant on an open chain under
                   rule set 3; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable
                   once nodes report their disks; VolumesMatch and MasternodesSpread
-                  on Kubernetes; BackedUp and ConsoleAvailable where the spec asks
-                  for them; VariablesApplied, RewardsSpendable, Monitored and FundingKeyAvailable
-                  only while false.
+                  on Kubernetes; BackedUp, KeysBackedUp and ConsoleAvailable where
+                  the spec asks for them; VariablesApplied, RewardsSpendable, Monitored
+                  and FundingKeyAvailable only while false.
                 items:
                   properties:
                     lastTransitionTime:
@@ -2695,6 +2802,43 @@ spec:
                       description: Wave number, from 1.
                       minimum: 1.0
                       type: integer
+                  type: object
+                type: array
+              processes:
+                description: Internal; do not rely on it. The running process of each
+                  masternode, and of each voter of another owner.
+                items:
+                  properties:
+                    liveAt:
+                      description: Height at which it was first seen to be live.
+                      type: integer
+                    longestGap:
+                      description: Most blocks in a row that it has missed while live,
+                        if more than one. Its successor begins with one less.
+                      type: integer
+                    name:
+                      description: Name of the masternode, or the node ID of another
+                        owner's voter.
+                      type: string
+                    seenAt:
+                      description: Height at which it was first seen. Only signatures
+                        of later blocks are its own.
+                      type: integer
+                    signed:
+                      description: Whether it was seen to sign a block.
+                      type: boolean
+                    startedAt:
+                      description: When the process started; for another owner's voter,
+                        when it connected.
+                      format: date-time
+                      type: string
+                    voter:
+                      description: Whether it has a seat. The record begins again
+                        when that changes.
+                      type: boolean
+                  required:
+                  - name
+                  - startedAt
                   type: object
                 type: array
               repair:

@@ -32,7 +32,16 @@
     nodeAffinityPolicy: Whether to Honor or Ignore nodeSelector and node affinity.
     nodeTaintsPolicy: Whether to Honor or Ignore node taints.
     whenUnsatisfiable: ScheduleAnyway or DoNotSchedule.
-- within: [labelSelector, namespaceSelector, nodeSelectorTerms, preference]
+- within: [p2pFrom]
+  fields:
+    ipBlock: Addresses to admit. It cannot be combined with a selector.
+    namespaceSelector: Selects namespaces by label. Without podSelector, all their Pods are admitted.
+    podSelector: Selects Pods by label. Without namespaceSelector, they are in the network's namespace.
+- within: [ipBlock]
+  fields:
+    cidr: Range to admit, such as 203.0.113.0/24.
+    except: Ranges within it that are not admitted.
+- within: [labelSelector, namespaceSelector, nodeSelectorTerms, podSelector, preference]
   fields:
     matchExpressions: Label requirements, all of which must match.
     matchFields: Node field requirements.

@@ -2,6 +2,8 @@
 apiVersion: "v1"
 kind: "ConfigMap"
 metadata:
+  annotations:
+    time-coin.io/strict-defaults: "true"
   labels:
     app.kubernetes.io/managed-by: "time-operator"
     app.kubernetes.io/name: "time-node"

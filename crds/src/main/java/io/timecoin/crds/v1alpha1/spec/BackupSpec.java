@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.timecoin.crds.v1alpha1.ApiBlock;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Configures scheduled backups of the chain. */
@@ -28,20 +29,15 @@ public record BackupSpec(
         @JsonPropertyDescription("Number of backups to keep.") @Default("7") @Min(1) Integer keep,
         @JsonPropertyDescription(
                         "Object store to which every backup is uploaded; the claim is then a cache. Needs node image 1.2.0 or newer.")
-                @Nullable ObjectStoreSpec objectStore) {
+                @Nullable ObjectStoreSpec objectStore,
+        @JsonPropertyDescription(
+                        "Public keys of age, as age-keygen prints them. Each backup then carries the generated keys and the genesis, encrypted so that any one of the private keys opens them. A new Mainnet with generated keys needs one.")
+                @Size(max = 8)
+                List<@Pattern("^age1[02-9ac-hj-np-z]{58}$") @Size(max = 62) String> keyRecipients) {
     public BackupSpec {
         requireNonNull(schedule, "spec.backup.schedule");
         requireNonNull(claimName, "spec.backup.claimName");
         keep = requireNonNullElse(keep, 7);
-    }
-
-    /**
-     * Creates a spec for backups that stay on the claim.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public BackupSpec(String schedule, String claimName, Integer keep) {
-        this(schedule, claimName, keep, null);
+        keyRecipients = keyRecipients == null ? List.of() : List.copyOf(keyRecipients);
     }
 }

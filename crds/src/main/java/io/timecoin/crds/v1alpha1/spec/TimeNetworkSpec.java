@@ -90,6 +90,10 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".p2p.tls",
         message = "tls is for rpc: peers encrypt their connections with their own keys")
 @ValidationRule(
+        value = "!has(self.p2p.tlsOffloaded) || !self.p2p.tlsOffloaded",
+        fieldPath = ".p2p.tlsOffloaded",
+        message = "tlsOffloaded is for rpc: peers encrypt their connections with their own keys")
+@ValidationRule(
         value = "!has(self.restore) || !self.restore.rewind || !has(self.chain.join)",
         fieldPath = ".restore.rewind",
         message = "a joined chain continues with the masternodes of other owners: set rewind to false")

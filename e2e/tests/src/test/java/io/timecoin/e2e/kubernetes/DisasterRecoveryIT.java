@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.LocalPortForward;
 import io.timecoin.crds.v1alpha1.status.CollateralState;
 import io.timecoin.crds.v1alpha1.status.CollateralStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.e2e.Command;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.Load;
 import io.timecoin.e2e.Timenet;
@@ -62,8 +63,10 @@ class DisasterRecoveryIT {
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // other classes share the machine
     void theChainReturnsFromTheStoreAndAColdWalletSpendsItsCollateral() throws Exception {
         assumeTrue(TestStore.isInstalled(), "needs minio and rclone in PATH");
+        assumeTrue(Command.isThere("age"), "needs age in PATH");
         network.apply(network.yaml("Delete"));
         store.start("backups");
+        shell(manual("backups.md", "age-keygen"));
         network.awaitComplete();
         String cold = wallet("wallet create");
 
@@ -93,19 +96,28 @@ class DisasterRecoveryIT {
         createCredentials(TestStore.SECRET_KEY);
         network.apply(
                 yaml(cold, 1)
-                        + "  backup: {schedule: '@yearly', claimName: backups, objectStore: %s}\n"
-                                .formatted(objectStore()));
+                        + "  backup: {schedule: '@yearly', claimName: backups, objectStore: %s, keyRecipients: [%s]}\n"
+                                .formatted(objectStore(), shell("age-keygen -y owner.key")));
         awaitCollateral(CollateralState.LOCKED);
         pay(cold, "500");
         assertBalance("500", "1000");
 
         shell(manual("backups.md", "kubectl create job"));
-        network.await("backed up", status -> TestNetwork.isTrue(status, "BackedUp"));
+        network.await(
+                "backed up",
+                status -> TestNetwork.isTrue(status, "BackedUp") && TestNetwork.isTrue(status, "KeysBackedUp"));
+        shell(manual("backups.md", "kubectl get configmap testnet-backup-keys"));
     }
 
     /** The first attempt has the wrong credentials. */
     private void restore(String cold) {
-        shell(withKeys(manual("disaster-recovery.md", "kubectl create -f keys.json"), WRONG_KEY));
+        String savedByHand =
+                shell(manual("disaster-recovery.md", "kubectl create -f keys.json") + " --dry-run=server -o name");
+        shell(withKeys(manual("disaster-recovery.md", "kubectl create secret generic s3"), WRONG_KEY));
+        String keys = store.rclone("cat", "store:backups", "--include=keys.json.gz.age").strip();
+        shell("cat > keys.json.gz.age <<END\n%s\nEND".formatted(keys));
+        String fromBackup = shell(manual("disaster-recovery.md", "age --decrypt") + " -o name");
+        assertThat(fromBackup.lines()).containsExactlyInAnyOrderElementsOf(savedByHand.lines().toList());
         assertThat(store.rclone("cat", "store:backups/testnet", "--include=/*/genesis.json"))
                 .isEqualToIgnoringNewLines(
                         network.kubectl("get", "configmap/testnet-genesis", "-o", "jsonpath={.data.genesis\\.json}"));

@@ -9,6 +9,7 @@ import io.timecoin.operator.controller.console.ManagedConsole;
 import io.timecoin.operator.controller.identity.FundingKey;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.jobs.BackupHealth;
+import io.timecoin.operator.controller.jobs.KeyBackup;
 import io.timecoin.operator.controller.jobs.ScheduledBackups;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.Placement;
@@ -51,6 +52,7 @@ record AuxiliaryResources(
                     ConditionReason.BACKUP_OVERDUE,
                     ConditionReason.BACKUP_BLOCKED,
                     ConditionReason.CREDENTIALS_MISSING,
+                    ConditionReason.RECIPIENT_MISSING,
                     ConditionReason.FUNDING_SECRET_MISSING);
 
     /** Expands the volumes, and returns their condition. */
@@ -70,7 +72,9 @@ record AuxiliaryResources(
         PlaceholderAddress.warning(network.getSpec()).ifPresent(results::add);
         Optional<RevisionContent> stable =
                 Optional.ofNullable(stored.stable()).map(StableRevision::revision).flatMap(revisions::find);
-        report(backups().reconcile(stable)).ifPresent(results::add);
+        KeyBackup.State keys = new KeyBackup(network, cluster, applier).reconcile(members);
+        report(backups().reconcile(stable, keys.fingerprint())).ifPresent(results::add);
+        keys.condition().ifPresent(results::add);
         new ManagedConsole(network, cluster, applier, operator.ownImage())
                 .reconcile(members.masternodes())
                 .ifPresent(results::add);

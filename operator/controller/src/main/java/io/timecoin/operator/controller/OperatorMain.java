@@ -4,6 +4,7 @@ import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import io.timecoin.api.text.TextLocale;
 import io.timecoin.operator.controller.jobs.BackupTransfer;
+import io.timecoin.operator.controller.objectstore.BackupKeysFile;
 import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
 import io.timecoin.operator.controller.objectstore.ObjectStoreException;
 import java.io.IOException;
@@ -24,6 +25,7 @@ public final class OperatorMain {
             switch (arguments[0]) {
                 case ObjectStoreCommand.UPLOAD, ObjectStoreCommand.DOWNLOAD ->
                         System.out.println(ObjectStoreCommand.run(List.of(arguments)));
+                case BackupKeysFile.COMMAND -> System.out.println(BackupKeysFile.run(List.of(arguments)));
                 default -> BackupTransfer.run(List.of(arguments));
             }
         } catch (ObjectStoreException e) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RepairStatus;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
@@ -14,7 +15,9 @@ import io.timecoin.operator.controller.identity.Identities;
 import io.timecoin.operator.controller.identity.JoinedGenesisFetcher;
 import io.timecoin.operator.controller.identity.KeySecrets;
 import io.timecoin.operator.controller.identity.NetworkMembers;
+import io.timecoin.operator.controller.identity.Provenance;
 import io.timecoin.operator.controller.jobs.BackupRestore;
+import io.timecoin.operator.controller.jobs.KeyBackup;
 import io.timecoin.operator.controller.jobs.PreflightChecks;
 import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.membership.Registrations;
@@ -190,8 +193,15 @@ final class Reconciliation {
         if (restore.isPresent()) {
             restore.get().requireGenesis();
         }
+        Provenance provenance = Provenance.of(network, cluster, applier);
+        RpcExposure rpc = new RpcExposure(network, cluster, provenance);
+        rpc.requireTls();
+        if (provenance == Provenance.NOT_CREATED) {
+            KeyBackup.requireRecipient(network.getSpec());
+        }
         NetworkMembers members = identities.ensure();
-        supporting().apply(members);
+        Optional<String> stable = Optional.ofNullable(status.stored().stable()).map(StableRevision::revision);
+        supporting().apply(members, provenance, rpc.service(stable.flatMap(revisions::find)));
         revisions.repair(status.stored());
         statefulSets(members).storeDesiredRevision();
         return members;

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Peer;
+import io.timecoin.crds.v1alpha1.spec.ServiceSpec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
@@ -18,6 +19,7 @@ import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.DesiredObject;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.identity.NetworkMembers;
+import io.timecoin.operator.controller.identity.Provenance;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.ExternalAddresses;
 import io.timecoin.operator.controller.observe.Hosts;
@@ -56,13 +58,17 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             List<MasternodeIdentity> masternodes,
             List<PeerList.Entry> advertised) {}
 
-    /** Applies the desired objects and deletes those that the spec no longer asks for. */
-    void apply(NetworkMembers members) throws IncidentException {
+    /**
+     * Applies the desired objects and deletes those that the spec no longer asks for.
+     *
+     * @param rpc the RPC Service, as far as {@link RpcExposure} allows it
+     */
+    void apply(NetworkMembers members, Provenance provenance, ServiceSpec rpc) throws IncidentException {
         applyPeers(members.masternodes());
         new RpcSecrets(network, cluster, applier).ensureClientTokens();
         List<HasMetadata> desired = new ArrayList<>();
         desired.add(Services.peers(network));
-        desired.add(Services.rpc(network));
+        desired.add(Services.rpc(network, rpc));
         Services.rpcOnly(network).ifPresent(desired::add);
         List<Service> external = Services.externalPeers(network, members.masternodes());
         desired.addAll(external);
@@ -70,7 +76,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
         Stream.concat(Stream.of(DisruptionBudget.of(network, minAvailable(members))), rpcBudget(members).stream())
                 .map(budget -> mayEvict ? budget : DisruptionBudget.allowingNone(budget, members.masternodes().size()))
                 .forEach(desired::add);
-        NetworkPolicies.of(network).ifPresent(desired::add);
+        NetworkPolicies.of(network, provenance.isStrict()).ifPresent(desired::add);
         for (HasMetadata object : desired) {
             applier.apply(object, cluster.find(object));
         }
@@ -183,7 +189,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
         if (Services.rpcOnly(network).isEmpty()) {
             cluster.find(Service.class, cluster.names().rpcOnlyService()).ifPresent(applier::delete);
         }
-        if (NetworkPolicies.of(network).isEmpty()) {
+        if (!network.getSpec().networkPolicy().enabled()) {
             cluster.find(NetworkPolicy.class, cluster.names().network()).ifPresent(applier::delete);
         }
     }

@@ -25,10 +25,12 @@ import java.util.Optional;
  * Manages the funding key, which owns the masternodes' collateral. A Testnet genesis funds it, so it is created with
  * the genesis and never regenerated: a later key would have no coins. A Mainnet genesis allocates only what the spec
  * lists. On a joined chain, the user funds the key.
+ *
+ * <p>A Secret that the spec names is the user's, and is never created: under GitOps it may arrive after the network.
  */
 public record FundingKey(TimeNetwork network, ClusterView cluster, Applier applier) {
 
-    /** Returns a new genesis's allocations to the key; on Testnet, creates the key if it is missing. */
+    /** Returns a new genesis's allocations to the key; on Testnet, creates the key or waits for the user's. */
     List<Genesis.Allocation> allocations() throws IncidentException {
         return switch (network.getSpec().chain().network()) {
             case TESTNET -> TestnetFunding.allocations(ensure().publicKey());
@@ -36,12 +38,22 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
         };
     }
 
-    /** Creates the key for a joined chain, unless it exists or masternodes do. The user then funds its address. */
+    /**
+     * Creates the key for a joined chain, unless it exists, masternodes do, or the spec names one. The user then funds
+     * its address.
+     */
     void ensureForJoining() throws IncidentException {
         boolean joins = network.getSpec().masternodes().stream().anyMatch(pool -> pool.tier() != Tier.NONE);
-        if (joins && !hasMasternodes() && cluster.find(Secret.class, FundingSecret.name(network)).isEmpty()) {
+        if (joins
+                && !isNamedBySpec()
+                && !hasMasternodes()
+                && cluster.find(Secret.class, FundingSecret.name(network)).isEmpty()) {
             ensure();
         }
+    }
+
+    private boolean isNamedBySpec() {
+        return network.getSpec().chain().fundingSecret() != null;
     }
 
     /** On a joined chain the key is created before the first masternode, and may own their collateral. */
@@ -51,7 +63,9 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
                 .anyMatch(tier -> tier != Tier.NONE);
     }
 
-    /** Reports a key that the network had and has lost. Masternodes run without it, so this blocks nothing. */
+    /**
+     * Reports a key that is lost, or that a joined network awaits. Masternodes run without it, so this blocks nothing.
+     */
     public Optional<ConditionResult> checkForLoss(NetworkMembers members) {
         ChainSpec chain = network.getSpec().chain();
         boolean hadKey =
@@ -64,28 +78,42 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
         if (!hadKey || cluster.find(Secret.class, name).or(this::read).isPresent()) {
             return Optional.empty();
         }
+        String problem =
+                chain.join() != null && isNamedBySpec()
+                        ? "Secret %s does not exist: create it with the key of your coins in key.pem, or restore it from a backup"
+                        : "Secret %s is gone, and its key owns the network's coins and collateral: restore it from a backup";
         return Optional.of(
                 ConditionResult.no(
                         ConditionType.FUNDING_KEY_AVAILABLE,
                         ConditionReason.FUNDING_SECRET_MISSING,
-                        "Secret %s is gone, and its key owns the network's coins and collateral: restore it from a backup; until then no masternode can join or leave"
-                                .formatted(name)));
+                        problem.formatted(name) + "; until then no masternode can join or leave"));
     }
 
     private MasternodeKey ensure() throws IncidentException {
         Optional<Secret> known = read();
-        Secret secret =
-                known.isPresent()
-                        ? known.get()
-                        : applier.createOnce(FundingSecret.of(network, MasternodeKey.generate()));
+        Secret secret = known.isPresent() ? known.get() : create();
         try {
             return FundingSecret.key(secret);
         } catch (IllegalArgumentException e) {
             throw new IncidentException(
                     ConditionReason.KEYS_NOT_FOUND,
-                    "Secret %s has no usable entry \"%s\" for the network's coins: %s; put an Ed25519 key there, or delete the Secret to have one generated"
-                            .formatted(FundingSecret.name(network), Names.KEY_ENTRY, e.getMessage()));
+                    "Secret %s has no usable entry \"%s\" for the network's coins: %s; put an Ed25519 key there%s"
+                            .formatted(
+                                    FundingSecret.name(network),
+                                    Names.KEY_ENTRY,
+                                    e.getMessage(),
+                                    isNamedBySpec() ? "" : ", or delete the Secret to have one generated"));
         }
+    }
+
+    private Secret create() throws IncidentException {
+        if (isNamedBySpec()) {
+            throw new IncidentException(
+                    ConditionReason.KEYS_NOT_FOUND,
+                    "Secret %s, which spec.chain.fundingSecret names, does not exist: create it with an Ed25519 key in the entry \"%s\"; the genesis pays that key, and waits for it"
+                            .formatted(FundingSecret.name(network), Names.KEY_ENTRY));
+        }
+        return applier.createOnce(FundingSecret.of(network, MasternodeKey.generate()));
     }
 
     /** Returns the key, if a usable one exists. */

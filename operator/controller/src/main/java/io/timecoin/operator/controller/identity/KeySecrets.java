@@ -31,16 +31,17 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Creates and verifies the Secrets that hold the masternodes' keys. */
 public record KeySecrets(TimeNetwork network, ClusterView cluster, Applier applier, VersionCache<PublicKey> derived) {
     private static final int TOKEN_BYTES = 32;
 
-    /** Returns the keys of all masternodes in the spec, creating missing ones. */
+    /** Returns the keys of all masternodes in the spec for a new genesis, creating missing ones. */
     List<KeyedMasternode> ensureAll() throws IncidentException {
         List<KeyedMasternode> keyed = new ArrayList<>();
         for (Masternodes.Desired wanted : Masternodes.of(network.getSpec())) {
-            keyed.add(new KeyedMasternode(wanted, ensure(wanted)));
+            keyed.add(new KeyedMasternode(wanted, ensure(wanted, () -> Provenance.NOT_CREATED)));
         }
         return keyed;
     }
@@ -74,7 +75,7 @@ public record KeySecrets(TimeNetwork network, ClusterView cluster, Applier appli
         for (Masternodes.Desired wanted : Masternodes.of(network.getSpec())) {
             boolean isNew = !ofGenesis.contains(wanted.name()) && !known.containsKey(wanted.name());
             if (isNew && isAdmitted.test(wanted.pool().tier())) {
-                known.put(wanted.name(), identity(wanted, ensure(wanted)));
+                known.put(wanted.name(), identity(wanted, ensure(wanted, this::provenance)));
             }
         }
         return known.values().stream().filter(one -> isAdmitted.test(one.tier())).toList();
@@ -95,7 +96,8 @@ public record KeySecrets(TimeNetwork network, ClusterView cluster, Applier appli
             return;
         }
         String name = cluster.names().keySecret(masternode.name());
-        Optional<Secret> secret = find(name);
+        Optional<Secret> kept = find(name);
+        Optional<Secret> secret = kept.isPresent() ? kept : importAgain(masternode);
         if (secret.isEmpty()) {
             throw new IncidentException(
                     ConditionReason.KEY_SECRET_MISSING,
@@ -155,13 +157,17 @@ public record KeySecrets(TimeNetwork network, ClusterView cluster, Applier appli
         }
     }
 
-    private PublicKey ensure(Masternodes.Desired wanted) throws IncidentException {
+    private Provenance provenance() {
+        return Provenance.of(network, cluster, applier);
+    }
+
+    private PublicKey ensure(Masternodes.Desired wanted, Supplier<Provenance> provenance) throws IncidentException {
         String name = cluster.names().keySecret(wanted.name());
         Optional<Secret> known = find(name);
         if (known.isPresent()) {
             applier.requireOwned(known.get());
         }
-        Secret secret = known.isPresent() ? known.get() : create(wanted);
+        Secret secret = known.isPresent() ? known.get() : create(wanted, newKey(wanted), provenance.get());
         return derivePublicKey(secret)
                 .orElseThrow(() ->
                         new IncidentException(
@@ -170,12 +176,45 @@ public record KeySecrets(TimeNetwork network, ClusterView cluster, Applier appli
                                         .formatted(name)));
     }
 
-    private Secret create(Masternodes.Desired wanted) throws IncidentException {
+    private MasternodeKey newKey(Masternodes.Desired wanted) throws IncidentException {
         SecretRef brought = wanted.pool().keySecretRef();
-        MasternodeKey key = brought == null ? MasternodeKey.generate() : importKey(brought.name(), wanted);
-        return applier.createOnce(
-                KeySecret.of(
-                        network, identity(wanted, key.publicKey()), key, Optional.ofNullable(brought), newRpcToken()));
+        return brought == null ? MasternodeKey.generate() : importKey(brought.name(), wanted);
+    }
+
+    private Secret create(Masternodes.Desired wanted, MasternodeKey key, Provenance provenance)
+            throws IncidentException {
+        Optional<SecretRef> brought = Optional.ofNullable(wanted.pool().keySecretRef());
+        Secret secret = KeySecret.of(network, identity(wanted, key.publicKey()), key, brought, newRpcToken());
+        if (provenance.isStrict()) {
+            secret.getMetadata().getAnnotations().put(Labels.STRICT_DEFAULTS, "true");
+        }
+        return applier.createOnce(secret);
+    }
+
+    /**
+     * Copies a registered key from its pool's {@code keySecretRef} again, because a backup leaves out such keys. A
+     * masternode that exists needs its own Secret back, which also has the token that its node accepts.
+     */
+    private Optional<Secret> importAgain(MasternodeIdentity masternode) throws IncidentException {
+        Optional<Masternodes.Desired> wanted =
+                Masternodes.of(network.getSpec()).stream()
+                        .filter(one -> one.name().equals(masternode.name()) && one.pool().keySecretRef() != null)
+                        .findFirst();
+        if (wanted.isEmpty() || cluster.statefulSet(masternode.name()).isPresent()) {
+            return Optional.empty();
+        }
+        MasternodeKey key = newKey(wanted.get());
+        if (!key.publicKey().equals(masternode.key())) {
+            throw new IncidentException(
+                    ConditionReason.KEY_MISMATCH,
+                    "the keySecretRef of pool %s has the public key %s for %s, which is registered with %s: restore that Secret from a backup"
+                            .formatted(
+                                    masternode.pool(),
+                                    key.publicKey().toHex(),
+                                    masternode.name(),
+                                    masternode.key().toHex()));
+        }
+        return Optional.of(create(wanted.get(), key, provenance()));
     }
 
     private MasternodeKey importKey(String name, Masternodes.Desired wanted) throws IncidentException {

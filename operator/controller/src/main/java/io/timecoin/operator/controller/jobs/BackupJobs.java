@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicy;
@@ -12,6 +14,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.BackupSpec;
 import io.timecoin.crds.v1alpha1.spec.ObjectStoreSpec;
+import io.timecoin.operator.controller.objectstore.BackupKeysFile;
 import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
 import io.timecoin.operator.controller.objectstore.ObjectStoreException;
 import io.timecoin.operator.controller.resources.Metadata;
@@ -34,6 +37,9 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
 
     /** Length of the UID prefix that distinguishes networks of the same name. */
     private static final int UID_DIGITS = 8;
+
+    private static final String KEYS_VOLUME = "time-backup-keys";
+    private static final String KEYS_DIRECTORY = "/etc/time/backup-keys";
 
     /** Returns the CronJob with metadata only, for lookups. */
     static CronJob reference(TimeNetwork network) {
@@ -66,12 +72,56 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
     }
 
     /**
+     * Keeps the backups on the claim, each with the encrypted keys.
+     *
+     * @param image the operator's own
+     * @param keys the fingerprint of the {@link KeyBundle}
+     */
+    CronJob toClaimWithKeys(PodTemplateSpec pool, String image, String keys) {
+        PodTemplateSpec template = archiving(pool, spec.keep());
+        Container node = template.getSpec().getContainers().getFirst();
+        runNext(template.getSpec(), addingKeys(template, node, image, keys).build());
+        return cronJob(template);
+    }
+
+    /** Prepares the Pod, and starts a container that copies the encrypted keys into the new backup. */
+    private ContainerBuilder addingKeys(PodTemplateSpec template, Container node, String image, String keys) {
+        template.getMetadata().getAnnotations().put(KeyBackup.FINGERPRINT, keys);
+        template.getSpec()
+                .getVolumes()
+                .add(
+                        new VolumeBuilder()
+                                .withName(KEYS_VOLUME)
+                                .withNewConfigMap()
+                                .withName(Names.of(network).backupKeys())
+                                .endConfigMap()
+                                .build());
+        return NodeJobs.transfer(
+                        node, image, BackupKeysFile.COMMAND, archive(), KEYS_DIRECTORY + "/" + BackupKeysFile.NAME)
+                .withVolumeMounts(
+                        NodeJobs.mount(node, NodeJobs.BACKUPS),
+                        new VolumeMountBuilder()
+                                .withName(KEYS_VOLUME)
+                                .withMountPath(KEYS_DIRECTORY)
+                                .withReadOnly(true)
+                                .build());
+    }
+
+    /** Makes a container the Pod's last step, and the previous one an init container. */
+    private static void runNext(PodSpec pod, Container next) {
+        pod.getInitContainers().addAll(pod.getContainers());
+        pod.setContainers(List.of(next));
+    }
+
+    /**
      * Uploads each backup from the claim. The upload runs last, so the Job succeeds only if it does.
      *
      * @param image the operator's own
      * @param hasUploaded whether the store is known to have a backup; until then the claim keeps all of its own
+     * @param keys the fingerprint of the {@link KeyBundle}, if backups carry one
      */
-    CronJob toStore(PodTemplateSpec pool, ObjectStoreSpec store, String image, boolean hasUploaded) {
+    CronJob toStore(
+            PodTemplateSpec pool, ObjectStoreSpec store, String image, boolean hasUploaded, Optional<String> keys) {
         PodTemplateSpec template = archiving(pool, hasUploaded ? 1 : spec.keep());
         PodSpec pod = template.getSpec();
         Container node = pod.getContainers().getFirst();
@@ -84,8 +134,9 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
                                 ObjectStoreCommand.KEEP,
                                 spec.keep().toString())
                         .withVolumeMounts(NodeJobs.mount(node, NodeJobs.BACKUPS).edit().withReadOnly(true).build());
-        pod.getInitContainers().add(node);
-        pod.setContainers(List.of(new ObjectStoreAccess(store).grant(pod, upload)));
+        keys.ifPresent(bundle ->
+                runNext(pod, addingKeys(template, node, image, bundle).withName(BackupKeysFile.COMMAND).build()));
+        runNext(pod, new ObjectStoreAccess(store).grant(pod, upload));
         CronJob cronJob = cronJob(template);
         cronJob.getSpec().getJobTemplate().getSpec().setPodFailurePolicy(noRetryOnSharedPrefix(upload.getName()));
         return cronJob;
@@ -114,6 +165,7 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
         removeVolumes(
                 template.getSpec(),
                 Set.of(Names.DATA_VOLUME, Names.KEY_VOLUME, RpcVolumes.CLIENT_TOKENS, RpcVolumes.TLS));
+        template.getMetadata().getLabels().put(Labels.BACKUP_OF, network.getMetadata().getName());
         return template;
     }
 

@@ -12,6 +12,7 @@ import io.timecoin.crds.v1alpha1.spec.RestoreSpec;
 import io.timecoin.crds.v1alpha1.status.RepairStep;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
+import io.timecoin.operator.controller.objectstore.BackupKeysFile;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.controller.storage.UnboundClaims;
@@ -55,8 +56,8 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
         String genesis = names().genesis();
         if (network.getSpec().chain().join() == null && applier.read(ConfigMap.class, genesis).isEmpty()) {
             throw failed(
-                    "a backup holds no keys: apply the ConfigMap %s and the Secrets that you saved from the network"
-                            .formatted(genesis));
+                    "the restore needs the ConfigMap %s and the network's Secrets: create them from the backup's %s, or from the copies that you saved; see docs/disaster-recovery.md"
+                            .formatted(genesis, BackupKeysFile.NAME));
         }
     }
 

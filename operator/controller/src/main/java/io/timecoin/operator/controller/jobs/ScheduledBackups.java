@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Reconciles the CronJob of {@code spec.backup}. Its failures are reported and never block the masternodes.
  *
  * @param before the stored status
- * @param image the operator's own, which uploads the backups
+ * @param image the operator's own, which adds the keys to the backups and uploads them
  */
 public record ScheduledBackups(
         TimeNetwork network, Applier applier, TimeNetworkStatus before, Supplier<Optional<String>> image, Instant now) {
@@ -39,8 +39,9 @@ public record ScheduledBackups(
      * Creates, repairs or deletes the CronJob; returns the backups' health if the spec enables them.
      *
      * @param stable the last revision that passed every gate; backups never use an unverified image
+     * @param keys the fingerprint of the encrypted keys, if backups are to carry them
      */
-    public Optional<BackupHealth> reconcile(Optional<RevisionContent> stable) {
+    public Optional<BackupHealth> reconcile(Optional<RevisionContent> stable, Optional<String> keys) {
         BackupSpec spec = network.getSpec().backup();
         if (spec == null) {
             ConditionType.BACKED_UP.findIn(before).ifPresent(_ -> applier.deleteIfOwned(BackupJobs.reference(network)));
@@ -53,7 +54,7 @@ public record ScheduledBackups(
         BackupPods pods = BackupPods.read(applier, jobs);
         Optional<CronJob> known = OptionalReads.unlessForbidden(() -> applier.read(BackupJobs.reference(network)));
         Optional<CronJob> wanted =
-                cronJob(jobs, stable.get().pools().sequencedValues().getFirst(), pods.lastBackup(known));
+                cronJob(jobs, stable.get().pools().sequencedValues().getFirst(), pods.lastBackup(known), keys);
         if (wanted.isEmpty()) {
             return observe();
         }
@@ -91,13 +92,16 @@ public record ScheduledBackups(
     }
 
     /** Returns the desired CronJob; empty if it needs the operator's image, and that is unknown. */
-    private Optional<CronJob> cronJob(BackupJobs jobs, PodTemplateSpec pool, Optional<CompletedBackup> last) {
+    private Optional<CronJob> cronJob(
+            BackupJobs jobs, PodTemplateSpec pool, Optional<CompletedBackup> last, Optional<String> keys) {
         ObjectStoreSpec store = jobs.spec().objectStore();
         if (store == null) {
-            return Optional.of(jobs.toClaim(pool));
+            return keys.isEmpty()
+                    ? Optional.of(jobs.toClaim(pool))
+                    : image.get().map(own -> jobs.toClaimWithKeys(pool, own, keys.get()));
         }
         boolean hasUploaded = last.filter(backup -> backup.isIn(store)).isPresent();
-        return image.get().map(own -> jobs.toStore(pool, store, own, hasUploaded));
+        return image.get().map(own -> jobs.toStore(pool, store, own, hasUploaded, keys));
     }
 
     /** Reports on backups without writing anything. */
@@ -153,11 +157,11 @@ public record ScheduledBackups(
                             "there is no PersistentVolumeClaim %s: create it, or correct spec.backup.claimName"
                                     .formatted(spec.claimName())));
         }
+        if ((spec.objectStore() != null || !spec.keyRecipients().isEmpty()) && image.get().isEmpty()) {
+            return health.with(no(ConditionReason.IMAGE_UNKNOWN, ObjectStoreAccess.IMAGE_UNKNOWN));
+        }
         if (spec.objectStore() == null) {
             return health;
-        }
-        if (image.get().isEmpty()) {
-            return health.with(no(ConditionReason.IMAGE_UNKNOWN, ObjectStoreAccess.IMAGE_UNKNOWN));
         }
         return new ObjectStoreAccess(spec.objectStore())
                 .findMissing(applier, "spec.backup.objectStore")

@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
  *
  * <pre>
  * GENESIS_HASH/genesis.json
- * GENESIS_HASH/2026-11-01T030000Z-1a2b3c4d/manifest.json, the files that it lists, and possibly dropped
+ * GENESIS_HASH/2026-11-01T030000Z-1a2b3c4d/manifest.json, the files that it lists, and possibly
+ *     keys.json.gz.age and dropped
  * </pre>
  */
 record ChainFolder(Bucket bucket, Hash genesis) implements Branches {
@@ -144,7 +145,8 @@ record ChainFolder(Bucket bucket, Hash genesis) implements Branches {
         }
         Set<String> files = bucket.objects(key(name, "")).keySet();
         for (String file : files) {
-            if (Manifest.isFileName(file) && !bucket.delete(key(name, file))) {
+            boolean isOurs = Manifest.isFileName(file) || file.equals(BackupKeysFile.NAME);
+            if (isOurs && !bucket.delete(key(name, file))) {
                 return false;
             }
         }

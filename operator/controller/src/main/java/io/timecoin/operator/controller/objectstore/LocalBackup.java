@@ -18,8 +18,7 @@ record LocalBackup(Path directory, Manifest manifest) {
 
     /** Reads the backup that was added last, and computes its manifest. */
     static LocalBackup latest(Path archive) throws IOException {
-        Path latest = archive.resolve(LATEST);
-        Path directory = Files.exists(latest) ? archive.resolve(Files.readString(latest).strip()) : archive;
+        Path directory = latestDirectory(archive);
         Path hashes = directory.resolve(Manifest.BLOCK_HASHES);
         if (!Files.exists(hashes)) {
             throw new ObjectStoreException(
@@ -39,6 +38,14 @@ record LocalBackup(Path directory, Manifest manifest) {
                     "the local backup %s is damaged (%s): run the backup again".formatted(directory, e.getMessage()),
                     e);
         }
+    }
+
+    /**
+     * Returns the directory of the backup that was added last; the archive itself if the node is too old to name it.
+     */
+    static Path latestDirectory(Path archive) throws IOException {
+        Path latest = archive.resolve(LATEST);
+        return Files.exists(latest) ? archive.resolve(Files.readString(latest).strip()) : archive;
     }
 
     private static List<String> fileNames(Path directory) throws IOException {

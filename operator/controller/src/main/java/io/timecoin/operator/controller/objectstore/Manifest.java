@@ -44,7 +44,7 @@ record Manifest(Hash genesis, long height, Hash head, List<Entry> files) {
 
     private static final int FORMAT = 1;
 
-    /** The only files that are uploaded, downloaded or deleted: no key, and no path that leaves the backup. */
+    /** The only files that a manifest lists: no key of a node, and no path that leaves the backup. */
     private static final Pattern FILE_NAME = Pattern.compile("genesis\\.json|block-hashes|chain/\\w[\\w.-]{0,63}");
 
     record Entry(String name, long bytes, Hash sha256) {

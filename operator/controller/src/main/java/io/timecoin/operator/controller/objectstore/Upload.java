@@ -47,6 +47,10 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
         for (Manifest.Entry file : backup.manifest().files()) {
             folder.bucket().put(folder.key(name, file.name()), backup.directory().resolve(file.name()));
         }
+        Path keys = backup.directory().resolve(BackupKeysFile.NAME);
+        if (Files.exists(keys)) {
+            folder.bucket().put(folder.key(name, BackupKeysFile.NAME), keys);
+        }
         folder.bucket().put(folder.key(name, ChainFolder.MANIFEST), backup.manifest().toJson());
         return complete(name)
                 .orElseThrow(() ->

@@ -2,6 +2,7 @@ package io.timecoin.operator.controller.resources;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.crypto.NodeId;
@@ -30,8 +31,13 @@ public final class ConfigMaps {
     public static ConfigMap genesis(TimeNetwork network, String text) {
         Names names = Names.of(network);
         Map<String, String> labels = Labels.ofNetwork(names.network());
+        ObjectMeta metadata = Metadata.ofIdentity(network, names.genesis(), labels);
+        // A joined chain's genesis is fetched again after a loss, so it says nothing about the network's age.
+        if (network.getSpec().chain().join() == null) {
+            metadata.getAnnotations().put(Labels.STRICT_DEFAULTS, "true");
+        }
         return new ConfigMapBuilder()
-                .withMetadata(Metadata.ofIdentity(network, names.genesis(), labels))
+                .withMetadata(metadata)
                 .withImmutable(true)
                 .withData(Map.of(GENESIS_FILE, text))
                 .build();

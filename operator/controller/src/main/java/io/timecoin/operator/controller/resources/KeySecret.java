@@ -56,6 +56,11 @@ public final class KeySecret {
         return brought.map(secret -> "Secret " + secret.name()).orElse("generated");
     }
 
+    /** Whether the operator generated the key, so that the user has no other copy. */
+    public static boolean isGenerated(Secret secret) {
+        return Labels.findAnnotation(secret, Labels.KEY_SOURCE).map(source(Optional.empty())::equals).orElse(true);
+    }
+
     /** Returns the public key; empty if the Secret is not a key Secret or is corrupt. */
     public static Optional<PublicKey> publicKey(Secret secret) {
         try {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.resources;
 
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -23,6 +24,11 @@ public final class RpcVolumes {
     public static final String TLS = "time-rpc-tls";
 
     private RpcVolumes() {}
+
+    /** Whether the nodes of this template serve TLS. */
+    public static boolean hasCertificate(PodTemplateSpec template) {
+        return template.getSpec().getVolumes().stream().anyMatch(volume -> TLS.equals(volume.getName()));
+    }
 
     static List<Volume> volumes(TimeNetwork network) {
         List<Volume> volumes = new ArrayList<>();

@@ -37,12 +37,8 @@ public final class Services {
     }
 
     /** Builds the Service for JSON-RPC, status and metrics, which routes to synced nodes. */
-    public static Service rpc(TimeNetwork network) {
-        return exposed(
-                network,
-                Names.of(network).rpcService(),
-                network.getSpec().rpc().service(),
-                port(Names.RPC_PORT, ports(network).rpc()));
+    public static Service rpc(TimeNetwork network, ServiceSpec wanted) {
+        return exposed(network, Names.of(network).rpcService(), wanted, port(Names.RPC_PORT, ports(network).rpc()));
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.timecoin.operator.controller.cluster;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
@@ -41,6 +43,7 @@ final class ScriptedNodes implements AutoCloseable {
     private final FakeNetwork network;
     private final Map<String, HttpServer> servers = new ConcurrentHashMap<>();
     private Optional<ScriptedChain> chain = Optional.empty();
+    private boolean isMainnet;
     private boolean paymentsHeld;
     private final AtomicInteger errors = new AtomicInteger();
     private final AtomicLong asked = new AtomicLong();
@@ -90,6 +93,7 @@ final class ScriptedNodes implements AutoCloseable {
         if (chain.isPresent()) {
             return;
         }
+        isMainnet = genesis.type() == NetworkType.MAINNET;
         genesis.members().forEach(member -> identify(member.name(), member.publicKey()));
         try {
             chain = Optional.of(new ScriptedChain(genesis));
@@ -218,7 +222,11 @@ final class ScriptedNodes implements AutoCloseable {
         tick();
         switch (masternode(name).health()) {
             case Health.Answered answer -> {
-                byte[] body = StatusCodec.toTree(answer.status()).toString().getBytes(StandardCharsets.UTF_8);
+                ObjectNode status = (ObjectNode) StatusCodec.toTree(answer.status());
+                if (isMainnet) {
+                    status.put("network", "Mainnet");
+                }
+                byte[] body = status.toString().getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             }

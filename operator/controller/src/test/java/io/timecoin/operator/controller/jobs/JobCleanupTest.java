@@ -63,7 +63,7 @@ class JobCleanupTest {
                                 TimeNetworkStatus.builder().build(),
                                 Optional::empty,
                                 Instant.EPOCH)
-                        .reconcile(Optional.of(RevisionContent.of(applier.network())))
+                        .reconcile(Optional.of(RevisionContent.of(applier.network())), Optional.empty())
                         .orElseThrow()
                         .result();
 

@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.BackupSpec;
 import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -29,10 +30,12 @@ class NodeJobsTest {
                         """);
         PodTemplateSpec pool = RevisionContent.of(network).pools().sequencedValues().getFirst();
 
-        CronJob backups = new BackupJobs(network, new BackupSpec("@daily", "backups", 7, null)).toClaim(pool);
+        CronJob backups =
+                new BackupJobs(network, new BackupSpec("@daily", "backups", 7, null, List.of())).toClaim(pool);
 
         ObjectMeta pod = backups.getSpec().getJobTemplate().getSpec().getTemplate().getMetadata();
-        assertThat(pod.getLabels()).isEqualTo(Map.of("team", "pay", Labels.MASTERNODE, "backup"));
+        assertThat(pod.getLabels())
+                .isEqualTo(Map.of("team", "pay", Labels.MASTERNODE, "backup", Labels.BACKUP_OF, "testnet"));
         assertThat(pod.getAnnotations())
                 .containsEntry("cost-center", "7")
                 .doesNotContainKey("reloader.stakater.com/auto");

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.operator.platform.NodeError;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +60,24 @@ class UploadTest implements BucketContract {
         backups.upload("ab", 1);
 
         assertThat(requests).containsOnlyOnce("PUT " + genesis);
+    }
+
+    @Test
+    void theEncryptedKeysAreUploadedAndDeletedWithTheirBackup(@TempDir Path folder) throws IOException {
+        Path archive = TestArchive.of(folder, "keys").write("a").directory();
+        Path mounted = Files.writeString(folder.resolve("mounted"), "encrypted");
+        BackupKeysFile.run(List.of(BackupKeysFile.COMMAND, archive.toString(), mounted.toString()));
+        LocalBackup backup = LocalBackup.latest(archive);
+        ChainFolder chain = new ChainFolder(openBucket(), backup.manifest().genesis());
+        Upload upload = new Upload(chain, backup, Upload.ABANDONED_AFTER);
+
+        upload.run(Instant.EPOCH, 1);
+        upload.run(Instant.EPOCH.plusSeconds(1), 1);
+
+        assertThat(chain.backups()).hasSize(1);
+        String keys = chain.key(chain.backups().getFirst().name(), BackupKeysFile.NAME);
+        assertThat(openBucket().read(keys, 0, 9)).asString().isEqualTo("encrypted");
+        assertThat(new Download(chain, folder.resolve("restored")).run(Optional.empty())).contains("downloaded");
     }
 
     @Test

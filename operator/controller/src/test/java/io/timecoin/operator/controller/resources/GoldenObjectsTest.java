@@ -70,7 +70,7 @@ class GoldenObjectsTest {
             case "statefulset" -> MasternodeStatefulSet.of(network, MASTERNODE, revision, CLAIM, "00ff", false);
             case "peer-service" -> Services.peers(network);
             case "external-peer-service" -> Services.externalPeers(network, List.of(MASTERNODE)).getFirst();
-            case "rpc-service" -> Services.rpc(network);
+            case "rpc-service" -> Services.rpc(network, network.getSpec().rpc().service());
             case "peers" -> ConfigMaps.peers(network, List.of(MASTERNODE));
             case "settings" -> ConfigMaps.settings(network, NodeConfigFile.of(network.getSpec()));
             case "genesis" -> ConfigMaps.genesis(network, "{}");
@@ -78,7 +78,7 @@ class GoldenObjectsTest {
                     KeySecret.of(
                             network, MASTERNODE, new MasternodeKey("pem", MASTERNODE.key()), Optional.empty(), "token");
             case "budget" -> DisruptionBudget.of(network, 2);
-            case "network-policy" -> NetworkPolicies.of(network).orElseThrow();
+            case "network-policy" -> NetworkPolicies.of(network, false).orElseThrow();
             case "service-monitor" -> ServiceMonitors.of(network);
             case "revision" -> revision.resource(network);
             default -> throw new IllegalArgumentException(name);

@@ -9,9 +9,13 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
+import io.timecoin.operator.platform.kubernetes.Labels;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,7 +37,7 @@ class NetworkPoliciesTest {
         assertThat(callers.subList(1, callers.size()))
                 .extracting(caller -> caller.getIpBlock().getCidr())
                 .containsExactly("203.0.113.0/24", "2001:db8::/32");
-        assertThat(Services.rpc(network(service)).getSpec())
+        assertThat(Services.rpc(network(service), network(service).getSpec().rpc().service()).getSpec())
                 .satisfies(spec -> {
                     assertThat(spec.getLoadBalancerSourceRanges()).containsExactly("203.0.113.0/24", "2001:db8::/32");
                     assertThat(spec.getExternalTrafficPolicy()).isEqualTo("Local");
@@ -51,10 +55,10 @@ class NetworkPoliciesTest {
     @ParameterizedTest
     @EnumSource
     void portsAreTheNumbersThatTheNodesListenOn(ChainNetwork chain) {
-        TimeNetwork network = network(chain, "{}");
+        TimeNetwork network = network(chain, "");
         PodTemplateSpec pool = RevisionContent.of(network).pools().sequencedValues().getFirst();
 
-        assertThat(NetworkPolicies.of(network).orElseThrow().getSpec().getIngress())
+        assertThat(NetworkPolicies.of(network, true).orElseThrow().getSpec().getIngress())
                 .flatExtracting(NetworkPolicyIngressRule::getPorts)
                 .map(port -> port.getPort().getValue())
                 .containsExactlyInAnyOrderElementsOf(
@@ -63,8 +67,57 @@ class NetworkPoliciesTest {
                                 .toList());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    console: {}                                                                          | own
+                    backup: {schedule: "@daily", claimName: backups}                                     | own backups
+                    rpc: {service: {type: NodePort}}                                                     | own
+                    peers: [{address: "seed.example:24100"}]                                             | anyone
+                    p2p: {service: {type: NodePort}}                                                     | anyone
+                    p2p: {service: {perMasternode: true}}                                                | anyone
+                    p2p: {service: {type: LoadBalancer}}                                                 | anyone
+                    p2p: {service: {type: LoadBalancer, loadBalancerSourceRanges: [203.0.113.0/24]}}     | own 203.0.113.0/24
+                    """)
+    void theP2pPortOfANewNetworkIsOpenAsFarAsTheSpecInvitesPeers(String fields, String admitted) {
+        assertThat(p2pCallers(fields, true)).isEqualTo(admitted);
+        assertThat(p2pCallers(fields, false)).as("of an earlier network").isEqualTo("anyone");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void p2pFromReplacesTheDefaultOfAnyNetwork(boolean isStrict) {
+        String fields =
+                "networkPolicy: {p2pFrom: [{ipBlock: {cidr: 198.51.100.7/32}}]}\n  p2p: {service: {type: NodePort}}";
+
+        assertThat(p2pCallers(fields, isStrict)).isEqualTo("own 198.51.100.7/32");
+    }
+
+    private static String p2pCallers(String fields, boolean isStrict) {
+        TimeNetwork network = network(ChainNetwork.TESTNET, fields);
+        List<NetworkPolicyPeer> peers =
+                NetworkPolicies.of(network, isStrict).orElseThrow().getSpec().getIngress().stream()
+                        .filter(rule -> !isForRpc(rule))
+                        .flatMap(rule -> rule.getFrom().stream())
+                        .toList();
+        return peers.isEmpty()
+                ? "anyone"
+                : peers.stream().map(NetworkPoliciesTest::describe).collect(Collectors.joining(" "));
+    }
+
+    private static String describe(NetworkPolicyPeer peer) {
+        if (peer.getIpBlock() != null) {
+            return peer.getIpBlock().getCidr();
+        }
+        assertThat(peer.getNamespaceSelector()).isNull();
+        return Map.of(Map.of(Labels.NETWORK, "testnet"), "own", Map.of(Labels.BACKUP_OF, "testnet"), "backups")
+                .get(peer.getPodSelector().getMatchLabels());
+    }
+
     private static List<NetworkPolicyPeer> rpcCallers(String service) {
-        return NetworkPolicies.of(network(service)).orElseThrow().getSpec().getIngress().stream()
+        return NetworkPolicies.of(network(service), true).orElseThrow().getSpec().getIngress().stream()
                 .filter(NetworkPoliciesTest::isForRpc)
                 .findFirst()
                 .orElseThrow()
@@ -76,10 +129,10 @@ class NetworkPoliciesTest {
     }
 
     private static TimeNetwork network(String service) {
-        return network(ChainNetwork.TESTNET, service);
+        return network(ChainNetwork.TESTNET, "rpc: {service: %s}".formatted(service));
     }
 
-    private static TimeNetwork network(ChainNetwork chain, String service) {
+    private static TimeNetwork network(ChainNetwork chain, String fields) {
         return TimeNetworkCodec.parse(
                 """
                 apiVersion: time-coin.io/v1alpha1
@@ -89,8 +142,8 @@ class NetworkPoliciesTest {
                   image: time-node:1.0.0
                   chain: {network: %s}
                   masternodes: [{name: gold, tier: Gold, replicas: 3}]
-                  rpc: {service: %s}
+                  %s
                 """
-                        .formatted(TimeNetworkCodec.text(chain), service));
+                        .formatted(TimeNetworkCodec.text(chain), fields));
     }
 }

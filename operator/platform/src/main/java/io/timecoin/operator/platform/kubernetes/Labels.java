@@ -24,6 +24,9 @@ public final class Labels {
 
     public static final String TIER = "time-coin.io/tier";
 
+    /** Label of a backup's Pod: the name of its network. With {@link #NETWORK}, Services would select the Pod. */
+    public static final String BACKUP_OF = "time-coin.io/backup-of";
+
     /** Annotation: hash of the object as the operator last applied it. */
     public static final String APPLIED = "time-coin.io/applied";
 
@@ -41,6 +44,12 @@ public final class Labels {
 
     /** Annotation of a masternode's key Secret: where its key came from. */
     public static final String KEY_SOURCE = "time-coin.io/key-source";
+
+    /**
+     * Annotation of the genesis and of key Secrets: the network was created by an operator of 1.7.0 or newer, and has
+     * the stricter defaults of that release. Only its presence counts.
+     */
+    public static final String STRICT_DEFAULTS = "time-coin.io/strict-defaults";
 
     /**
      * Annotation of a masternode's key Secret: its last registration or deregistration transaction, in hex. It is

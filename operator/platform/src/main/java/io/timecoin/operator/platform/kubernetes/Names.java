@@ -55,6 +55,11 @@ public record Names(String network) {
         return network + "-backup";
     }
 
+    /** ConfigMap with the encrypted keys that each backup carries. */
+    public String backupKeys() {
+        return network + "-backup-keys";
+    }
+
     /** Service that exposes the peer-to-peer port of one masternode. */
     public String ownPeerService(String masternode) {
         return statefulSet(masternode) + "-p2p";

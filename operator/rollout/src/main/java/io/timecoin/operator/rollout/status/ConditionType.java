@@ -41,6 +41,8 @@ public enum ConditionType {
     MONITORED("Monitored"),
     /** The last scheduled backup completed in time; only with {@code spec.backup}. */
     BACKED_UP("BackedUp"),
+    /** A backup carries the current keys; only with {@code spec.backup}, on Mainnet or with recipients. */
+    KEYS_BACKED_UP("KeysBackedUp"),
     /** The console's Pod is ready; only while the console is enabled. */
     CONSOLE_AVAILABLE("ConsoleAvailable"),
     /** Present only while the Secret with the funding key is missing. */

@@ -16,8 +16,8 @@ public final class UnhealthyConditions {
 
     /**
      * Returns the conditions that name a risk or a passing state rather than a fault. They never make a network
-     * unhealthy: {@code MasternodesSpread} is always False on a single-node cluster, and a chain that catches up or
-     * fills its disks still serves its users.
+     * unhealthy: {@code MasternodesSpread} is always False on a single-node cluster, and a chain that catches up, fills
+     * its disks or has no backup of its keys still serves its users.
      */
     public static List<Condition> warnings(TimeNetworkStatus status) {
         return status.conditions().stream().filter(UnhealthyConditions::isWarning).toList();
@@ -31,7 +31,8 @@ public final class UnhealthyConditions {
 
     private static boolean namesRisk(Condition condition) {
         return ConditionType.MASTERNODES_SPREAD.matches(condition)
-                || ConditionType.DISK_SPACE_AVAILABLE.matches(condition);
+                || ConditionType.DISK_SPACE_AVAILABLE.matches(condition)
+                || ConditionType.KEYS_BACKED_UP.matches(condition);
     }
 
     private static boolean isHealthy(Condition condition) {

@@ -1,0 +1,86 @@
+package io.timecoin.operator.controller.identity;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which operator created a network. Release 1.7.0 exposes less by default, which must not cut off the peers and clients
+ * of an earlier network.
+ *
+ * <p>The spec cannot tell the two apart, and the status is lost with the TimeNetwork. So the operator annotates the
+ * genesis and the keys with {@link Labels#STRICT_DEFAULTS} as it creates them. Those are the objects that people save,
+ * so a network that is restored or recreated on them stays what it was.
+ */
+public enum Provenance {
+    /** The network has no genesis yet, and nothing shows that it has ever run. */
+    NOT_CREATED,
+    /** An operator of 1.7.0 or newer created it. */
+    STRICT,
+    /** An earlier operator created it, or its genesis and keys came from elsewhere. */
+    EARLIER;
+
+    /** Reads the provenance from the network's objects, and writes nothing. */
+    public static Provenance of(TimeNetwork network, ClusterView cluster, Applier applier) {
+        String name = cluster.names().genesis();
+        Optional<ConfigMap> genesis = cluster.find(ConfigMap.class, name).or(() -> applier.read(ConfigMap.class, name));
+        if (genesis.filter(Provenance::isMarked).isPresent()) {
+            return STRICT;
+        }
+        List<Secret> keys = keys(cluster, applier);
+        // A joined network gets its genesis from a node, so its keys are what is created first.
+        boolean hasJoined = network.getSpec().chain().join() != null && !keys.isEmpty();
+        if (genesis.isEmpty() && !hasJoined && !hasPast(network, cluster)) {
+            return NOT_CREATED;
+        }
+        return keys.stream().anyMatch(Provenance::isMarked) ? STRICT : EARLIER;
+    }
+
+    /** Whether the defaults of 1.7.0 apply. */
+    public boolean isStrict() {
+        return this != EARLIER;
+    }
+
+    /** Confirms a cache miss with the API server, because the informer may lag. */
+    private static List<Secret> keys(ClusterView cluster, Applier applier) {
+        List<Secret> cached = cluster.all(Secret.class).stream().filter(Provenance::isKey).toList();
+        if (!cached.isEmpty()) {
+            return cached;
+        }
+        return applier
+                .client()
+                .secrets()
+                .inNamespace(applier.network().getMetadata().getNamespace())
+                .withLabel(Labels.NETWORK, cluster.names().network())
+                .list()
+                .getItems()
+                .stream()
+                .filter(Provenance::isKey)
+                .toList();
+    }
+
+    private static boolean isKey(Secret secret) {
+        return Labels.find(secret, Labels.MASTERNODE).isPresent();
+    }
+
+    private static boolean hasPast(TimeNetwork network, ClusterView cluster) {
+        return network.getSpec().restore() != null
+                || (network.getStatus() != null && network.getStatus().chain() != null)
+                || !cluster.all(StatefulSet.class).isEmpty()
+                || cluster.all(PersistentVolumeClaim.class).stream()
+                        .anyMatch(claim ->
+                                !claim.isMarkedForDeletion() && claim.getMetadata().getOwnerReferences().isEmpty());
+    }
+
+    private static boolean isMarked(HasMetadata object) {
+        return Labels.findAnnotation(object, Labels.STRICT_DEFAULTS).isPresent();
+    }
+}
