@@ -115,7 +115,7 @@ public final class Preflight {
         for (String pool : running.pools()) {
             switch (results.get(pool)) {
                 case null -> pending.add(pool);
-                case PreflightResult.Pulling(Optional<String> error, _) when error.isPresent() ->
+                case PreflightResult.Pulling(Optional<String> error, _, _) when error.isPresent() ->
                         skipped.add("pool " + pool + ": " + error.get());
                 case PreflightResult.Delayed _, PreflightResult.Pulling _, PreflightResult.Running _ ->
                         pending.add(pool);

@@ -9,6 +9,8 @@ import java.util.Optional;
 
 /** Decides whether a preflight waits for the pull of an image, without which a restarted masternode would stay down. */
 final class PreflightPull {
+    private static final String FAILED = " failed: ";
+
     private PreflightPull() {}
 
     /**
@@ -26,13 +28,19 @@ final class PreflightPull {
                     && (pull.isPulledAtEveryStart() || isNewToHosts(context))) {
                 String subject = "pool %s: the pull of %s".formatted(pool, context.target().image());
                 if (pull.error().isPresent()) {
-                    return Optional.of(subject + " failed: " + pull.error().get());
+                    return Optional.of(subject + FAILED + pull.error().get());
+                }
+                if (pull.obstacle().isPresent()) {
+                    return Optional.of(
+                            "pool %s: the container of %s was not created: %s"
+                                    .formatted(pool, context.target().image(), pull.obstacle().get()));
                 }
                 unfinished = unfinished.or(() -> Optional.of(subject + " has not finished"));
             }
         }
         if (unfinished.isPresent()) {
-            return stored.isPresent() ? stored : unfinished;
+            return Optional.of(
+                    stored.filter(text -> text.contains(context.target().image() + FAILED)).orElse(unfinished.get()));
         }
         return stored.filter(_ -> results.values().stream().allMatch(PreflightResult.Delayed.class::isInstance));
     }

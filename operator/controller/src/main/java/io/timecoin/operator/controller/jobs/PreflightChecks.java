@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
+import io.timecoin.operator.controller.observe.ObjectEvents;
 import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.rollout.Preflight;
 import io.timecoin.operator.rollout.network.PreflightResult;
@@ -98,13 +99,29 @@ public record PreflightChecks(
             return Optional.empty();
         }
         if (!pods.isEmpty()) {
-            return PreflightOutcome.of(pods.getFirst());
+            return PreflightOutcome.of(pods.getFirst()).map(result -> withObstacle(result, pods.getFirst()));
         }
         return hasEnded
                 ? notRun("Job %s has ended, and its Pod is gone".formatted(job.getMetadata().getName()), awaitsPull)
                 : JobOutcome.refusal(applier, job)
                         .flatMap(refusal ->
                                 fallbacks.isEmpty() ? notRun(refusal, awaitsPull) : run(fallbacks, awaitsPull));
+    }
+
+    /**
+     * The status of a Pod does not tell a pull from a sandbox or volume that cannot be set up. Its last event does.
+     * That of a failed pull has the reason {@code Failed}, and the status reports it.
+     */
+    private PreflightResult withObstacle(PreflightResult result, Pod pod) {
+        if (!(result instanceof PreflightResult.Pulling pull) || pull.error().isPresent()) {
+            return result;
+        }
+        Optional<String> obstacle =
+                new ObjectEvents(applier.client())
+                        .latest(pod, event -> !"FailedScheduling".equals(event.getReason()))
+                        .filter(event -> ObjectEvents.isWarning(event) && !"Failed".equals(event.getReason()))
+                        .map(event -> event.getReason() + ": " + ObjectEvents.oneLine(event));
+        return new PreflightResult.Pulling(pull.error(), pull.isPulledAtEveryStart(), obstacle);
     }
 
     /** Deletes the Jobs of the preflight that {@code before} waited for, unless {@code next} still waits for it. */

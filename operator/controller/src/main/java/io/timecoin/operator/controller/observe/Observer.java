@@ -73,20 +73,22 @@ public final class Observer implements AutoCloseable {
                 pod.filter(PodStatusView::isRunning)
                         .map(running -> pollHealth(network, running))
                         .orElseGet(Health.NotRunning::new);
-        return new Masternode(
-                masternode.name(),
-                masternode.pool(),
-                masternode.tier(),
-                set.flatMap(known -> Labels.find(known, Labels.REVISION)),
-                pod.map(PodStatusView::instance),
-                pod.map(known -> state(known, health)).orElseGet(() -> stateWithoutPod(set)),
-                pod.filter(PodStatusView::isReady).isPresent(),
-                pod.flatMap(this::zone),
-                health,
-                alike,
-                pod.map(PodStatusView::pod)
-                        .filter(known -> RestartRequest.isPending(known, set, claim, clock.instant()))
-                        .isPresent());
+        Masternode observed =
+                new Masternode(
+                        masternode.name(),
+                        masternode.pool(),
+                        masternode.tier(),
+                        set.flatMap(known -> Labels.find(known, Labels.REVISION)),
+                        pod.map(PodStatusView::instance),
+                        pod.map(known -> state(known, health)).orElseGet(() -> stateWithoutPod(set)),
+                        pod.filter(PodStatusView::isReady).isPresent(),
+                        pod.flatMap(this::zone),
+                        health,
+                        alike,
+                        pod.map(PodStatusView::pod)
+                                .filter(known -> RestartRequest.isPending(known, set, claim, clock.instant()))
+                                .isPresent());
+        return pod.flatMap(PodStatusView::unreadySidecar).map(observed::withUnreadySidecar).orElse(observed);
     }
 
     /** A host that has lost only the API server still runs its node. */

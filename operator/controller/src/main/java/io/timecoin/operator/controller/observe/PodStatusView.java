@@ -87,6 +87,44 @@ record PodStatusView(Pod pod) {
                 .orElseGet(() -> new Waiting(schedulingReason()));
     }
 
+    /**
+     * Describes what keeps the Pod from being ready besides its running node: another container, or a readiness gate.
+     */
+    Optional<String> unreadySidecar() {
+        if (isReady() || !(state() instanceof Running) || hasLostHost()) {
+            return Optional.empty();
+        }
+        return Stream.concat(
+                        pod.getStatus().getInitContainerStatuses().stream().filter(this::isSidecar),
+                        pod.getStatus().getContainerStatuses().stream()
+                                .filter(status -> !Names.CONTAINER.equals(status.getName())))
+                .filter(status -> !Boolean.TRUE.equals(status.getReady()) && status.getState() != null)
+                .findFirst()
+                .map(this::describeUnready)
+                .or(this::closedReadinessGate);
+    }
+
+    private boolean isSidecar(ContainerStatus init) {
+        return Stream.ofNullable(pod.getSpec())
+                .flatMap(spec -> spec.getInitContainers().stream())
+                .anyMatch(one -> one.getName().equals(init.getName()) && "Always".equals(one.getRestartPolicy()));
+    }
+
+    private String describeUnready(ContainerStatus sidecar) {
+        return sidecar.getState().getRunning() == null
+                ? waiting(sidecar).reason()
+                : "container %s runs, but has not passed its probes%s"
+                        .formatted(sidecar.getName(), lastTermination(sidecar).map("; "::concat).orElse(""));
+    }
+
+    private Optional<String> closedReadinessGate() {
+        return conditions("Ready")
+                .filter(ready -> "ReadinessGatesNotReady".equals(ready.getReason()))
+                .findFirst()
+                .map(ready -> Objects.requireNonNullElse(ready.getMessage(), ready.getReason()))
+                .flatMap(PodStatusView::oneLine);
+    }
+
     /** Returns the init container that cannot start, if any. */
     private Optional<ContainerStatus> blockedInitContainer() {
         return Stream.ofNullable(pod.getStatus())
@@ -156,7 +194,7 @@ record PodStatusView(Pod pod) {
     }
 
     /** Shortens the scheduler's or kubelet's message; empty if it is blank. */
-    private static Optional<String> oneLine(String message) {
+    static Optional<String> oneLine(String message) {
         return Optional.of(message.strip().replaceAll("\\s+", " "))
                 .filter(line -> !line.isEmpty())
                 .map(line -> line.length() > MESSAGE_LENGTH ? line.substring(0, MESSAGE_LENGTH) + "…" : line);

@@ -12,6 +12,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.StorageSpec;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.observe.ObjectEvents;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.DiskUsage;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -28,10 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Expands volumes to {@code storage.size}, and towards {@code storage.maxSize} as they fill, without restarting Pods.
@@ -40,12 +38,6 @@ public final class VolumeExpansion {
 
     /** HTTP status for a change that is well-formed but invalid. */
     private static final int UNPROCESSABLE = 422;
-
-    /** Conditions of a claim whose expansion the API server accepted, and the provider or the host then failed. */
-    private static final Set<String> RESIZE_ERRORS = Set.of("ControllerResizeError", "NodeResizeError");
-
-    /** The most characters of a provider's error that are quoted; a condition quotes several. */
-    private static final int MAX_ERROR = 400;
 
     private final TimeNetwork network;
     private final ClusterView cluster;
@@ -113,7 +105,7 @@ public final class VolumeExpansion {
         if (!failed.isEmpty()) {
             parts.add(
                     MessageText.abbreviate(failed)
-                            + "; Kubernetes retries the expansion, so remove the cause at the storage provider, or add a pool with larger volumes and shrink this one");
+                            + "; Kubernetes retries the expansion, so remove the cause at the storage provider, or lower storage.size or storage.maxSize to a size above the volume's; if the driver expands only unused volumes, list the masternode in spec.hibernate");
         }
         if (!refused.isEmpty()) {
             parts.add(
@@ -131,17 +123,56 @@ public final class VolumeExpansion {
                 Labels.findAnnotation(claim, Labels.GROWN_AT).isPresent()
                         || max.filter(limit -> !isSmaller(limit, requested)).isPresent();
         Quantity wanted = mayBeLarger && isSmaller(size, requested) ? requested : size;
-        if (isSmaller(requested, wanted) && !isBound(claim)) {
+        Optional<String> error =
+                isSmaller(capacity(claim), requested)
+                        ? new ResizeFailures(new ObjectEvents(applier.client())).of(claim, now)
+                        : Optional.empty();
+        if (error.isPresent() && !isSmaller(requested, size)) {
+            correct(claim, limit(claim, size, max), error.get());
+        } else if (isSmaller(requested, wanted) && !isBound(claim)) {
             growing.add(describe(claim, wanted) + " as soon as it is bound");
         } else if (isSmaller(requested, wanted)) {
             request(claim, wanted, Map.of());
         } else if (isSmaller(capacity(claim), wanted)) {
-            String measured = describe(claim, wanted);
-            resizeError(claim).ifPresentOrElse(why -> failed.add(measured + ": " + why), () -> growing.add(measured));
+            growing.add(describe(claim, wanted));
         } else if (isSmaller(wanted, requested)) {
             larger.add("%s asks for %s, the spec for %s".formatted(nameOf(claim), requested, size));
         } else if (max.isPresent() && disk.isPresent() && !claim.isMarkedForDeletion()) {
             growIfDue(claim, max.get(), disk.get(), now);
+        }
+    }
+
+    /** Returns the most that the spec would request for a claim now: its size, or the next automatic step. */
+    private static Quantity limit(PersistentVolumeClaim claim, Quantity size, Optional<Quantity> max) {
+        return max.filter(_ -> grownAt(claim).isPresent())
+                .map(most ->
+                        ClaimSizes.of(
+                                new VolumeGrowth.Volume(bytes(capacity(claim)), bytes(most), grownAt(claim))
+                                        .nextBytes()))
+                .filter(step -> isSmaller(size, step))
+                .orElse(size);
+    }
+
+    /**
+     * Reports a failed expansion, and lowers its request to what the spec now allows. Kubernetes 1.32 and newer accept
+     * that for any size above the capacity.
+     */
+    private void correct(PersistentVolumeClaim claim, Quantity limit, String error) {
+        Quantity requested = requested(claim);
+        if (!isSmaller(limit, requested)) {
+            failed.add(describe(claim, requested) + ": " + error);
+        } else if (!isSmaller(capacity(claim), limit)) {
+            failed.add(
+                    "%s has %s, and still asks for %s, which Kubernetes can lower but not withdraw: %s"
+                            .formatted(nameOf(claim), capacity(claim), requested, error));
+        } else {
+            patchRequest(claim, limit, Map.of())
+                    .ifPresentOrElse(
+                            why ->
+                                    failed.add(
+                                            "%s still asks for %s instead of %s, because lowering that needs Kubernetes 1.32 and was refused (%s): %s"
+                                                    .formatted(nameOf(claim), requested, limit, why, error)),
+                            () -> growing.add(describe(claim, limit)));
         }
     }
 
@@ -186,6 +217,10 @@ public final class VolumeExpansion {
                     "%s does not allow volume expansion"
                             .formatted(storageClass == null ? "the storage class" : "storage class " + storageClass));
         }
+        return patchRequest(claim, size, annotations);
+    }
+
+    private Optional<String> patchRequest(PersistentVolumeClaim claim, Quantity size, Map<String, String> annotations) {
         try {
             applier.expand(claim, size.toString(), annotations);
             return Optional.empty();
@@ -199,17 +234,6 @@ public final class VolumeExpansion {
             }
             return Optional.of(e.getStatus() == null ? "refused" : String.valueOf(e.getStatus().getMessage()));
         }
-    }
-
-    private static Optional<String> resizeError(PersistentVolumeClaim claim) {
-        return Stream.ofNullable(claim.getStatus())
-                .flatMap(status -> status.getConditions().stream())
-                .filter(condition -> RESIZE_ERRORS.contains(condition.getType()))
-                .filter(condition -> "True".equals(condition.getStatus()))
-                .findFirst()
-                .map(error -> Objects.requireNonNullElse(error.getMessage(), error.getType()))
-                .map(message -> message.strip().replaceAll("\\s+", " "))
-                .map(line -> line.length() > MAX_ERROR ? line.substring(0, MAX_ERROR) + "…" : line);
     }
 
     private static boolean isBound(PersistentVolumeClaim claim) {

@@ -3,6 +3,7 @@ package io.timecoin.operator.controller.jobs;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.timecoin.crds.v1alpha1.status.PreflightStatus;
@@ -67,6 +68,43 @@ class PreflightChecksTest {
         assertThat(api.writes("DELETE jobs/")).hasSize(isReplaced ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Normal,  Scheduled,        1, FailedCreatePodSandBox: no free address",
+        "Normal,  Scheduled,        2, FailedCreatePodSandBox: no free address",
+        "Warning, FailedScheduling, 3, FailedCreatePodSandBox: no free address",
+        "Normal,  Pulling,          3,",
+        "Warning, Failed,           3,"
+    })
+    void aContainerThatIsNotCreatedIsExplainedByTheLastEvent(String type, String reason, int second, String obstacle) {
+        addJob("{}");
+        api.add(
+                Pod.class,
+                """
+                metadata: {name: check, namespace: chain, uid: 9a8b}
+                spec: {containers: [{name: node}]}
+                status: {phase: Pending, containerStatuses: [{name: node, state: {waiting: {reason: ContainerCreating}}}]}
+                """);
+        addEvent("Warning", "FailedCreatePodSandBox", 2);
+        addEvent(type, reason, second);
+
+        assertThat(run(true).get("gold"))
+                .isEqualTo(new PreflightResult.Pulling(Optional.empty(), false, Optional.ofNullable(obstacle)));
+    }
+
+    private void addEvent(String type, String reason, int second) {
+        api.add(
+                Event.class,
+                """
+                metadata: {name: %2$s}
+                type: %1$s
+                reason: %2$s
+                message: no free address
+                lastTimestamp: '%3$s'
+                """
+                        .formatted(type, reason, Instant.EPOCH.plusSeconds(second)));
+    }
+
     @Test
     void aLostPodSkipsACheckThatAwaitsNoPull() {
         addFailedJob("BackoffLimitExceeded");
@@ -84,6 +122,10 @@ class PreflightChecksTest {
     }
 
     private void addFailedJob(String reason) {
+        addJob("{conditions: [{type: Failed, status: 'True', reason: %s}]}".formatted(reason));
+    }
+
+    private void addJob(String status) {
         Job job =
                 PreflightJob.of(
                         applier.network(), requireNonNull(revision.pools().get("gold")), "new@" + Instant.EPOCH);
@@ -93,9 +135,9 @@ class PreflightChecksTest {
                 apiVersion: batch/v1
                 kind: Job
                 metadata: {name: %s, namespace: chain, uid: "1", labels: {time-coin.io/network: testnet}}
-                status: {conditions: [{type: Failed, status: "True", reason: %s}]}
+                status: %s
                 """
-                        .formatted(job.getMetadata().getName(), reason));
+                        .formatted(job.getMetadata().getName(), status));
     }
 
     private Map<String, PreflightResult> run(boolean awaitsPull) {

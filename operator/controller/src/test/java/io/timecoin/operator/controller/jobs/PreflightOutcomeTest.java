@@ -15,7 +15,7 @@ class PreflightOutcomeTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    waiting: {reason: ContainerCreating} | Pulling[error=Optional.empty, isPulledAtEveryStart=false]
+                    waiting: {reason: ContainerCreating} | Pulling[error=Optional.empty, isPulledAtEveryStart=false, obstacle=Optional.empty]
                     waiting: {reason: PodInitializing} | none
                     running: {} | Running
                     waiting: {reason: ImagePullBackOff, message: 'Back-off pulling image "n:1"'} | Pulling[error=Optional.empty

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.timecoin.operator.rollout.network.ContainerState.Running;
 import io.timecoin.operator.rollout.network.ContainerState.Waiting;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +67,37 @@ class PodStatusViewTest {
                                         "{name: node, state: {running: {startedAt: '2026-01-01T00:00:00Z'}}}")
                                 .state())
                 .isEqualTo(new Running());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    shipper | state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 3, reason: Error}} | ContainersNotReady | CrashLoopBackOff: container shipper: it ended last with exit code 3 (Error)
+                    shipper | state: {running: {}}              | ContainersNotReady     | container shipper runs, but has not passed its probes
+                    mesh    | state: {running: {}}              | ContainersNotReady     | container mesh runs, but has not passed its probes
+                    shipper | state: {running: {}}, ready: true | ReadinessGatesNotReady | as the kubelet says
+                    shipper | state: {running: {}}, ready: true | ContainersNotReady     |
+                    setup   | state: {terminated: {exitCode: 0}} | ContainersNotReady    |
+                    """)
+    void whatKeepsThePodOfARunningNodeUnreadyIsNamed(String name, String status, String reason, String cause) {
+        String other = "{name: %s, %s}".formatted(name, status);
+        Pod pod =
+                KUBERNETES.unmarshal(
+                        """
+                        metadata: {name: testnet-gold-0-0}
+                        spec: {initContainers: [{name: setup}, {name: shipper, restartPolicy: Always}]}
+                        status:
+                          phase: Running
+                          conditions: [{type: Ready, status: 'False', reason: %s, message: as the kubelet says}]
+                          initContainerStatuses: [%s]
+                          containerStatuses: [{name: node, state: {running: {}}}, %s]
+                        """
+                                .formatted(reason, name.equals("mesh") ? "" : other, name.equals("mesh") ? other : ""),
+                        Pod.class);
+
+        assertThat(new PodStatusView(pod).unreadySidecar()).isEqualTo(Optional.ofNullable(cause));
     }
 
     private static PodStatusView pod(String before, String node) {

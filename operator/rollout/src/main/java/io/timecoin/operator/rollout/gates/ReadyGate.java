@@ -27,7 +27,8 @@ final class ReadyGate implements Gate {
             return Verdict.fail("%s is not synced at height %d".formatted(masternode.name(), status.chain().height()));
         }
         if (!masternode.ready()) {
-            return Verdict.fail(masternode.name() + " is not ready");
+            return Verdict.fail(
+                    masternode.name() + " is not ready" + masternode.unreadySidecar().map(": "::concat).orElse(""));
         }
         return Verdict.pass();
     }

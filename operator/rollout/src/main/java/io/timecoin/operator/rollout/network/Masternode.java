@@ -19,6 +19,7 @@ import java.util.TreeSet;
  *     switching between them needs no restart
  * @param restart whether it must restart even though it runs the assigned revision
  * @param hibernated whether it is hibernated individually
+ * @param unreadySidecar what keeps its Pod from being ready besides the running node, such as a container that crashes
  */
 public record Masternode(
         String name,
@@ -32,7 +33,8 @@ public record Masternode(
         Health health,
         Set<String> equivalentRevisions,
         boolean restart,
-        boolean hibernated) {
+        boolean hibernated,
+        Optional<String> unreadySidecar) {
     /** Restarts before a crash loop counts as permanent; the first ones may have an external cause. */
     private static final int CRASH_LOOP_RESTARTS = 3;
 
@@ -40,7 +42,7 @@ public record Masternode(
         equivalentRevisions = Set.copyOf(equivalentRevisions);
     }
 
-    /** Creates a masternode that is not hibernated. */
+    /** Creates a masternode that is not hibernated, and has no unready sidecar. */
     public Masternode(
             String name,
             String pool,
@@ -53,7 +55,20 @@ public record Masternode(
             Health health,
             Set<String> equivalentRevisions,
             boolean restart) {
-        this(name, pool, tier, assigned, instance, container, ready, zone, health, equivalentRevisions, restart, false);
+        this(
+                name,
+                pool,
+                tier,
+                assigned,
+                instance,
+                container,
+                ready,
+                zone,
+                health,
+                equivalentRevisions,
+                restart,
+                false,
+                Optional.empty());
     }
 
     /** Hashes only the name, because the status has an entry for every peer and every member. */
@@ -76,7 +91,26 @@ public record Masternode(
                 health,
                 equivalentRevisions,
                 restart,
-                true);
+                true,
+                unreadySidecar);
+    }
+
+    /** Returns a copy whose Pod is not ready for this cause, which names the container. */
+    public Masternode withUnreadySidecar(String cause) {
+        return new Masternode(
+                name,
+                pool,
+                tier,
+                assigned,
+                instance,
+                container,
+                false,
+                zone,
+                health,
+                equivalentRevisions,
+                restart,
+                hibernated,
+                Optional.of(cause));
     }
 
     /** Returns a copy that is assigned this revision, to which the others are equivalent. */
@@ -95,7 +129,8 @@ public record Masternode(
                 health,
                 alike,
                 restart,
-                hibernated);
+                hibernated,
+                unreadySidecar);
     }
 
     /** Creates a masternode with no equivalent revisions and no requested restart. */

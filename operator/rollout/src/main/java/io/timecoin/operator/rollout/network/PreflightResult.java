@@ -33,8 +33,15 @@ public sealed interface PreflightResult {
      *
      * @param error why the last attempt failed, in one line; empty during an attempt, or if the host does not say
      * @param isPulledAtEveryStart whether a masternode needs the registry even on a host that has the image
+     * @param obstacle why the host has not come as far as the pull, such as a Pod without a network; one line
      */
-    record Pulling(Optional<String> error, boolean isPulledAtEveryStart) implements PreflightResult {}
+    record Pulling(Optional<String> error, boolean isPulledAtEveryStart, Optional<String> obstacle)
+            implements PreflightResult {
+        /** Creates the result of a host that names no obstacle. */
+        public Pulling(Optional<String> error, boolean isPulledAtEveryStart) {
+            this(error, isPulledAtEveryStart, Optional.empty());
+        }
+    }
 
     /** The host has the image, and the check has started. */
     record Running() implements PreflightResult {}

@@ -58,8 +58,15 @@ public sealed interface VolumeGrowth {
             if (grownAt.isPresent() && disk.space().dataBytes() < capacityBytes / 2) {
                 return new Withheld("does not grow again, because the node's data fills less than half of it");
             }
-            // Doubling makes the steps rare, for providers that allow one every few hours.
-            return new Grow(capacityBytes + Math.min(capacityBytes, maxBytes - capacityBytes));
+            return new Grow(nextBytes());
+        }
+
+        /**
+         * Returns the size after the next step. Doubling makes steps rare, for providers that allow one every few
+         * hours.
+         */
+        public long nextBytes() {
+            return capacityBytes + Math.min(capacityBytes, maxBytes - capacityBytes);
         }
     }
 }

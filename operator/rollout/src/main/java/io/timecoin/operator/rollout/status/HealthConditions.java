@@ -34,10 +34,18 @@ record HealthConditions(ReconcileContext context, Network network) {
                     reason,
                     reason == ConditionReason.QUORUM_LOST ? QuorumBudget.describeWithAdvice(network) : quorum);
         }
+        Optional<String> outage = sidecars().outage();
+        if (outage.isPresent()) {
+            return no(ConditionType.READY, ConditionReason.NO_READY_POD, outage.get());
+        }
         if (network.live() + network.terminatingSigners() >= network.quorum().votes()) {
             return yes(ConditionType.READY, ConditionReason.AS_EXPECTED, quorum);
         }
         return unknown(ConditionType.READY, ConditionReason.NO_ANSWER, quorum);
+    }
+
+    private UnreadySidecars sidecars() {
+        return new UnreadySidecars(context.input().roster().all());
     }
 
     private ConditionReason quorumReason() {
@@ -195,13 +203,20 @@ record HealthConditions(ReconcileContext context, Network network) {
         if (aheadOfClock().isPresent()) {
             return yes(type, ConditionReason.CHAIN_AHEAD_OF_CLOCK, aheadOfClock().get());
         }
+        Optional<String> outage = sidecars().outage();
+        if (outage.isPresent()) {
+            return yes(type, ConditionReason.NO_READY_POD, outage.get());
+        }
         if (!Members.halted(network).isEmpty()) {
             return yes(type, ConditionReason.MASTERNODES_HALTED, MessageText.abbreviate(Members.halted(network)));
         }
         if (!down.isEmpty()) {
             return yes(type, ConditionReason.MASTERNODES_DOWN, "down: " + MessageText.abbreviate(down));
         }
-        return no(type, ConditionReason.AS_EXPECTED, "no masternode is down");
+        return sidecars()
+                .describe()
+                .map(unready -> yes(type, ConditionReason.SIDECAR_NOT_READY, unready))
+                .orElseGet(() -> no(type, ConditionReason.AS_EXPECTED, "no masternode is down"));
     }
 
     private static String nameWithProgress(Masternode down) {

@@ -20,6 +20,7 @@ public final class Kstatus {
             Set.of(
                     ConditionReason.MASTERNODES_DOWN,
                     ConditionReason.MASTERNODES_HALTED,
+                    ConditionReason.SIDECAR_NOT_READY,
                     ConditionReason.PREDECESSOR_GOING,
                     ConditionReason.RECONCILE_FAILED);
 

@@ -27,6 +27,13 @@ class ReadyGateTest extends GateFixture {
     }
 
     @Test
+    void namesTheSidecarThatKeepsThePodUnready() {
+        change("gold-0", one -> one.withUnreadySidecar("CrashLoopBackOff: container shipper"));
+
+        assertFails("ready: gold-0 is not ready: CrashLoopBackOff: container shipper");
+    }
+
+    @Test
     void failsIfTheNodeIsNotSynced() {
         editStatus("gold-0", status -> status.put("synced", false));
 

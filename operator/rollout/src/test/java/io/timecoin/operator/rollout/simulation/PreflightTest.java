@@ -120,6 +120,20 @@ class PreflightTest {
     }
 
     @Test
+    void aPodWithoutANetworkIsNotBlamedOnThePull() {
+        Optional<PreflightResult> noNetwork =
+                Optional.of(new PreflightResult.Pulling(Optional.empty(), false, Optional.of("no free address")));
+        Scenario scenario = checkedBy(noNetwork);
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(70));
+
+        runWith(scenario, Optional.of(PULLING), Duration.ofMinutes(1));
+        assertThat(scenario.rollout().waitingFor()).endsWith("has not finished");
+
+        runWith(scenario, noNetwork, Duration.ofMinutes(8));
+        assertFailedWithoutRestart(scenario, "the container of time-node:1.1.0 was not created: no free address");
+    }
+
+    @Test
     void theErrorOfAPullOutlastsFurtherAttemptsAndALostCheck() {
         Scenario scenario = checkedBy(Optional.of(DENIED));
         scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(70));
