@@ -45,6 +45,7 @@ class CrdRulesIT {
                     "rollout: {canary: 0} ~ inheritedMetadata: {labels: {time-coin.io/network: a}} ~ each label needs a valid key ~ inheritedMetadata: {labels: {example.com/team: a}}",
                     "rollout: {canary: 0} ~ inheritedMetadata: {annotations: {cost center: a}} ~ each annotation needs a valid key ~ inheritedMetadata: {annotations: {cost-center: a b}}",
                     "rollout: {canary: 0} ~ p2p: {tls: {secretName: a}} ~ tls is for rpc ~ rpc: {tls: {secretName: a}}",
+                    "rollout: {canary: 0} ~ p2p: {tlsOffloaded: true} ~ tlsOffloaded is for rpc ~ rpc: {tlsOffloaded: true}",
                     "replicas: 2 ~ replicas: 2, env: [{name: A, value: a, valueFrom: {secretKeyRef: {name: a, key: a}}}] ~ a variable has value or valueFrom, not both ~ replicas: 2, env: [{name: A, valueFrom: {secretKeyRef: {name: a, key: a}}}]",
                     "replicas: 2 ~ replicas: 2, volumes: [{name: data}] ~ are reserved volume names ~ replicas: 2, volumes: [{name: cache}]",
                     "replicas: 2 ~ replicas: 2, initContainers: [{name: node}] ~ node is a reserved container name ~ replicas: 2, initContainers: [{name: proxy}]",
