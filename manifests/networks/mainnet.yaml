@@ -25,7 +25,6 @@ spec:
   chain:
     network: Mainnet
     blockInterval: 10m
-    admission: Collateral
   masternodes:
     - name: gold
       tier: Gold

@@ -166,14 +166,18 @@ spec:
                 description: Chain parameters. Immutable once the network exists.
                 properties:
                   admission:
-                    default: Closed
-                    description: 'Who may become a masternode after the genesis. Closed:
-                      nobody, so replicas cannot change. Collateral: anyone who locks
-                      the collateral of a tier above Free. Free: Free masternodes
-                      too; Testnet only. Ignored with join.'
+                    description: 'Who may become a masternode after the genesis. Endorsed:
+                      this network''s own masternodes, and those in spec.endorse;
+                      others can register, but neither vote nor earn. Collateral:
+                      anyone who locks the collateral of a tier above Free earns rewards,
+                      and votes once endorsed. Free: Free masternodes too; Testnet
+                      only. Closed: nobody, so replicas cannot change. Default: that
+                      of an existing genesis; for a new chain Endorsed, or Closed
+                      below rule set 3. Ignored with join.'
                     enum:
                     - Closed
                     - Collateral
+                    - Endorsed
                     - Free
                     type: string
                   allocations:
@@ -204,6 +208,14 @@ spec:
                     maxLength: 20
                     pattern: ^([0-9]{1,6}([.][0-9]{1,3})? ?(ms|s|m|h) ?){1,4}$
                     type: string
+                  firstRuleSet:
+                    description: 'Rule set under which the chain begins. Set 1 for
+                      images before 1.7.0, or to rehearse a protocol upgrade. It can
+                      change only while the image refuses the genesis. Default: that
+                      of an existing genesis; for a new chain the newest.'
+                    maximum: 3.0
+                    minimum: 1.0
+                    type: integer
                   fundingSecret:
                     description: Secret whose key.pem entry pays the collateral of
                       masternodes that join later. On Testnet, the genesis funds it
@@ -212,8 +224,8 @@ spec:
                     type: string
                   genesisTime:
                     description: 'Time of the genesis block in UTC, such as 2026-11-01T00:00:00Z.
-                      Default: the creation of the network, rounded up to the next
-                      slot.'
+                      Default: rollout.gates.blocks.minAdvance slots before the creation
+                      of the network, so that its first blocks are due at once.'
                     format: date-time
                     maxLength: 20
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$
@@ -295,14 +307,25 @@ spec:
                   rule: '!has(self.allocations) || self.allocations.all(a, a.address.startsWith(self.network
                     == ''Mainnet'' ? ''TIME1'' : ''TIME0''))'
                 - fieldPath: .admission
-                  message: 'admission Free is for Testnet only: on Mainnet use Closed
-                    or Collateral'
+                  message: 'admission Free is for Testnet only: on Mainnet use Endorsed,
+                    Collateral or Closed'
                   rule: '!has(self.admission) || self.admission != ''Free'' || self.network
                     == ''Testnet'''
                 - fieldPath: .admission
+                  message: 'admission Endorsed needs firstRuleSet 3 or later: leave
+                    admission out, which then means Closed'
+                  rule: '!has(self.admission) || self.admission != ''Endorsed'' ||
+                    !has(self.firstRuleSet) || self.firstRuleSet >= 3'
+                - fieldPath: .firstRuleSet
+                  message: 'the genesis of the joined chain decides firstRuleSet:
+                    leave it out'
+                  rule: '!has(self.join) || !has(self.firstRuleSet)'
+                - fieldPath: .admission
                   message: admission cannot change once the network exists
-                  rule: '(has(self.admission) ? self.admission : ''Closed'') == (has(oldSelf.admission)
-                    ? oldSelf.admission : ''Closed'')'
+                  rule: 'has(self.admission) ? (has(oldSelf.admission) ? self.admission
+                    == oldSelf.admission : self.admission in [''Closed'', ''Endorsed''])
+                    : (!has(oldSelf.admission) || oldSelf.admission in [''Closed'',
+                    ''Endorsed''])'
                 - fieldPath: .network
                   message: network cannot change once the network exists
                   rule: self.network == oldSelf.network

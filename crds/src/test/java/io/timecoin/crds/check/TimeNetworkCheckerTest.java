@@ -235,7 +235,7 @@ class TimeNetworkCheckerTest {
 
         assertThat(problems(CHECKER.check(document)))
                 .containsExactly(
-                        "spec.chain.admission: admission Free is for Testnet only: on Mainnet use Closed or Collateral");
+                        "spec.chain.admission: admission Free is for Testnet only: on Mainnet use Endorsed, Collateral or Closed");
     }
 
     @Test

@@ -81,17 +81,21 @@ class StateChangesTest {
 
     /** Watched files and HTTP routes reach the core only as events. */
     private static final Map<Class<?>, Coverage> EVENTS =
-            Map.of(
-                    NodeEvent.Started.class, ALWAYS,
-                    NodeEvent.Peers.class, ALWAYS,
-                    NodeEvent.TimerFired.class, ALWAYS,
-                    NodeEvent.CommitPrepared.class, new Generated(Situation.CRASH_DURING_COMMIT_PREPARATION),
-                    NodeEvent.Submitted.class, new Generated(Situation.LATE_RIVAL),
-                    NodeEvent.ShutdownRequested.class, new Generated(Situation.GRACEFUL_STOP),
-                    NodeEvent.RecoveryRequested.class, new Generated(Situation.RECOVERY),
-                    NodeEvent.RecoveriesAccepted.class, new Generated(Situation.RECOVERY),
-                    NodeEvent.Endorsed.class, new Generated(Situation.ENDORSEMENT),
-                    NodeEvent.RolloutKnown.class, FINALIZES);
+            Map.ofEntries(
+                    Map.entry(NodeEvent.Started.class, ALWAYS),
+                    Map.entry(NodeEvent.Peers.class, ALWAYS),
+                    Map.entry(NodeEvent.TimerFired.class, ALWAYS),
+                    Map.entry(NodeEvent.CommitPrepared.class, new Generated(Situation.CRASH_DURING_COMMIT_PREPARATION)),
+                    Map.entry(NodeEvent.Submitted.class, new Generated(Situation.LATE_RIVAL)),
+                    Map.entry(NodeEvent.ShutdownRequested.class, new Generated(Situation.GRACEFUL_STOP)),
+                    Map.entry(NodeEvent.RecoveryRequested.class, new Generated(Situation.RECOVERY)),
+                    Map.entry(NodeEvent.RecoveriesAccepted.class, new Generated(Situation.RECOVERY)),
+                    Map.entry(NodeEvent.Endorsed.class, new Generated(Situation.ENDORSEMENT)),
+                    Map.entry(
+                            NodeEvent.HistoryKnown.class,
+                            new Excused(
+                                    "it acts only at height 0, which QUORUM_WITHOUT_BLOCKS and LAUNCH_TOGETHER cover")),
+                    Map.entry(NodeEvent.RolloutKnown.class, FINALIZES));
 
     @Test
     void everyCommandAndSwitchIsGeneratedOrExcused() {

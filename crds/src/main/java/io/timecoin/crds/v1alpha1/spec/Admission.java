@@ -14,5 +14,9 @@ public enum Admission {
 
     /** Free masternodes may register too; Testnet only. */
     @JsonProperty("Free")
-    FREE
+    FREE,
+
+    /** Only masternodes that the voters' owners endorse vote and earn rewards. Needs rule set 3. */
+    @JsonProperty("Endorsed")
+    ENDORSED
 }

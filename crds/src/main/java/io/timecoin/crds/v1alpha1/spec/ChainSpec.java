@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -55,10 +57,20 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.admission) || self.admission != 'Free' || self.network == 'Testnet'",
         fieldPath = ".admission",
-        message = "admission Free is for Testnet only: on Mainnet use Closed or Collateral")
+        message = "admission Free is for Testnet only: on Mainnet use Endorsed, Collateral or Closed")
 @ValidationRule(
         value =
-                "(has(self.admission) ? self.admission : 'Closed') == (has(oldSelf.admission) ? oldSelf.admission : 'Closed')",
+                "!has(self.admission) || self.admission != 'Endorsed' || !has(self.firstRuleSet) || self.firstRuleSet >= 3",
+        fieldPath = ".admission",
+        message = "admission Endorsed needs firstRuleSet 3 or later: leave admission out, which then means Closed")
+@ValidationRule(
+        value = "!has(self.join) || !has(self.firstRuleSet)",
+        fieldPath = ".firstRuleSet",
+        message = "the genesis of the joined chain decides firstRuleSet: leave it out")
+// Closed and Endorsed are what an omitted admission can mean, so they may be written out or left out.
+@ValidationRule(
+        value =
+                "has(self.admission) ? (has(oldSelf.admission) ? self.admission == oldSelf.admission : self.admission in ['Closed', 'Endorsed']) : (!has(oldSelf.admission) || oldSelf.admission in ['Closed', 'Endorsed'])",
         fieldPath = ".admission",
         message = "admission cannot change once the network exists")
 @ValidationRule(
@@ -96,45 +108,53 @@ public record ChainSpec(
                 @Pattern(TimeSpan.PATTERN)
                 TimeSpan blockInterval,
         @JsonPropertyDescription(
-                        "Time of the genesis block in UTC, such as 2026-11-01T00:00:00Z. Default: the creation of the network, rounded up to the next slot.")
+                        "Time of the genesis block in UTC, such as 2026-11-01T00:00:00Z. Default: rollout.gates.blocks.minAdvance slots before the creation of the network, so that its first blocks are due at once.")
                 @Pattern("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$")
                 @Size(max = 20)
                 @SchemaFrom(type = String.class)
                 @Nullable Instant genesisTime,
         @JsonPropertyDescription(
-                        "Who may become a masternode after the genesis. Closed: nobody, so replicas cannot change. Collateral: anyone who locks the collateral of a tier above Free. Free: Free masternodes too; Testnet only. Ignored with join.")
-                @Default("Closed")
-                Admission admission,
+                        "Who may become a masternode after the genesis. Endorsed: this network's own masternodes, and those in spec.endorse; others can register, but neither vote nor earn. Collateral: anyone who locks the collateral of a tier above Free earns rewards, and votes once endorsed. Free: Free masternodes too; Testnet only. Closed: nobody, so replicas cannot change. Default: that of an existing genesis; for a new chain Endorsed, or Closed below rule set 3. Ignored with join.")
+                @Nullable Admission admission,
+        @JsonPropertyDescription(
+                        "Rule set under which the chain begins. Set 1 for images before 1.7.0, or to rehearse a protocol upgrade. It can change only while the image refuses the genesis. Default: that of an existing genesis; for a new chain the newest.")
+                @Min(1)
+                @Max(NEWEST_RULE_SET)
+                @Nullable Integer firstRuleSet,
         @JsonPropertyDescription("Initial balances, paid by the genesis block.") @Size(max = 64)
                 List<Allocation> allocations,
         @JsonPropertyDescription(
-                        "Secret whose key.pem entry pays the collateral of masternodes that join later. On Testnet, the genesis funds it and the operator creates it as NAME-funding by default.")
+                        "Secret whose key.pem entry pays the collateral of masternodes that join later. On Testnet, the genesis funds it and waits for it. The operator never creates a Secret that this field names. Default: NAME-funding, which it creates on Testnet and for a joined chain.")
                 @Size(max = 253)
                 @Nullable String fundingSecret,
         @JsonPropertyDescription(
                         "Joins an existing chain instead of creating one. spec.peers must list at least one of its nodes. Omit the settings that its genesis defines.")
                 @Nullable JoinSpec join) {
 
+    /** The newest rule set that this release can name in a genesis. */
+    public static final int NEWEST_RULE_SET = 3;
+
+    /** The first rule set under which votes are seats, which {@link Admission#ENDORSED} relies on. */
+    private static final int RULE_SET_WITH_SEATS = 3;
+
     public ChainSpec {
         requireNonNull(network, "spec.chain.network");
         blockInterval = requireNonNullElse(blockInterval, TimeSpan.ofSeconds(600));
-        admission = requireNonNullElse(admission, Admission.CLOSED);
+
         allocations = allocations == null ? List.of() : List.copyOf(allocations);
     }
 
+    /** Returns {@code firstRuleSet}, or the default of a new chain. */
+    public int firstRuleSetOrDefault() {
+        return requireNonNullElse(firstRuleSet, NEWEST_RULE_SET);
+    }
+
     /**
-     * Creates the spec of a new chain, without {@code join}.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     * Returns {@code admission}, or the default of a new chain. A joined chain counts as closed until its genesis is
+     * known.
      */
-    @Deprecated(since = "1.5.0")
-    public ChainSpec(
-            ChainNetwork network,
-            TimeSpan blockInterval,
-            @Nullable Instant genesisTime,
-            Admission admission,
-            List<Allocation> allocations,
-            @Nullable String fundingSecret) {
-        this(network, blockInterval, genesisTime, admission, allocations, fundingSecret, null);
+    public Admission admissionOrDefault() {
+        boolean canEndorse = join == null && firstRuleSetOrDefault() >= RULE_SET_WITH_SEATS;
+        return requireNonNullElse(admission, canEndorse ? Admission.ENDORSED : Admission.CLOSED);
     }
 }

@@ -32,10 +32,14 @@ public final class OpenChain {
 
     /** Creates a rule set 1 chain whose nodes have not started. */
     public OpenChain(Simulation simulation, int voters, Timescale timescale) {
+        this(simulation, voters, timescale, AdmissionRule.FREE);
+    }
+
+    /** Creates a chain with this admission, whose nodes have not started. */
+    public OpenChain(Simulation simulation, int voters, Timescale timescale, AdmissionRule admission) {
         this.timescale = timescale;
         this.network =
-                simulation.network(
-                        voters, timescale.interval(), AdmissionRule.FREE, SimulatedRegistrar.allocations(COINS));
+                simulation.network(voters, timescale.interval(), admission, SimulatedRegistrar.allocations(COINS));
         this.spender = new Spender(network, simulation.random(), false);
         this.registrar = new SimulatedRegistrar(network, simulation.random(), spender);
         network.nodes().forEach(this::configure);

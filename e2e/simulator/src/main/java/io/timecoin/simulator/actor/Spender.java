@@ -70,7 +70,7 @@ public final class Spender {
     }
 
     /** Signs a spend of one remaining coin, without submitting it. */
-    Transaction pay() {
+    public Transaction pay() {
         return payment(coins.removeLast());
     }
 
@@ -104,7 +104,7 @@ public final class Spender {
     }
 
     /** Whether a running node has the payment's certificate. */
-    boolean isFinal(Transaction payment) {
+    public boolean isFinal(Transaction payment) {
         return network.up().stream().anyMatch(node -> node.disk().certified().contains(payment.txid()));
     }
 

@@ -20,8 +20,10 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.sync.BlockSource;
 import io.timecoin.simulator.history.DecidedChain;
 import io.timecoin.simulator.history.NetworkHistory;
@@ -43,6 +45,7 @@ final class ChainChecker implements Checker {
     private record Precommit(Hash block, int round, CommitSignature signed) {}
 
     private final Hash chainId;
+    private final boolean paysOnlyVoters;
     private final SignatureVerifier signatures;
     private final NetworkHistory history;
     private final DecidedChain chain;
@@ -56,6 +59,7 @@ final class ChainChecker implements Checker {
 
     ChainChecker(Genesis genesis, SignatureVerifier signatures, NetworkHistory history) {
         this.chainId = genesis.hash();
+        this.paysOnlyVoters = genesis.admission() == AdmissionRule.ENDORSED;
         this.signatures = signatures;
         this.history = history;
         this.chain = history.chain();
@@ -171,7 +175,8 @@ final class ChainChecker implements Checker {
 
     /** Checks that the members share the reward and the fees. */
     private void checkRewards(Block block, List<UtxoChange> changes) {
-        List<Member> members = chain.at(block.height() - 1).membership().registered().members();
+        Membership before = chain.at(block.height() - 1).membership();
+        List<Member> members = (paysOnlyVoters ? before.set() : before.registered()).members();
         List<Long> due =
                 Rewards.split(
                         Rewards.perBlock(members.size()) + fees(block, changes),

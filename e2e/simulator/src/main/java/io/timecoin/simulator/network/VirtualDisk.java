@@ -48,6 +48,7 @@ import java.util.function.LongSupplier;
 public final class VirtualDisk {
     /** What every store of a chain begins with. Computing it for each repair and backup would take a tenth of a run. */
     private record Origin(
+            Genesis genesis,
             CertifiedBlock block,
             ChainState state,
             List<UtxoChange> changes,
@@ -87,6 +88,7 @@ public final class VirtualDisk {
     public VirtualDisk(Genesis genesis, InstantSource clock) {
         this(
                 new Origin(
+                        genesis,
                         CertifiedBlock.genesis(genesis),
                         ChainState.genesis(genesis),
                         genesis.changes(),
@@ -258,7 +260,7 @@ public final class VirtualDisk {
 
     /** Returns the head's rule set. */
     public RuleSet rules() {
-        return RuleSet.of(blocks.lastEntry().getValue().block().header()).orElseThrow();
+        return origin.genesis().rulesAfter(blocks.lastEntry().getValue().block().header()).orElseThrow();
     }
 
     /** Writes one batch. */

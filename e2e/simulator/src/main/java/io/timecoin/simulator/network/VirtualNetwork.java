@@ -4,6 +4,7 @@ import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.core.finality.FinalityWire;
@@ -52,7 +53,8 @@ public final class VirtualNetwork {
     /**
      * Creates a network of stopped masternodes, one second before the slot of block 1.
      *
-     * @param admission the rule for joining
+     * @param admission the rule for joining; with {@code ENDORSED} the chain begins under the newest rule set, and
+     *     otherwise under the first
      * @param coins the genesis allocations
      */
     public VirtualNetwork(
@@ -114,6 +116,7 @@ public final class VirtualNetwork {
                 (int) blockInterval.toSeconds(),
                 NetworkType.TESTNET.genesisTime(),
                 admission,
+                admission == AdmissionRule.ENDORSED ? RuleSet.NEWEST : RuleSet.FIRST,
                 members,
                 coins);
     }

@@ -61,6 +61,7 @@ public final class VirtualNodeConfig {
     }
 
     private final Set<NodeId> endorsed = new TreeSet<>();
+    private boolean hasHistory;
     private Optional<Runnable> signatureCounter = Optional.empty();
     private Slices slices = Slices.DEFAULT;
     private Capacity capacity = Capacity.DEFAULT;
@@ -183,6 +184,15 @@ public final class VirtualNodeConfig {
     /** The masternodes that its owner has endorsed. */
     public Set<NodeId> endorsed() {
         return Set.copyOf(endorsed);
+    }
+
+    /** Whether its platform says that the chain has begun. */
+    boolean hasHistory() {
+        return hasHistory;
+    }
+
+    void setHasHistory(boolean known) {
+        hasHistory = known;
     }
 
     public void onSignatureCheck(Runnable counter) {

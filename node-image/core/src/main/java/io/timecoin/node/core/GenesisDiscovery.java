@@ -60,6 +60,7 @@ public final class GenesisDiscovery implements StateMachine {
                     NodeEvent.CommitPrepared _,
                     NodeEvent.RolloutKnown _,
                     NodeEvent.Endorsed _,
+                    NodeEvent.HistoryKnown _,
                     NodeEvent.ShutdownRequested _ -> {}
         }
         return step.end();

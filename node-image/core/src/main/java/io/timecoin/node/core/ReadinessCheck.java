@@ -73,6 +73,7 @@ final class ReadinessCheck {
                 .or(() -> duplicateKey(now))
                 .or(() -> tooFewPeers(now))
                 .or(this::behind)
+                .or(this::awaitingHistory)
                 .or(this::leftBehind)
                 .or(() -> abstaining(now))
                 .or(() -> notVoting(now))
@@ -159,6 +160,13 @@ final class ReadinessCheck {
                         ? "has just started and is requesting the heights of its peers"
                         : "has not caught up with its peers: it has height %d of %d"
                                 .formatted(chain.height(), sync.target()));
+    }
+
+    private Optional<String> awaitingHistory() {
+        return driver.abstention().awaitsHistory()
+                ? Optional.of(
+                        "has no blocks of a chain that has begun, and signs nothing until a peer or a restore supplies them")
+                : Optional.empty();
     }
 
     private Optional<String> leftBehind() {

@@ -26,4 +26,9 @@ public record RuleSettings(Duration agreeAfter, Duration awayAfter, Duration abs
     public static RuleSettings agreeingAfter(Duration time) {
         return new RuleSettings(time, AWAY_AFTER, ABSENT_AFTER, ACTIVATION_DEADLINE);
     }
+
+    /** Returns a copy with another {@code awayAfter}. */
+    public RuleSettings withAwayAfter(Duration time) {
+        return new RuleSettings(agreeAfter, time, absentAfter, waitsUntil);
+    }
 }

@@ -23,7 +23,7 @@ public final class BlockBuilder {
     }
 
     /**
-     * Builds the next block, which pays the registered masternodes and includes the given transactions.
+     * Builds the next block, which pays the masternodes and includes the given transactions.
      *
      * @param spends transactions that are valid in this order
      * @param fees their total fees, in units of 10^-8 TIME
@@ -35,7 +35,7 @@ public final class BlockBuilder {
             BlockTerms terms,
             List<Transaction> spends,
             long fees) {
-        MemberSet members = membership.registered();
+        MemberSet members = membership.rewarded(genesis.admission());
         Optional<Hash> commitment = terms.rules().hasSeats() ? Optional.of(membership.hash()) : Optional.empty();
         long height = state.height() + 1;
         long timestamp = genesis.slotTime(height).getEpochSecond();

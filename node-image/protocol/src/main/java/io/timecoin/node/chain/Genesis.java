@@ -9,6 +9,7 @@ import io.timecoin.node.masternode.MemberSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A chain's initial settings and its genesis block, whose hash commits to all of them.
@@ -19,6 +20,7 @@ import java.util.List;
  * @param blockIntervalSeconds time between two slots
  * @param genesisTime the slot of height 0, in seconds since 1970
  * @param admission the rule for registering masternodes later
+ * @param rules the rule set in force from the genesis on
  * @param members the initial voters, sorted by public key
  * @param allocations the initial balances, in output order
  */
@@ -28,6 +30,7 @@ public record Genesis(
         int blockIntervalSeconds,
         long genesisTime,
         AdmissionRule admission,
+        RuleSet rules,
         List<Member> members,
         List<Allocation> allocations) {
     /** The version of a genesis header (protocol.md, Genesis). */
@@ -55,12 +58,28 @@ public record Genesis(
         if (genesisTime < 0) {
             throw new IllegalArgumentException("the genesis time must not be before 1970");
         }
+        if (admission == AdmissionRule.ENDORSED && !rules.hasSeats()) {
+            throw new IllegalArgumentException(
+                    "the admission endorsed needs rule set 3 or later, not " + rules.number());
+        }
         members = new MemberSet(members).members();
         allocations = List.copyOf(allocations);
         supply(allocations);
     }
 
-    /** Creates the genesis of a closed chain, whose masternodes never change. */
+    /** Creates the genesis of a chain that begins under rule set 1. */
+    public Genesis(
+            String network,
+            NetworkType type,
+            int blockIntervalSeconds,
+            long genesisTime,
+            AdmissionRule admission,
+            List<Member> members,
+            List<Allocation> allocations) {
+        this(network, type, blockIntervalSeconds, genesisTime, admission, RuleSet.FIRST, members, allocations);
+    }
+
+    /** Creates the genesis of a closed chain, whose masternodes never change, under rule set 1. */
     public Genesis(
             String network,
             NetworkType type,
@@ -83,6 +102,11 @@ public record Genesis(
      */
     public static Genesis parse(String json) {
         return GenesisJson.read(json);
+    }
+
+    /** Returns the rule set in force after a block of this chain, or empty if this release does not support it. */
+    public Optional<RuleSet> rulesAfter(BlockHeader header) {
+        return header.height() == 0 ? Optional.of(rules) : RuleSet.of(header);
     }
 
     /** Returns the initial voters. */

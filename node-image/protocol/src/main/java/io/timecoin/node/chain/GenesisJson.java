@@ -40,6 +40,10 @@ final class GenesisJson {
             // Omitted when closed, so that chains created before this field keep their chain ID.
             root.put("admission", genesis.admission().wireName());
         }
+        if (genesis.rules() != RuleSet.FIRST) {
+            // Omitted for the first, for the same reason.
+            root.put("rule_set", genesis.rules().number());
+        }
         ArrayNode members = root.putArray("members");
         for (Member member : genesis.members()) {
             members.addObject()
@@ -58,7 +62,14 @@ final class GenesisJson {
     static Genesis read(String json) {
         SettingsNode root = new SettingsNode("genesis", tree(json));
         root.requireOnly(
-                "network", "type", "block_interval_seconds", "genesis_time", "admission", "members", "allocations");
+                "network",
+                "type",
+                "block_interval_seconds",
+                "genesis_time",
+                "admission",
+                "rule_set",
+                "members",
+                "allocations");
         NetworkType type = root.field("type").convert(GenesisJson::type);
         return root.check(() ->
                 new Genesis(
@@ -69,6 +80,7 @@ final class GenesisJson {
                         root.optional("admission")
                                 .map(node -> node.convert(GenesisJson::admission))
                                 .orElse(AdmissionRule.CLOSED),
+                        root.optional("rule_set").map(GenesisJson::rules).orElse(RuleSet.FIRST),
                         members(root.field("members"), type),
                         allocations(root.field("allocations"), type)));
     }
@@ -121,8 +133,18 @@ final class GenesisJson {
                         new IllegalArgumentException(
                                 "\""
                                         + name
-                                        + "\" is neither collateral nor free; leave it out"
+                                        + "\" is not endorsed, collateral or free; leave it out"
                                         + " where masternodes never change"));
+    }
+
+    private static RuleSet rules(SettingsNode node) {
+        int number = (int) node.integer(1, Integer.MAX_VALUE);
+        return node.check(() ->
+                RuleSet.of(number)
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        "this release supports rule sets up to %d, not %d: upgrade the node"
+                                                .formatted(RuleSet.NEWEST.number(), number))));
     }
 
     private static PublicKey publicKey(String hex) {

@@ -48,7 +48,7 @@ record MembershipRules(NetworkType network, AdmissionRule admission) {
     }
 
     private Optional<String> faultOf(MasternodeTier tier, long value) {
-        if (!admission.admits(tier)) {
+        if (!admission.admits(tier, network)) {
             return Optional.of("this network admits no masternodes of the tier " + tier.wireName());
         }
         return value >= tier.collateral()

@@ -37,7 +37,9 @@ public enum RuleSet {
         return Optional.empty();
     }
 
-    /** Returns a block's rule set, if supported. The genesis header's version is not a rule set number. */
+    /**
+     * Returns the rule set that determines a block's form, if supported. Every genesis block has the form of the first.
+     */
     public static Optional<RuleSet> of(BlockHeader header) {
         return header.height() == 0 ? Optional.of(FIRST) : of(header.version());
     }

@@ -1,5 +1,6 @@
 package io.timecoin.node.masternode;
 
+import io.timecoin.node.chain.NetworkType;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -10,7 +11,12 @@ public enum AdmissionRule {
     /** Anyone who locks the collateral of a tier above Free may register. */
     COLLATERAL("collateral"),
     /** Free masternodes may register too. Meant for test networks, where votes need not cost anything. */
-    FREE("free");
+    FREE("free"),
+    /**
+     * Anyone may register as under {@link #COLLATERAL}, on a testnet as under {@link #FREE}, but only voters earn
+     * rewards. So a masternode gains nothing until a quorum of the voters has endorsed and seated it.
+     */
+    ENDORSED("endorsed");
 
     private final String wireName;
 
@@ -28,12 +34,13 @@ public enum AdmissionRule {
         return Arrays.stream(values()).filter(one -> one.wireName.equals(name)).findFirst();
     }
 
-    /** Whether a masternode of the tier may join. */
-    public boolean admits(MasternodeTier tier) {
+    /** Whether a masternode of the tier may join a chain of this type. */
+    public boolean admits(MasternodeTier tier, NetworkType network) {
         return switch (this) {
             case CLOSED -> false;
             case COLLATERAL -> tier != MasternodeTier.FREE;
             case FREE -> true;
+            case ENDORSED -> tier != MasternodeTier.FREE || network == NetworkType.TESTNET;
         };
     }
 }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param earlier up to {@link #KEPT} previous voter sets of this branch, newest last
  * @param waiting committed changes that are queued to take effect, in order; empty under rule set 3
  * @param deposits the registration outputs of masternodes; spending one deregisters its masternode
- * @param registered voters and standbys, who share the rewards
+ * @param registered voters and standbys
  * @param departing voters that have asked to leave, and keep their seats until a motion removes them
  * @param unseated standbys that lost their seats for inactivity, and need no new endorsement
  * @param branch the part of the chain since its latest rewind
@@ -98,6 +98,11 @@ public record Membership(
     /** The registered masternodes that have no seat, sorted by key. */
     public List<Member> standbys() {
         return registered.members().stream().filter(one -> !set.contains(one.publicKey())).toList();
+    }
+
+    /** The masternodes that share the rewards of the next block. */
+    public MemberSet rewarded(AdmissionRule admission) {
+        return admission == AdmissionRule.ENDORSED ? set : registered;
     }
 
     /** The standby with this key, in logarithmic time. */

@@ -32,6 +32,10 @@ public enum Setting {
     KEY_FILE("keyFile", "/etc/time/key.pem", "Private key file; create one with time-node keys generate."),
     STOP_TIMEOUT("stopTimeout", "10m", "Maximum time that a masternode delays its shutdown to protect the quorum."),
     NEW_RULES_AFTER("newRulesAfter", "24h", "Uptime after which a masternode signals its release's protocol upgrade."),
+    UNSEAT_AFTER(
+            "unseatAfter",
+            "1h",
+            "Silence after which this masternode votes to take a voter's seat away. Shorten it only to rehearse a loss."),
     P2P_LISTEN(
             "p2p.listen",
             "0.0.0.0:24100",

@@ -2,10 +2,13 @@ package io.timecoin.node.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.MasternodeTier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,5 +123,40 @@ class GenesisTest {
         for (String json : List.of("", "[]", "null", "{}", "{} {}")) {
             assertThatIllegalArgumentException().isThrownBy(() -> Genesis.parse(json));
         }
+    }
+
+    @Test
+    void aGenesisWithoutARuleSetMeansTheFirstAndAnotherIsAnotherChain() {
+        Genesis newest = Genesis.parse(with("\"rule_set\":3"));
+
+        assertThat(GENESIS.toJson()).doesNotContain("rule_set");
+        assertThat(Genesis.parse(GENESIS.toJson()).rules()).isEqualTo(RuleSet.FIRST);
+        assertThat(Genesis.parse(newest.toJson()).rules()).isEqualTo(RuleSet.THIRD);
+        assertThat(newest.rulesAfter(newest.block().header())).contains(RuleSet.THIRD);
+        assertThat(newest.hash()).isNotEqualTo(GENESIS.hash());
+    }
+
+    @Test
+    void aRuleSetOfALaterReleaseIsRefused() {
+        assertThatThrownBy(() -> Genesis.parse(with("\"rule_set\":99")))
+                .hasMessageStartingWith("genesis.rule_set: ")
+                .hasMessageEndingWith("not 99: upgrade the node");
+    }
+
+    @Test
+    void endorsementNeedsSeats() {
+        assertThatThrownBy(() -> Genesis.parse(with("\"admission\":\"endorsed\",\"rule_set\":2")))
+                .hasMessageContaining("needs rule set 3");
+    }
+
+    @Test
+    void onlyATestnetEndorsesMasternodesWithoutCollateral() {
+        assertThat(AdmissionRule.ENDORSED.admits(MasternodeTier.FREE, NetworkType.TESTNET)).isTrue();
+        assertThat(AdmissionRule.ENDORSED.admits(MasternodeTier.FREE, NetworkType.MAINNET)).isFalse();
+        assertThat(AdmissionRule.ENDORSED.admits(MasternodeTier.BRONZE, NetworkType.MAINNET)).isTrue();
+    }
+
+    private static String with(String fields) {
+        return "{" + fields + "," + GENESIS.toJson().substring(1);
     }
 }

@@ -11,6 +11,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.console.ConsoleRequests;
+import io.timecoin.operator.controller.identity.ClusterHistory;
 import io.timecoin.operator.controller.identity.Identities;
 import io.timecoin.operator.controller.identity.JoinedGenesisFetcher;
 import io.timecoin.operator.controller.identity.KeySecrets;
@@ -33,7 +34,7 @@ import io.timecoin.operator.controller.storage.StorageClasses;
 import io.timecoin.operator.controller.storage.VolumeClaims;
 import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
-import io.timecoin.operator.platform.JoinedChain;
+import io.timecoin.operator.platform.ChainSettings;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.Decision;
@@ -106,7 +107,7 @@ final class Reconciliation {
         this.status = publisher.status();
         Caches caches = operator.caches();
         KeySecrets keys = new KeySecrets(network, cluster, applier, caches.keys());
-        this.identities = new Identities(network, cluster, applier, keys, caches.geneses());
+        this.identities = new Identities(network, cluster, applier, keys, caches.geneses(), operator.clock());
         this.revisions = new Revisions(network, cluster, applier, caches);
         this.preflight = new PreflightChecks(network, applier, revisions::find);
         this.classes = new StorageClasses(client);
@@ -136,14 +137,23 @@ final class Reconciliation {
         if (!settle()) {
             return RequeueDelays.IMMEDIATE;
         }
+        if (identities.isGenesisToBeRewritten()) {
+            // The status describes masternodes that never ran, and a first start that failed.
+            if (identities.rewriteGenesis()) {
+                status.store(TimeNetworkStatus.builder().build());
+            }
+            return RequeueDelays.GENESIS_REWRITE;
+        }
         Optional<BackupRestore> restore = BackupRestore.of(network, cluster, applier);
         NetworkMembers members = prepareMasternodes(restore);
         if (restore.isPresent() && advanceRestore(restore.get(), members)) {
             return RequeueDelays.RESTORE;
         }
+        history().requireSource(members);
         List<ConditionResult> auxiliary = prepareOtherObjects(members);
         Map<String, PreflightResult> checked = preflight.run(status.stored());
         Observation observed = observe(members).withPreflight(checked);
+        history().record(observed);
         auxiliary.addFirst(auxiliary().reconcileVolumes(classes, observed));
         Instant now = operator.clock().instant();
         Decision decided = Rollout.decide(resolved(members), observed, status.stored(), now);
@@ -242,7 +252,8 @@ final class Reconciliation {
                 new Workloads(
                         Optional.of(RestartRequest.fingerprint(cluster.all(StatefulSet.class))),
                         new MissingObjects(cluster, applier, revisions).ofWave(status.stored(), members.masternodes()),
-                        new VolumeLoss(network, cluster, applier).lastCopies());
+                        new VolumeLoss(network, cluster, applier).lastCopies(),
+                        history().restoreAdvice());
         return poll(members).withWorkloads(workloads);
     }
 
@@ -300,12 +311,16 @@ final class Reconciliation {
     }
 
     private TimeNetwork resolved(NetworkMembers members) {
-        return JoinedChain.resolve(network, members::genesis);
+        return ChainSettings.resolve(network, members.genesis());
     }
 
     private StatefulSetManager statefulSets(NetworkMembers members) {
         return new StatefulSetManager(
                 network, members, cluster, applier, revisions, new VolumeClaims(network, cluster, classes));
+    }
+
+    private ClusterHistory history() {
+        return new ClusterHistory(network, cluster, applier);
     }
 
     private SupportingObjects supporting() {

@@ -18,6 +18,9 @@ final class RequeueDelays {
     /** During a restore; Jobs are not watched. */
     static final Duration RESTORE = Duration.ofSeconds(2);
 
+    /** While the Pods go, before a genesis is written again. */
+    static final Duration GENESIS_REWRITE = Duration.ofSeconds(1);
+
     /** The longest delay during a preflight, whose Jobs are not watched and take seconds. */
     private static final Duration PREFLIGHT = Duration.ofSeconds(1);
 

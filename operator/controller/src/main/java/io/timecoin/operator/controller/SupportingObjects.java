@@ -18,6 +18,7 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.DesiredObject;
 import io.timecoin.operator.controller.apply.IncidentException;
+import io.timecoin.operator.controller.identity.ClusterHistory;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.identity.Provenance;
 import io.timecoin.operator.controller.observe.ClusterView;
@@ -55,6 +56,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             List<Peer> others,
             List<String> endorsed,
             List<String> recoveries,
+            boolean hasHistory,
             List<MasternodeIdentity> masternodes,
             List<PeerList.Entry> advertised) {}
 
@@ -87,6 +89,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
     private void applyPeers(List<MasternodeIdentity> masternodes) throws IncidentException {
         List<PeerList.Entry> advertised = new ExternalAddresses(cluster, hosts).of(masternodes);
         Optional<ConfigMap> before = cluster.find(ConfigMap.class, cluster.names().peers());
+        boolean hasHistory = new ClusterHistory(network, cluster, applier).mayHaveBegun();
         boolean isWritten =
                 applier.apply(
                         new PeerListInputs(
@@ -94,12 +97,13 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                                 network.getSpec().peers(),
                                 network.getSpec().endorse(),
                                 network.getSpec().acceptedRecoveries(),
+                                hasHistory,
                                 masternodes,
                                 advertised),
-                        () -> ConfigMaps.withAdvertised(ConfigMaps.peers(network, masternodes), advertised),
+                        () -> ConfigMaps.withAdvertised(ConfigMaps.peers(network, masternodes, hasHistory), advertised),
                         before);
         if (isWritten && before.isPresent()) {
-            List<String> consents = ConfigMaps.consents(ConfigMaps.peers(network, masternodes));
+            List<String> consents = ConfigMaps.consents(ConfigMaps.peers(network, masternodes, hasHistory));
             if (!consents.equals(ConfigMaps.consents(before.get()))) {
                 refreshMounts(DesiredObject.hashOf(Map.of("consents", consents)));
             }

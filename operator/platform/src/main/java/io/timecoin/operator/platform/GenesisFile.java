@@ -7,11 +7,12 @@ import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.operator.rollout.network.GenesisTime;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Renders the genesis of a network from its spec and its masternodes' keys. It is written only once. */
@@ -21,7 +22,7 @@ public final class GenesisFile {
     /**
      * Renders the genesis as JSON.
      *
-     * @param created the network's creation time; its slots begin at the next full interval
+     * @param created the network's creation time, from which {@link GenesisTime} dates the genesis
      * @throws IllegalArgumentException if the spec has an address, amount or interval that the chain rejects, or a
      *     {@link PlaceholderAddress}
      */
@@ -32,7 +33,7 @@ public final class GenesisFile {
     /**
      * Renders the genesis as JSON, with additional allocations.
      *
-     * @param created the network's creation time; its slots begin at the next full interval
+     * @param created the network's creation time, from which {@link GenesisTime} dates the genesis
      * @param funding the platform's allocations, in addition to those of the spec
      * @throws IllegalArgumentException if the spec has an address, amount or interval that the chain rejects, or a
      *     {@link PlaceholderAddress}
@@ -52,10 +53,9 @@ public final class GenesisFile {
                         network.getMetadata().getName(),
                         type,
                         interval,
-                        Optional.ofNullable(chain.genesisTime())
-                                .map(Instant::getEpochSecond)
-                                .orElseGet(() -> nextSlot(created, interval)),
+                        GenesisTime.of(network.getSpec(), created).getEpochSecond(),
                         admission(chain),
+                        RuleSet.of(chain.firstRuleSetOrDefault()).orElseThrow(),
                         masternodes.stream()
                                 .filter(keyed -> keyed.desired().pool().tier() != Tier.NONE)
                                 .map(keyed -> keyed.member(type))
@@ -73,10 +73,11 @@ public final class GenesisFile {
     }
 
     private static AdmissionRule admission(ChainSpec chain) {
-        return switch (chain.admission()) {
+        return switch (chain.admissionOrDefault()) {
             case CLOSED -> AdmissionRule.CLOSED;
             case COLLATERAL -> AdmissionRule.COLLATERAL;
             case FREE -> AdmissionRule.FREE;
+            case ENDORSED -> AdmissionRule.ENDORSED;
         };
     }
 
@@ -86,9 +87,5 @@ public final class GenesisFile {
             case TESTNET -> NetworkType.TESTNET;
             case MAINNET -> NetworkType.MAINNET;
         };
-    }
-
-    private static long nextSlot(Instant created, int interval) {
-        return Math.ceilDiv(created.getEpochSecond() + 1, (long) interval) * interval;
     }
 }

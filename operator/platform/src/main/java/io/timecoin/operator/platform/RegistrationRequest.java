@@ -6,6 +6,7 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.wallet.OwnedKey;
 import java.time.InstantSource;
@@ -59,5 +60,15 @@ public sealed interface RegistrationRequest {
                 case Deregister(String masternode) -> registrar.deregister(masternode, key);
             };
         }
+    }
+
+    /** Names the coins that the funding key must have, for an owner who has yet to create that key. */
+    default String cost() {
+        return switch (this) {
+            case Register(Masternodes.Desired desired, _) ->
+                    MasternodeTier.valueOf(desired.pool().tier().name()).collateralTime()
+                            + " TIME as collateral, and a fee";
+            case Deregister _ -> "a fee";
+        };
     }
 }

@@ -1,6 +1,7 @@
 package io.timecoin.operator.platform;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.Admission;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.Tier;
@@ -53,8 +54,13 @@ public record SharedChain(TimeNetworkSpec spec, Optional<ChainStatus> chain) {
         return isCounted && known.members() > (seats == null ? known.registered() : seats.held());
     }
 
-    private static boolean hasOtherStandbys(ChainStatus known) {
+    /** Under {@code Endorsed}, a registration alone makes nobody an owner. */
+    private boolean hasOtherStandbys(ChainStatus known) {
+        boolean needsEndorsement = spec.chain().admissionOrDefault() == Admission.ENDORSED;
         SeatsStatus seats = known.seats();
-        return seats != null && seats.waiting().stream().anyMatch(standby -> standby.live() && !standby.here());
+        return seats != null
+                && seats.waiting().stream()
+                        .filter(standby -> standby.endorsed() || !needsEndorsement)
+                        .anyMatch(standby -> standby.live() && !standby.here());
     }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.spec.Admission;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
 import java.io.IOException;
@@ -15,7 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GenesisFileTest {
     private static final Instant CREATED = Instant.parse("2026-11-01T00:00:00.500Z");
@@ -58,13 +63,52 @@ class GenesisFileTest {
     }
 
     @Test
-    void slotsBeginWithTheNextFullIntervalAfterCreation() {
-        TimeNetwork network = TimeNetworkCodec.parse(YAML);
+    void theBlocksOfTheFirstStartAreDueAtOnceAndNoMore() {
+        Genesis genesis = genesis(YAML.replace(", blockInterval: 2s", ""));
 
-        Genesis genesis = Genesis.parse(GenesisFile.render(network, prepare(network), CREATED));
+        assertThat(genesis.blockIntervalSeconds()).isEqualTo(600);
+        assertThat(genesis.slotTime(2)).isEqualTo(Instant.parse("2026-11-01T00:00:00Z"));
+        assertThat(genesis(YAML + "  rollout: {gates: {blocks: {minAdvance: 5}}}").slotTime(5))
+                .isEqualTo(Instant.parse("2026-11-01T00:00:00Z"));
+    }
 
-        assertThat(genesis.slotTime(0)).isEqualTo(Instant.parse("2026-11-01T00:00:02Z"));
-        assertThat(genesis.blockIntervalSeconds()).isEqualTo(2);
+    @Test
+    void anExplicitGenesisTimeIsKept() {
+        Genesis genesis = genesis(YAML.replace("2s}", "2s, genesisTime: '2027-03-01T12:00:01Z'}"));
+
+        assertThat(genesis.slotTime(0)).isEqualTo(Instant.parse("2027-03-01T12:00:01Z"));
+    }
+
+    @Test
+    void aNewChainBeginsUnderTheNewestRuleSet() {
+        assertThat(genesis(YAML).rules()).isEqualTo(RuleSet.NEWEST);
+    }
+
+    @Test
+    void underTheFirstRuleSetTheGenesisHasNoFieldThatEarlierReleasesRefuse() {
+        assertThat(genesis(YAML.replace("2s}", "2s, firstRuleSet: 1}")).toJson())
+                .doesNotContain("rule_set", "admission");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+"""
+# in the genesis | in the spec | resolved
+Closed     |          | CLOSED
+Collateral |          | COLLATERAL
+Endorsed   |          | ENDORSED
+Closed     | Endorsed | CLOSED
+Collateral | Closed   | CLOSED
+""")
+    void anExistingGenesisDecidesTheAdmissionUnlessTheSpecClosesIt(String created, String applied, Admission resolved) {
+        Genesis genesis = genesis(YAML.replace("2s}", "2s, admission: " + created + "}"));
+        TimeNetwork network =
+                TimeNetworkCodec.parse(applied == null ? YAML : YAML.replace("2s}", "2s, admission: " + applied + "}"));
+
+        assertThat(ChainSettings.resolve(network, Optional.of(genesis)).getSpec().chain().admissionOrDefault())
+                .isEqualTo(resolved);
     }
 
     @Test
@@ -115,15 +159,21 @@ class GenesisFileTest {
     }
 
     @Test
-    void whoMayJoinLaterStandsInTheGenesisAndIsNobodyByDefault() {
-        assertThat(admission(YAML)).isEqualTo(AdmissionRule.CLOSED);
+    void whoMayJoinLaterStandsInTheGenesisAndNeedsAnEndorsementByDefault() {
+        assertThat(admission(YAML)).isEqualTo(AdmissionRule.ENDORSED);
+        assertThat(admission(YAML.replace("2s}", "2s, firstRuleSet: 2}"))).isEqualTo(AdmissionRule.CLOSED);
+        assertThat(admission(YAML.replace("2s}", "2s, admission: Closed}"))).isEqualTo(AdmissionRule.CLOSED);
         assertThat(admission(YAML.replace("2s}", "2s, admission: Collateral}"))).isEqualTo(AdmissionRule.COLLATERAL);
         assertThat(admission(YAML.replace("2s}", "2s, admission: Free}"))).isEqualTo(AdmissionRule.FREE);
     }
 
     private static AdmissionRule admission(String yaml) {
+        return genesis(yaml).admission();
+    }
+
+    private static Genesis genesis(String yaml) {
         TimeNetwork network = TimeNetworkCodec.parse(yaml);
-        return Genesis.parse(GenesisFile.render(network, prepare(network), CREATED)).admission();
+        return Genesis.parse(GenesisFile.render(network, prepare(network), CREATED));
     }
 
     private static TimeNetwork allocating(String address, String amount) {

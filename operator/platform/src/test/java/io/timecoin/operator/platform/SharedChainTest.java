@@ -3,6 +3,7 @@ package io.timecoin.operator.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,18 +24,27 @@ class SharedChainTest {
                     its own standby           | false | seats: {waiting: [{nodeId: b, live: true, here: true}]}
                     """)
     void aFoundedChainIsSharedOnceOthersDependOnIt(String what, boolean isShared, String chain) {
+        assertThat(isShared(", admission: Collateral", chain)).as(what).isEqualTo(isShared);
+    }
+
+    @Test
+    void byDefaultAStandbyIsAnotherOwnerOnlyOnceItIsEndorsed() {
+        assertThat(isShared("", "seats: {waiting: [{nodeId: b, live: true}]}")).isFalse();
+        assertThat(isShared("", "seats: {waiting: [{nodeId: b, live: true, endorsed: true}]}")).isTrue();
+    }
+
+    private static boolean isShared(String admission, String chain) {
         String network =
                 """
                 apiVersion: time-coin.io/v1alpha1
                 kind: TimeNetwork
                 spec:
                   image: time-node:1
-                  chain: {network: Testnet}
+                  chain: {network: Testnet%s}
                   masternodes: [{name: gold, tier: Gold, replicas: 4}]
                 status: {chain: {%s}}
                 """
-                        .formatted(chain);
-
-        assertThat(SharedChain.of(TimeNetworkCodec.parse(network)).isShared()).as(what).isEqualTo(isShared);
+                        .formatted(admission, chain);
+        return SharedChain.of(TimeNetworkCodec.parse(network)).isShared();
     }
 }

@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.RolloutTimeline.Course;
+import io.timecoin.operator.rollout.network.GenesisTime;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -72,7 +73,8 @@ final class RolloutEstimate {
     private ChangePlan.Estimate estimate() {
         Optional<Instant> head =
                 Optional.ofNullable(context.input().previous().chain()).map(ChainStatus::lastBlockTime);
-        RolloutTimeline timeline = new RolloutTimeline(spec, interval, head.orElseGet(this::genesis));
+        RolloutTimeline timeline =
+                new RolloutTimeline(spec, interval, head.orElseGet(() -> GenesisTime.of(spec, context.now())));
         // Nobody knows when a pause ends, and status.pending must not change with the clock.
         Instant start = spec.rollout().paused() ? timeline.slot().plus(interval.dividedBy(2)) : context.now();
         if (head.isEmpty() && spec.chain().join() == null && spec.restore() == null) {
@@ -81,13 +83,6 @@ final class RolloutEstimate {
         Optional<Duration> measured = lastRestart(timeline);
         return new ChangePlan.Estimate(
                 timeline.duration(start, course(), measured.orElse(TYPICAL_RESTART)), measured.isPresent());
-    }
-
-    /** Without {@code genesisTime}, a chain begins at a multiple of its interval. */
-    private Instant genesis() {
-        long seconds = interval.toSeconds();
-        return Optional.ofNullable(spec.chain().genesisTime())
-                .orElse(Instant.ofEpochSecond(Math.ceilDiv(context.now().getEpochSecond() + 1, seconds) * seconds));
     }
 
     /** A first start has one wave, which stops no node. */

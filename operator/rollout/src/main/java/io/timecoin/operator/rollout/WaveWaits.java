@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The waits in which no masternode can be restarted. The gates check the unproven voters meanwhile. Apart from that,
@@ -56,18 +59,25 @@ final class WaveWaits {
     }
 
     /**
-     * An excused voter that stays down on the change does not fail it, but nothing will end the wait without the owner.
+     * A lost voter, or an excused one that stays down on the change, does not fail it, but nothing will end the wait
+     * without the owner, who may choose {@code AllAtOnce}.
      */
     private static PartialDecision forVoters(ReconcileContext context) {
+        if (context.input().spec().rollout().strategy() == RolloutStrategy.ALL_AT_ONCE
+                && context.current().strategy() != RolloutStrategy.ALL_AT_ONCE) {
+            return Waves.hurry(context);
+        }
         Network network = context.network();
         Obstacle shortage = new Obstacle(QuorumBudget.describeShortage(network), QuorumBudget.votersNotLive(network));
-        List<String> blocking =
+        List<String> excused =
                 network.names(one ->
                         network.isVoter(one)
                                 && network.isDown(one)
                                 && one.isAssigned(context.target().id())
                                 && context.current().excused().contains(one.name())
                                 && !isAway(context, one));
+        List<String> blocking =
+                Stream.concat(excused.stream(), network.lostVoters().stream().map(LostVoter::name)).toList();
         if (blocking.isEmpty()) {
             return withoutDeadline(context, shortage);
         }

@@ -11,6 +11,7 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -88,6 +89,10 @@ final class CheckedNetwork {
                 TimeNetworkCodec.parse(text),
                 spec -> {
                     setImage(spec, image);
+                    if (plan.from().isPresent()) {
+                        // An earlier release may know no other genesis.
+                        spec.withObjectProperty("chain").put("firstRuleSet", RuleSet.FIRST.number());
+                    }
                     plan.pullSecrets()
                             .forEach(secret -> spec.withArray("/imagePullSecrets").addObject().put("name", secret));
                 });

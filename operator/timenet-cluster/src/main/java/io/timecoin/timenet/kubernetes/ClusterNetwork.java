@@ -14,7 +14,7 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.operator.platform.JoinedChain;
+import io.timecoin.operator.platform.ChainSettings;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.NetworkEvents;
@@ -79,7 +79,7 @@ record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient clie
     @Override
     public ChangePlan forecast(TimeNetwork wanted) {
         Instant now = context.clock().instant();
-        TimeNetwork resolved = JoinedChain.resolve(wanted, this::genesis);
+        TimeNetwork resolved = ChainSettings.resolve(wanted, genesis());
         return Forecast.of(resolved, StoredObservation.of(desired(), wanted, now), status(), now, false);
     }
 

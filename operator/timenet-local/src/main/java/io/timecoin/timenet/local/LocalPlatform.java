@@ -9,6 +9,7 @@ import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.Admission;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.Masternodes;
@@ -176,6 +177,9 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
         advertise(folder);
         NetworkFiles creation = new NetworkFiles(context, folder);
         if (old.isPresent()) {
+            if (creation.isGenesisToBeRewritten(wanted)) {
+                rewriteGenesis(folder, wanted);
+            }
             creation.update(wanted, base);
         } else {
             boolean joins = wanted.getSpec().chain().join() != null;
@@ -190,6 +194,22 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
         return changed;
     }
 
+    private void rewriteGenesis(NetworkFolder folder, TimeNetwork wanted) throws IOException {
+        LocalNetwork network = new LocalNetwork(context, folder);
+        NetworkFiles files = new NetworkFiles(context, folder);
+        try (StateLock _ = new SupervisorProcess(folder).replace()) {
+            network.stopNodes(folder.allNodes());
+            // A node may have accepted the genesis until the supervisor stopped.
+            if (files.isGenesisToBeRewritten(wanted)) {
+                files.rewriteGenesis(wanted, network.ports());
+                context.terminal()
+                        .printErr(
+                                "no node had accepted the genesis of %s, so it is written again"
+                                        .formatted(folder.name()));
+            }
+        }
+    }
+
     private static TimeNetwork preserveRecovery(NetworkFolder folder, TimeNetwork file) {
         return folder.desired().map(running -> ManifestLoader.preserveRecovery(running, file)).orElse(file);
     }
@@ -198,7 +218,7 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
         advertised.flatMap(host -> new AdvertisedHost(folder).set(host)).ifPresent(context.terminal()::printErr);
     }
 
-    /** Keeps fields that commands have set unless the manifest changes them, like server-side apply. */
+    /** Keeps fields that commands or defaults have set unless the manifest changes them, like server-side apply. */
     private TimeNetwork preserveCommandChanges(
             ManifestLoader manifests, NetworkFolder folder, TimeNetwork applied, TimeNetwork known) {
         boolean fileEndorses =
@@ -208,7 +228,11 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
         Optional<String> kept = ImageOverride.of(before, known, folder.status(), applied);
         kept.ifPresent(image -> context.terminal().printErr(ImageOverride.notice(folder.name(), image)));
         PauseNotice.of(known, applied).ifPresent(context.terminal()::printErr);
-        TimeNetwork withImage = kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+        boolean staysClosed =
+                applied.getSpec().chain().admission() == null
+                        && known.getSpec().chain().admission() == Admission.CLOSED;
+        TimeNetwork admitted = staysClosed ? manifests.withAdmission(applied, Admission.CLOSED) : applied;
+        TimeNetwork withImage = kept.map(image -> manifests.withImage(admitted, image)).orElse(admitted);
         TimeNetwork wanted =
                 pendingAbort(known, folder.status())
                         .map(value -> manifests.withAnnotation(withImage, AbortAnnotation.ANNOTATION, value))

@@ -46,6 +46,11 @@ public record NodeFolder(Path path) {
         return path.resolve("data");
     }
 
+    /** The database with the blocks. */
+    public Path store() {
+        return data().resolve("chain");
+    }
+
     /** The file that a process locks for as long as it uses the data. */
     public Path dataLock() {
         return data().resolve("lock");

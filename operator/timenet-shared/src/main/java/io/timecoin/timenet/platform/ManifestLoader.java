@@ -9,6 +9,7 @@ import io.timecoin.crds.check.TimeNetworkChecker;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.TimeSpan;
+import io.timecoin.crds.v1alpha1.spec.Admission;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.text.TextDecoder;
 import io.timecoin.operator.platform.Masternodes;
@@ -123,6 +124,14 @@ public final class ManifestLoader {
     /** Returns a copy with another {@code spec.endorse}. */
     public TimeNetwork withEndorsed(TimeNetwork network, List<String> nodeIds) {
         return withSpec(network, "spec.endorse", spec -> nodeIds.forEach(spec.putArray("endorse")::add));
+    }
+
+    /** Returns a copy with {@code spec.chain.admission} set. */
+    public TimeNetwork withAdmission(TimeNetwork network, Admission admission) {
+        return withSpec(
+                network,
+                "spec.chain.admission",
+                spec -> spec.withObjectProperty("chain").put("admission", TimeNetworkCodec.text(admission)));
     }
 
     /** Returns a copy with an annotation set. */

@@ -28,7 +28,8 @@ class ComposeProjectTest {
                           masternodes: [{name: gold, tier: Gold, replicas: 2, %s}]
                         """
                                 .formatted(chain, pool));
-        return ComposeProject.render(network, "shop.yaml", Optional.of(new PortBlock(24_300)), Instant.EPOCH);
+        return ComposeProject.render(
+                network, "shop.yaml", Optional.of(new PortBlock(24_300)), Instant.parse("2027-01-01T00:00:00Z"));
     }
 
     @Test

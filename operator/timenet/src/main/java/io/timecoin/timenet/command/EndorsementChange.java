@@ -8,6 +8,7 @@ import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.SeatsStatus;
 import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.timenet.output.ResourceText;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,7 @@ record EndorsementChange(List<String> endorsed, List<String> report) {
 
     /** Adds endorsements. Fails if the chain is closed or a masternode belongs to this network. */
     static EndorsementChange endorse(TimeNetworkSpec spec, TimeNetworkStatus status, List<String> ids) {
-        if (spec.chain().join() == null && spec.chain().admission() == Admission.CLOSED) {
+        if (spec.chain().join() == null && isClosed(spec, status)) {
             throw CommandException.badInput(
                     "spec.chain.admission is Closed, so no other masternode can get a seat on this chain");
         }
@@ -51,6 +52,16 @@ record EndorsementChange(List<String> endorsed, List<String> report) {
         return new EndorsementChange(
                 Stream.concat(spec.endorse().stream(), ids.stream()).distinct().toList(),
                 ids.stream().map(id -> "endorsed %s: %s".formatted(label(status, id), outlook(status, id))).toList());
+    }
+
+    /** A spec that omits the admission leaves it to the genesis. From rule set 3 on, only an open chain has seats. */
+    private static boolean isClosed(TimeNetworkSpec spec, TimeNetworkStatus status) {
+        return spec.chain().admissionOrDefault() == Admission.CLOSED
+                || Optional.ofNullable(status.chain())
+                        .filter(chain -> chain.seats() == null)
+                        .map(ChainStatus::rules)
+                        .filter(rules -> rules.inForce() >= RuleSet.THIRD.number())
+                        .isPresent();
     }
 
     /** Withdraws endorsements. Fails for this network's own masternodes, unless the spec lists them. */

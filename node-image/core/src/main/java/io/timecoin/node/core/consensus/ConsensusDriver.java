@@ -127,6 +127,13 @@ public final class ConsensusDriver {
         return suspended;
     }
 
+    /** Starts the first height again if this changes whether the key may sign at it. */
+    public void historyKnown(boolean hasHistory) {
+        boolean awaited = protection.awaitsHistory();
+        protection.historyKnown(hasHistory);
+        deciding = deciding.filter(_ -> awaited == protection.awaitsHistory());
+    }
+
     /** Halts the node because it holds a block that an accepted recovery contradicts. */
     public void conflictsWith(RecoveryId id) {
         abandonAndHalt(

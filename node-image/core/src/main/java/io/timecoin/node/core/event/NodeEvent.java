@@ -52,6 +52,9 @@ public sealed interface NodeEvent {
         }
     }
 
+    /** A platform says whether the chain has blocks, or may have, so that no voter must decide the first one again. */
+    record HistoryKnown(boolean hasHistory) implements NodeEvent {}
+
     /** Replaces the list of masternodes that the node's owner endorses for a seat. */
     record Endorsed(Set<NodeId> masternodes) implements NodeEvent {
         public Endorsed {

@@ -105,6 +105,7 @@ public final class ConfigReader {
                         value(Setting.KEY_FILE, this::path),
                         value(Setting.STOP_TIMEOUT, Durations::parse),
                         value(Setting.NEW_RULES_AFTER, Durations::parse),
+                        value(Setting.UNSEAT_AFTER, Durations::parse),
                         given(Setting.P2P_LISTEN, ListenAddress::parse)
                                 .orElse(new ListenAddress("0.0.0.0", network.p2pPort())),
                         given(Setting.P2P_ADVERTISE, AddressSettings::parse),

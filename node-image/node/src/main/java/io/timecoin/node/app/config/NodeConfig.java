@@ -26,6 +26,7 @@ import org.slf4j.event.Level;
  * @param genesisHash if present, lets the node fetch the genesis from its peers
  * @param stopTimeout how long a shutdown waits for the quorum before the node stops regardless
  * @param newRulesAfter the uptime after which a masternode signals the rule set of its release
+ * @param unseatAfter the silence after which a masternode votes to unseat a voter
  * @param network the network that the node claims to belong to, even if the genesis names another
  * @param warnings the values that are probably mistakes; they are not refused, because nodes have run with them
  */
@@ -43,6 +44,7 @@ public record NodeConfig(
         Path keyFile,
         Duration stopTimeout,
         Duration newRulesAfter,
+        Duration unseatAfter,
         ListenAddress p2pListen,
         Optional<PeerAddress> p2pAdvertise,
         Encryption p2pEncryption,

@@ -57,6 +57,7 @@ final class SettingWarnings {
                             .flatMap(PathText::mistake);
             case STOP_TIMEOUT,
                     NEW_RULES_AFTER,
+                    UNSEAT_AFTER,
                     HANDSHAKE_TIMEOUT,
                     DIAL_BACKOFF_INITIAL,
                     DIAL_BACKOFF_MAX,

@@ -2,9 +2,12 @@ package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.app.config.ConfigException;
 import io.timecoin.node.step.Cadence;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -47,6 +50,23 @@ final class FileWatcher {
                         if (!problem.equals(logged.getAndSet(problem))) {
                             log.warn("cannot load the {} file; keeping the previous list: {}", name, problem);
                         }
+                    }
+                });
+    }
+
+    /**
+     * Reports whether a file exists before it returns, and then each change. A file that cannot be checked counts as
+     * existing.
+     */
+    void watchExistence(Path file, Consumer<Boolean> changed) {
+        AtomicBoolean exists = new AtomicBoolean(!Files.notExists(file));
+        changed.accept(exists.get());
+        poll(
+                file.getFileName().toString(),
+                () -> {
+                    boolean now = !Files.notExists(file);
+                    if (exists.getAndSet(now) != now) {
+                        changed.accept(now);
                     }
                 });
     }

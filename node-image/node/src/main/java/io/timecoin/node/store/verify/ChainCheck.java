@@ -9,7 +9,6 @@ import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.crypto.Bytes;
@@ -211,7 +210,12 @@ final class ChainCheck {
             throw copy.corrupt("the undo data does not match the blocks");
         }
         return new VerifiedItem.Chain(
-                head, RuleSet.of(newest).orElseThrow(), proof.members(), lowest, baseHeight, undo.completeAbove());
+                head,
+                verifier.genesis().rulesAfter(newest).orElseThrow(),
+                proof.members(),
+                lowest,
+                baseHeight,
+                undo.completeAbove());
     }
 
     /** The proof has compared the commitment, if the block has one. */

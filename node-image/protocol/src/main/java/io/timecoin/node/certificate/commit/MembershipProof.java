@@ -125,9 +125,10 @@ public final class MembershipProof {
         return stated.equals(deciding.hash());
     }
 
-    private static Optional<String> faultOfRewards(CertifiedBlock block, Membership deciding) {
+    private Optional<String> faultOfRewards(CertifiedBlock block, Membership deciding) {
         long total = block.block().header().blockReward();
-        return BlockBuilder.rewards(total, deciding.registered()).equals(block.block().masternodeRewards())
+        return BlockBuilder.rewards(total, deciding.rewarded(genesis.admission()))
+                        .equals(block.block().masternodeRewards())
                 ? Optional.empty()
                 : Optional.of("it pays other masternodes than the changes lead to");
     }

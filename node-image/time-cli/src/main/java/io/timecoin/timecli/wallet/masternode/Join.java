@@ -6,6 +6,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.MasternodeTier;
@@ -68,7 +69,8 @@ final class Join extends MembershipRequest {
 
     private Change change(OnlineWallet online, Holdings holdings, Signer masternode)
             throws RpcException, InterruptedException {
-        if (!online.client().call(Calls.genesis()).admission().admits(tier)) {
+        Genesis genesis = online.client().call(Calls.genesis());
+        if (!genesis.admission().admits(tier, genesis.type())) {
             throw CommandException.badInput(
                     "this network admits no masternodes of the tier " + tier.wireName() + "; nothing was sent");
         }

@@ -2,6 +2,7 @@ package io.timecoin.operator.controller.identity;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
@@ -19,13 +20,14 @@ import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.controller.resources.Ownership;
+import io.timecoin.operator.platform.FirstRuleSet;
 import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.KeyedMasternode;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-import io.timecoin.operator.platform.kubernetes.Timestamps;
 import io.timecoin.operator.rollout.status.ConditionReason;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,11 +59,18 @@ public final class Identities {
     private final KeySecrets keys;
     private final FundingKey funding;
     private final VersionCache<Genesis> geneses;
+    private final Clock clock;
     private final Names names;
     private final Set<String> wanted;
 
     public Identities(
-            TimeNetwork network, ClusterView cluster, Applier applier, KeySecrets keys, VersionCache<Genesis> geneses) {
+            TimeNetwork network,
+            ClusterView cluster,
+            Applier applier,
+            KeySecrets keys,
+            VersionCache<Genesis> geneses,
+            Clock clock) {
+        this.clock = clock;
         this.network = network;
         this.cluster = cluster;
         this.applier = applier;
@@ -99,6 +108,41 @@ public final class Identities {
                 genesis.hash().toHex(),
                 masternodes(genesis),
                 one -> isCurrentMember(genesis, one));
+    }
+
+    /** Whether the spec corrects the rule set of a genesis that this network wrote, and that its image refuses. */
+    public boolean isGenesisToBeRewritten() throws IncidentException {
+        Optional<ConfigMap> own =
+                isCorrectingRuleSet()
+                        ? applier.read(ConfigMap.class, names.genesis()).filter(this::isAuthorOf)
+                        : Optional.empty();
+        return own.isPresent() && FirstRuleSet.differs(network.getSpec().chain(), parse(own.get()));
+    }
+
+    private boolean isCorrectingRuleSet() {
+        return network.getSpec().chain().firstRuleSet() != null
+                && network.getStatus() != null
+                && FirstRuleSet.isRefused(network.getStatus());
+    }
+
+    private boolean isAuthorOf(ConfigMap genesis) {
+        return Labels.findAnnotation(genesis, Labels.AUTHOR).filter(network.getMetadata().getUid()::equals).isPresent();
+    }
+
+    /**
+     * Takes the next step of writing the genesis again, for the same keys. The Pods go first, because a kubelet keeps
+     * an immutable ConfigMap for as long as any Pod mounts it.
+     *
+     * @return whether the genesis is written
+     */
+    public boolean rewriteGenesis() throws IncidentException {
+        cluster.all(StatefulSet.class).forEach(applier::delete);
+        if (!cluster.all(StatefulSet.class).isEmpty() || !cluster.all(Pod.class).isEmpty()) {
+            return false;
+        }
+        applier.read(ConfigMap.class, names.genesis()).ifPresent(applier::delete);
+        create();
+        return true;
     }
 
     /** Checks it first: an adopted ConfigMap may be deleted with the network. */
@@ -221,16 +265,15 @@ public final class Identities {
     }
 
     private Genesis create() throws IncidentException {
-        if (hasChain()) {
+        if (hasChain() && !isCorrectingRuleSet()) {
             throw new IncidentException(
                     ConditionReason.GENESIS_MISSING,
                     "ConfigMap %s is gone while masternodes or volumes hold its chain: restore it from a backup, or delete the TimeNetwork and its volumes and create it again"
                             .formatted(names.genesis()));
         }
         List<KeyedMasternode> masternodes = keys.ensureAll();
-        Instant created = Timestamps.createdAt(network);
-        String text = render(masternodes, funding.allocations(), created);
-        return read(applier.createOnce(ConfigMaps.genesis(network, text)));
+        String text = render(masternodes, funding.allocations(), clock.instant());
+        return read(applier.createOnce(ClusterHistory.ofNewChain(network, ConfigMaps.genesis(network, text))));
     }
 
     private String render(List<KeyedMasternode> masternodes, List<Genesis.Allocation> coins, Instant created)
@@ -265,6 +308,9 @@ public final class Identities {
                                     genesis.blockIntervalSeconds(),
                                     chain.network(),
                                     chain.blockInterval()));
+        }
+        if (FirstRuleSet.differs(chain, genesis)) {
+            throw new IncidentException(ConditionReason.GENESIS_DIFFERS, FirstRuleSet.refusal(genesis));
         }
         return genesis;
     }

@@ -122,8 +122,8 @@ public final class Registrations {
             return Optional.of(
                     new RegistrationBlocker(
                             true,
-                            "Secret %s with an entry %s, the key that owns the coins"
-                                    .formatted(FundingSecret.name(network), Names.KEY_ENTRY)));
+                            "Secret %s with an entry %s, a key that can pay %s"
+                                    .formatted(FundingSecret.name(network), Names.KEY_ENTRY, request.cost())));
         }
         Optional<FundingLease> lease = leases.tryAcquire(client, network, "time-operator-" + UUID.randomUUID());
         if (lease.isEmpty()) {

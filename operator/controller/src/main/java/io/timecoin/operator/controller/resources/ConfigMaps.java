@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.settings.HistoryMarker;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.operator.platform.EndorsementList;
 import io.timecoin.operator.platform.PeerList;
@@ -43,8 +44,12 @@ public final class ConfigMaps {
                 .build();
     }
 
-    /** The lists of peers, endorsed masternodes and accepted recoveries; nodes reload them when they change. */
-    public static ConfigMap peers(TimeNetwork network, List<MasternodeIdentity> masternodes) {
+    /**
+     * The lists of peers, endorsed masternodes and accepted recoveries; nodes reload them when they change.
+     *
+     * @param hasHistory whether to add the {@link HistoryMarker}
+     */
+    public static ConfigMap peers(TimeNetwork network, List<MasternodeIdentity> masternodes, boolean hasHistory) {
         Names names = Names.of(network);
         List<PeerList.Entry> entries =
                 masternodes.stream()
@@ -64,12 +69,16 @@ public final class ConfigMaps {
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
+                .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
                 .build();
     }
 
-    /** Returns the files of the {@link #peers} ConfigMap that decide how a node votes on seats and recoveries. */
+    /**
+     * Returns the files of the {@link #peers} ConfigMap that decide how a node votes on seats, recoveries and the first
+     * block.
+     */
     public static List<String> consents(ConfigMap peers) {
-        return Stream.of(EndorsementList.FILE, RecoveryList.FILE)
+        return Stream.of(EndorsementList.FILE, RecoveryList.FILE, HistoryMarker.FILE)
                 .map(file -> peers.getData().getOrDefault(file, ""))
                 .toList();
     }

@@ -133,7 +133,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
 
     private String advice() {
         if (!hasLastingCopy()) {
-            return "no masternode has the chain: restore a backup with spec.restore, or accept the loss by removing the annotation %s from the StatefulSets"
+            return "no masternode has the chain: restore a backup with spec.restore, or start the chain again as Ready says, and accept the loss by removing the annotation %s from the StatefulSets"
                     .formatted(Labels.VOLUME);
         }
         return onDeletedVolumes().isEmpty()

@@ -125,7 +125,7 @@ class CrdRulesIT {
             "tier Free is for Testnet only: on Mainnet use Bronze, Silver or Gold";
 
     private static final String FREE_ADMISSION =
-            "admission Free is for Testnet only: on Mainnet use Closed or Collateral";
+            "admission Free is for Testnet only: on Mainnet use Endorsed, Collateral or Closed";
 
     private static final String RECOVERY_DROPPED = "new nodes need recovery.accepted to follow the chain";
 

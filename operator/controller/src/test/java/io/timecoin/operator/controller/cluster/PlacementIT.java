@@ -64,10 +64,11 @@ class PlacementIT {
     @Test
     void aClosedNetworkReportsThatItCannotScaleChangesNothingAndStillUpgrades(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
+            String closed = TestCluster.YAML.replace("blockInterval: 1s", "blockInterval: 1s, admission: Closed");
+            cluster.bootstrap(closed);
 
             SortedMap<String, String> before = cluster.versions();
-            String more = TestCluster.YAML.replace("replicas: 2", "replicas: 3");
+            String more = closed.replace("replicas: 2", "replicas: 3");
             cluster.apply(more, Behaviour.GOOD);
             assertThat(cluster.awaitCondition("Scaled", "AdmissionClosed").getMessage())
                     .contains("pool gold has 2 masternodes, the spec asks for 3");

@@ -12,6 +12,7 @@ import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.VersionCache;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +37,8 @@ class IdentitiesTest {
                             .formatted(label));
             ClusterView cluster = new ClusterView(network, _ -> Stream.empty());
             KeySecrets keys = new KeySecrets(network, cluster, applier, new VersionCache<>());
-            Identities identities = new Identities(network, cluster, applier, keys, new VersionCache<>());
+            Identities identities =
+                    new Identities(network, cluster, applier, keys, new VersionCache<>(), Clock.systemUTC());
 
             assertThatThrownBy(identities::ensure).hasMessageContaining(refusal);
             assertThat(api.writes("")).isEmpty();

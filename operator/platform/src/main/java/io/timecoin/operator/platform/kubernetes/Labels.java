@@ -39,6 +39,15 @@ public final class Labels {
     /** Annotation of a StatefulSet: hash of the first block of the chain that its volume holds. */
     public static final String GENESIS = "time-coin.io/genesis";
 
+    /** Annotation of the genesis ConfigMap: the UID of the TimeNetwork that wrote it. */
+    public static final String AUTHOR = "time-coin.io/author";
+
+    /**
+     * Annotation of the genesis ConfigMap: the UID of the TimeNetwork whose voters may decide the first block. It is
+     * removed once there is a block.
+     */
+    public static final String MAY_START_CHAIN = "time-coin.io/may-start-chain";
+
     /** Annotation of a StatefulSet: the permanent public key of its masternode, in hex. */
     public static final String PUBLIC_KEY = "time-coin.io/public-key";
 

@@ -35,6 +35,7 @@ public final class Network {
     private final ObservedSeats seats;
     private final Map<String, String> idByName = new LinkedHashMap<>();
     private final List<ExternalVoter> externalVoters;
+    private final List<LostVoter> lostVoters;
     private final MasternodeConnections connections;
     private final SigningActivity activity;
     private final ObservedApprovals approvals;
@@ -47,9 +48,11 @@ public final class Network {
      * Builds the view from an observation.
      *
      * @param registered names of its voters and standbys; the others only follow the chain
+     * @param lost the names in {@code spec.recovery.lost}
      * @param known the chain status from an earlier poll
      */
-    public Network(Observation observed, Set<String> registered, Optional<ChainStatus> known, Instant now) {
+    public Network(
+            Observation observed, Set<String> registered, List<String> lost, Optional<ChainStatus> known, Instant now) {
         this.registered = Set.copyOf(registered);
         for (Masternode masternode : observed.masternodes()) {
             masternodes.put(masternode.name(), masternode);
@@ -61,6 +64,10 @@ public final class Network {
         chainAnswers = chainAnswers().count();
         head = chainAnswers().max(Comparator.comparingLong(status -> status.chain().height()));
         Map<String, String> nameById = namesById(observed.registrations());
+        lostVoters =
+                head.map(status -> LostVoter.seated(lost, status, nameById))
+                        .orElseGet(() -> LostVoter.stored(lost, known));
+        lostVoters.forEach(voter -> nameById.put(voter.nodeId(), voter.name()));
         nameById.forEach((id, name) -> idByName.put(name, id));
         seats = new ObservedSeats(head, chainAnswers().toList(), nameById, known);
         counted = registered.stream().filter(name -> !seats.isStandby(name)).collect(toUnmodifiableSet());
@@ -82,7 +89,7 @@ public final class Network {
     /** Builds the view for a network whose masternodes are all registered, without a stored chain status. */
     public static Network of(Observation observed, Instant now) {
         Set<String> all = observed.masternodes().stream().map(Masternode::name).collect(toUnmodifiableSet());
-        return new Network(observed, all, Optional.empty(), now);
+        return new Network(observed, all, List.of(), Optional.empty(), now);
     }
 
     /** Maps node IDs to own masternode names, from the platform's keys and the IDs that the nodes report. */
@@ -103,6 +110,11 @@ public final class Network {
         return externalVoters;
     }
 
+    /** Returns the own voters that the spec declares lost, and that still have a seat. */
+    public List<LostVoter> lostVoters() {
+        return lostVoters;
+    }
+
     /** Whether other owners have voters on this chain. */
     public boolean isShared() {
         return !externalVoters.isEmpty();
@@ -110,7 +122,7 @@ public final class Network {
 
     /** Whether all voters of the chain belong to this network. */
     public boolean hasWholeChain() {
-        return counted.size() >= quorum.members();
+        return counted.size() + lostVoters.size() >= quorum.members();
     }
 
     /** Whether it votes; a standby or a full node only follows the chain, and the quorum does not need it. */
@@ -311,7 +323,7 @@ public final class Network {
     /** Only a synced node knows which external voters are live; without one, all of them may be. */
     private int possiblyLiveExternalVoters() {
         boolean isSeen = chainAnswers().anyMatch(NodeStatus::synced);
-        return isSeen ? liveExternalVoters() : Math.max(0, quorum.members() - counted.size());
+        return isSeen ? liveExternalVoters() : Math.max(0, quorum.members() - counted.size() - lostVoters.size());
     }
 
     /** Returns how many own nodes on this chain responded. */

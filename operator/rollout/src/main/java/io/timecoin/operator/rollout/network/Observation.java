@@ -64,4 +64,11 @@ public record Observation(
     public Observation(List<Masternode> masternodes, Instant at) {
         this(masternodes, RegistrationState.NONE, at);
     }
+
+    /** Whether a node has reported a block after the genesis. */
+    public boolean hasBlock() {
+        return masternodes.stream()
+                .flatMap(one -> one.status().stream())
+                .anyMatch(status -> status.chain().height() > 0);
+    }
 }

@@ -11,13 +11,21 @@ import java.util.Optional;
  *     {@code ConfigMap settings}
  * @param lastCopies what to do, while the chain exists only on deleted volumes, each of which lasts until its
  *     masternode stops
+ * @param restoreAdvice what to do if no node has a block; empty while the voters may decide the first one
  */
 public record Workloads(
-        Optional<String> restartRequest, Map<String, String> missingObjects, Optional<String> lastCopies) {
+        Optional<String> restartRequest,
+        Map<String, String> missingObjects,
+        Optional<String> lastCopies,
+        Optional<String> restoreAdvice) {
     /** The findings of a platform that has none. */
-    public static final Workloads NONE = new Workloads(Optional.empty(), Map.of(), Optional.empty());
+    public static final Workloads NONE = new Workloads(Optional.empty(), Map.of(), Optional.empty(), Optional.empty());
 
     public Workloads {
         missingObjects = Map.copyOf(missingObjects);
+    }
+
+    public Workloads withRestoreAdvice(Optional<String> advice) {
+        return new Workloads(restartRequest, missingObjects, lastCopies, advice);
     }
 }

@@ -20,7 +20,7 @@ public final class AdmissionPolicy {
         if (tier == Tier.NONE) {
             return Optional.empty();
         }
-        return switch (chain.admission()) {
+        return switch (chain.admissionOrDefault()) {
             case CLOSED ->
                     Optional.of(
                             chain.join() != null
@@ -36,7 +36,8 @@ public final class AdmissionPolicy {
                                             + " Collateral: revert replicas, and scale up another"
                                             + " pool")
                             : Optional.empty();
-            case FREE -> Optional.empty();
+            // A Mainnet spec cannot have a pool of the tier Free.
+            case FREE, ENDORSED -> Optional.empty();
         };
     }
 }

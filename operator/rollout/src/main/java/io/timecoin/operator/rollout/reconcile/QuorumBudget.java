@@ -95,11 +95,13 @@ public final class QuorumBudget {
     /** Describes the quorum, such as {@code quorum: 3 of 4 masternodes live, needs 3; gold-1 (down)}. */
     public static String describe(Network network) {
         List<String> others =
-                Stream.concat(
+                Stream.of(
                                 notLive(network).map(one -> one.name() + " " + describe(network.liveness(one))),
+                                network.lostVoters().stream().map(one -> one.name() + " (lost)"),
                                 network.externalVoters().stream()
                                         .filter(one -> !one.live())
                                         .map(one -> one.name() + " of another owner " + describe(NodeLiveness.DOWN)))
+                        .flatMap(names -> names)
                         .toList();
         String live =
                 "quorum: %d of %d masternodes live, needs %d"
@@ -110,6 +112,10 @@ public final class QuorumBudget {
     /** Describes a quorum that can tolerate losing no voter, and what to do about it. */
     public static String describeShortage(Network network) {
         boolean areOwnLive = network.count(NodeLiveness.LIVE) == network.seatsHeld();
+        if (areOwnLive && !network.lostVoters().isEmpty()) {
+            return describe(network)
+                    + "; replace the lost voter if the chain admits that, or set rollout.strategy to AllAtOnce, which halts the chain for the restart";
+        }
         return describe(network)
                 + (areOwnLive && network.isShared() ? "; ask their owners to bring them back" : ADVICE);
     }

@@ -75,6 +75,7 @@ public record ReconcileInput(
                 new Network(
                         new Observation(roster.rolloutTargets(observed), observed.registrations(), observed.at()),
                         roster.registered().stream().map(Masternode::name).collect(Collectors.toUnmodifiableSet()),
+                        spec.recovery() == null ? List.of() : spec.recovery().lost(),
                         known,
                         now);
         Duration interval = spec.chain().blockInterval().duration();

@@ -5,6 +5,7 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.ExternalVoter;
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import java.lang.module.ModuleDescriptor.Version;
@@ -60,9 +61,11 @@ final class ChainMembers {
                             .withSeats(known.registered(), known.seats());
         }
         List<ObservedVoter> all =
-                Stream.concat(
+                Stream.of(
                                 network.matching(network::isVoter).flatMap(one -> own(network, one).stream()),
+                                network.lostVoters().stream().map(ChainMembers::lost),
                                 network.externalVoters().stream().map(ChainMembers::other))
+                        .flatMap(voters -> voters)
                         .toList();
         Optional<Version> newest = all.stream().flatMap(one -> one.parsed().stream()).max(Comparator.naturalOrder());
         List<ChainMemberStatus> lines = all.stream().map(one -> one.toStatus(newest)).toList();
@@ -112,6 +115,10 @@ final class ChainMembers {
                                 network.isLive(masternode),
                                 answer.map(NodeStatus::version).filter(text -> !text.isEmpty()),
                                 network.waitsToStop(masternode)));
+    }
+
+    private static ObservedVoter lost(LostVoter lost) {
+        return new ObservedVoter(lost.nodeId(), lost.name(), true, false, Optional.empty(), Optional.empty());
     }
 
     private static ObservedVoter other(ExternalVoter other) {

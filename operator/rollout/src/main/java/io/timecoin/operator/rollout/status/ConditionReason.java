@@ -147,6 +147,12 @@ public enum ConditionReason {
     HOST_HOLDS_TOO_MANY("HostHoldsTooMany"),
     /** One zone holds more masternodes than the quorum can tolerate losing. */
     ZONE_HOLDS_TOO_MANY("ZoneHoldsTooMany"),
+    /** The image cannot read the genesis. */
+    GENESIS_UNSUPPORTED("GenesisUnsupported"),
+    /** The voters run, but none has a block of their chain, and no peer supplies one. */
+    CHAIN_MISSING("ChainMissing"),
+    /** No masternode starts, because the genesis is of a chain that has begun, and nothing could supply its blocks. */
+    RESTORE_NEEDED("RestoreNeeded", true),
     /** The key Secret of a registered masternode is missing. */
     KEY_SECRET_MISSING("KeySecretMissing", true),
     /** A key Secret holds no key, or not the registered one. */

@@ -11,6 +11,7 @@ import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.operator.rollout.network.CatchUp;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Health;
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
@@ -26,6 +27,12 @@ import java.util.stream.Stream;
 /** Evaluates the conditions that describe the health of a running network, and {@code Degraded}. */
 record HealthConditions(ReconcileContext context, Network network) {
     ConditionResult ready() {
+        return StartObstacle.of(context)
+                .map(obstacle -> no(ConditionType.READY, obstacle.reason(), obstacle.message()))
+                .orElseGet(this::readyByQuorum);
+    }
+
+    private ConditionResult readyByQuorum() {
         String quorum = QuorumBudget.describe(network);
         if (network.lacksQuorum()) {
             ConditionReason reason = quorumReason();
@@ -39,7 +46,13 @@ record HealthConditions(ReconcileContext context, Network network) {
             return no(ConditionType.READY, ConditionReason.NO_READY_POD, outage.get());
         }
         if (network.live() + network.terminatingSigners() >= network.quorum().votes()) {
-            return yes(ConditionType.READY, ConditionReason.AS_EXPECTED, quorum);
+            // The quorum may consist of other owners' voters.
+            return network.has(network::isUp) || network.terminatingSigners() > 0
+                    ? yes(ConditionType.READY, ConditionReason.AS_EXPECTED, quorum)
+                    : no(
+                            ConditionType.READY,
+                            ConditionReason.MASTERNODES_DOWN,
+                            "no node of this network is live; " + quorum);
         }
         return unknown(ConditionType.READY, ConditionReason.NO_ANSWER, quorum);
     }
@@ -175,6 +188,10 @@ record HealthConditions(ReconcileContext context, Network network) {
         if (lastCopies.isPresent()) {
             return yes(type, ConditionReason.VOLUME_LOST, lastCopies.get());
         }
+        Optional<StartObstacle> obstacle = StartObstacle.of(context);
+        if (obstacle.isPresent()) {
+            return yes(type, obstacle.get().reason(), obstacle.get().message());
+        }
         if (stopped.isPresent()) {
             return yes(type, stopped.get().reason(), stopped.get().message());
         }
@@ -213,10 +230,12 @@ record HealthConditions(ReconcileContext context, Network network) {
         if (!down.isEmpty()) {
             return yes(type, ConditionReason.MASTERNODES_DOWN, "down: " + MessageText.abbreviate(down));
         }
-        return sidecars()
-                .describe()
-                .map(unready -> yes(type, ConditionReason.SIDECAR_NOT_READY, unready))
-                .orElseGet(() -> no(type, ConditionReason.AS_EXPECTED, "no masternode is down"));
+return sidecars().describe().map(unready -> yes(type, ConditionReason.SIDECAR_NOT_READY, unready)).orElseGet(() -> no(type, ConditionReason.AS_EXPECTED, noneDown()));
+}
+
+private String noneDown() {
+List<String> lost = network.lostVoters().stream().map(LostVoter::name).toList();
+return lost.isEmpty() ? "no masternode is down" : "declared lost: %s; no other masternode is down".formatted(MessageText.abbreviate(lost));
     }
 
     private static String nameWithProgress(Masternode down) {

@@ -6,10 +6,12 @@ import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 import io.timecoin.node.status.Seats;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.ExternalVoter;
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.ObservedSeats;
+import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +20,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Evaluates the {@code Seated} and {@code FaultTolerant} conditions, which an open chain has under rule set 3. */
+/**
+ * Evaluates the {@code Seated} and {@code FaultTolerant} conditions, which an open chain has under rule set 3. Any
+ * chain has the second while a lost voter is seated.
+ */
 record SeatConditions(Network network, Instant now) {
     /** Time for a start and the handshakes on a busy machine. */
     private static final Duration START_TIME = Duration.ofMinutes(1);
@@ -31,7 +36,7 @@ record SeatConditions(Network network, Instant now) {
 
     List<ConditionResult> evaluate() {
         if (!network.seats().isByMotion()) {
-            return List.of();
+            return network.lostVoters().isEmpty() ? List.of() : List.of(toleranceBeside(lostVoters()));
         }
         List<Masternode> standbys = network.masternodes(network::isStandby);
         boolean isRegistered = !standbys.isEmpty() || network.seatsHeld() > 0;
@@ -122,10 +127,32 @@ record SeatConditions(Network network, Instant now) {
                     "absent but still seated: %s; none of the last %d voters is unseated for silence, so bring it back, or add or endorse a masternode to replace it"
                             .formatted(MessageText.abbreviate(absent), TOLERANT_SEATS));
         }
+        if (!absent.isEmpty()) {
+            return toleranceBeside(absent);
+        }
         return yes(
                 type,
                 ConditionReason.AS_EXPECTED,
                 "%d seats tolerate %s".formatted(taken, MessageText.count((taken - 1) / 3, "faulty voter")));
+    }
+
+    /** Says how many more voters may fail while these keep their seats. */
+    private ConditionResult toleranceBeside(List<String> absent) {
+        Quorum quorum = network.quorum();
+        int spare = quorum.faultTolerance() - absent.size();
+        String seated =
+                "absent but still seated: %s; a block needs %d of %d voters, so "
+                        .formatted(MessageText.abbreviate(absent), quorum.votes(), quorum.members());
+        return spare > 0
+                ? yes(ConditionType.FAULT_TOLERANT, ConditionReason.AS_EXPECTED, seated + spare + " more may fail")
+                : no(
+                        ConditionType.FAULT_TOLERANT,
+                        ConditionReason.ABSENT_VOTER_SEATED,
+                        seated + "the chain tolerates no further loss");
+    }
+
+    private List<String> lostVoters() {
+        return network.lostVoters().stream().map(LostVoter::name).toList();
     }
 
     /** Voters that are down, and for longer than a restart takes: no own node counts them as active. */
@@ -139,7 +166,7 @@ record SeatConditions(Network network, Instant now) {
                 network.externalVoters().stream()
                         .filter(one -> !one.live() && !network.activity().isActive(one.nodeId()))
                         .map(ExternalVoter::label);
-        return Stream.concat(own, others).toList();
+        return Stream.of(own, lostVoters().stream(), others).flatMap(names -> names).toList();
     }
 
     /** After a whole network was down, no node has seen any other, although all are on their way. */

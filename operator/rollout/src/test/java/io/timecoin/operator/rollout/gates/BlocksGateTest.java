@@ -117,4 +117,19 @@ class BlocksGateTest extends GateFixture {
 
         assertFails("blocks: block %d is overdue".formatted(height() + 1));
     }
+
+    @Test
+    void aVoterThatMissedTheFirstBlocksOfAChainPassesOnItsHeartbeatAtLongIntervals() {
+        isFinalGate = true;
+        baseline = Optional.of(new GateBaseline(now.minusSeconds(10), 0, 0, 0, 0));
+        List.of("silver-0", "bronze-0", "free-0").forEach(name -> sawSign(name, "gold-0", 0));
+        List.of("silver-0", "bronze-0", "free-0").forEach(name -> sawHeartbeat(name, now));
+        assertFails("blocks: no other masternode saw gold-0 sign a block above height 0, the last was 0");
+
+        useTenMinuteBlocks();
+        assertThat(evaluate().problem()).isEmpty();
+
+        List.of("silver-0", "bronze-0").forEach(name -> sawHeartbeat(name, Instant.EPOCH));
+        assertFails("blocks: heartbeat of gold-0 since its start known to 2 masternodes, expected 3");
+    }
 }

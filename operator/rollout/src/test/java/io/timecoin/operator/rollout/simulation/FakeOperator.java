@@ -85,7 +85,10 @@ public final class FakeOperator {
                 network.observeThoseOf(owner)
                         .withWorkloads(
                                 new Workloads(
-                                        preflight.map(_ -> network.restartRequest()), missingObjects(), lastCopies));
+                                        preflight.map(_ -> network.restartRequest()),
+                                        missingObjects(),
+                                        lastCopies,
+                                        Optional.empty()));
         return new Read(
                 stored,
                 storedVersion,

@@ -154,11 +154,12 @@ class UpgradeTest {
 
     @Test
     void changeOfReplicasStartsNoRolloutAndIsReported() {
-        Scenario scenario = Scenario.running(FOUR);
+        TimeNetworkSpec closed = ScalingTest.admitting("Closed");
+        Scenario scenario = Scenario.running(closed);
         int actions = scenario.operator.actions().size();
 
         scenario.apply(
-                Networks.edit(FOUR, tree -> tree.withObject("/masternodes/0").put("replicas", 3)), Behaviour.GOOD);
+                Networks.edit(closed, tree -> tree.withObject("/masternodes/0").put("replicas", 3)), Behaviour.GOOD);
         scenario.run(Duration.ofSeconds(30));
 
         assertThat(scenario.operator.actions()).hasSize(actions);

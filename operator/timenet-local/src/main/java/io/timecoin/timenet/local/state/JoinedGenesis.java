@@ -4,7 +4,7 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.JoinSpec;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.operator.platform.JoinedChain;
+import io.timecoin.operator.platform.ChainSettings;
 import io.timecoin.timenet.state.NetworkFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,9 +29,9 @@ public final class JoinedGenesis {
                 .ifPresent(genesis -> StateFiles.writeText(network.genesis(), genesis.toJson()));
     }
 
-    /** The network with the block interval and admission of the chain that it joined, if any. */
+    /** The network with the block interval and admission of its genesis, if it has one yet. */
     public static TimeNetwork resolve(NetworkFolder network, TimeNetwork desired) {
-        return JoinedChain.resolve(desired, () -> read(network.genesis()));
+        return ChainSettings.resolve(desired, read(network.genesis()));
     }
 
     private static Optional<Genesis> read(Path file) {

@@ -7,6 +7,7 @@ import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.operator.platform.FirstRuleSet;
 import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
@@ -18,7 +19,6 @@ import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
 import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 
 /** Creates and updates a local network's files before its supervisor starts. */
 public record NetworkFiles(CliContext context, NetworkFolder network) {
-    /** Delays the genesis until the first masternodes listen; earlier slots would be missed. */
-    private static final Duration FIRST_START = Duration.ofSeconds(2);
 
     /** Creates all files of a new network, replacing any that an interrupted command left. */
     public void create(TimeNetwork wanted, PortBlock ports) throws IOException {
@@ -94,11 +92,34 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
             return GenesisFile.render(
                     wanted,
                     prepared.stream().map(NodeProvisioner.Provisioned::keyed).toList(),
-                    context.clock().instant().plus(FIRST_START),
+                    context.clock().instant(),
                     funding(wanted));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw CommandException.badInput("the genesis cannot be created: " + e.getMessage());
         }
+    }
+
+    /**
+     * Whether the manifest corrects the rule set of a genesis that the image refuses.
+     *
+     * @throws CommandException if it names another rule set than a genesis that must stay
+     */
+    public boolean isGenesisToBeRewritten(TimeNetwork wanted) {
+        Optional<Genesis> other =
+                StateFiles.readText(network.genesis())
+                        .map(Genesis::parse)
+                        .filter(genesis -> FirstRuleSet.differs(wanted.getSpec().chain(), genesis));
+        if (other.isPresent() && !FirstRuleSet.isRefused(network.status())) {
+            throw CommandException.badInput(FirstRuleSet.refusal(other.get()));
+        }
+        return other.isPresent();
+    }
+
+    /** Writes the genesis again for the same keys, and forgets the start that failed. The network must be down. */
+    public void rewriteGenesis(TimeNetwork wanted, PortBlock ports) throws IOException {
+        network.nodes().forEach(NodeFolder::retire);
+        StateFiles.writeText(network.genesis(), genesis(wanted, new NodeProvisioner(network, ports).prepare(wanted)));
+        StateFiles.delete(network.statusFile());
     }
 
     /** Claims the first port block that no other network has reserved or uses. */
@@ -122,6 +143,7 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
      * @param portBase a new first port, which applies only while the network is down
      */
     public void update(TimeNetwork wanted, Optional<Integer> portBase) throws IOException {
+        new LocalHistory(network).requireSource(wanted.getSpec());
         PortBlock known =
                 StateFiles.read(network.ports(), PortBlock.class)
                         .orElseThrow(() -> CommandException.failed(network.ports() + " is missing"));

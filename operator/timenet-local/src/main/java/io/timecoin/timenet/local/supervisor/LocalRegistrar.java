@@ -65,7 +65,9 @@ final class LocalRegistrar {
             return Optional.of(
                     new RegistrationBlocker(
                             true,
-                            "a payment from a wallet, because this network has no funding key:"
+                            "a wallet to pay "
+                                    + request.cost()
+                                    + ", because this network has no funding key:"
                                     + " time-cli masternode --help; the key is "
                                     + masternode.key()));
         }

@@ -17,6 +17,7 @@ import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.local.process.ProcessStep;
 import io.timecoin.timenet.local.state.JoinedGenesis;
+import io.timecoin.timenet.local.state.LocalHistory;
 import io.timecoin.timenet.local.state.NodeFiles;
 import io.timecoin.timenet.state.NetworkFolder;
 import java.nio.file.Files;
@@ -127,7 +128,11 @@ public final class Supervisor {
                     network.desired()
                             .orElseThrow(() -> new IllegalStateException(network.desiredFile() + " is missing"));
             driver.persistRevision(desired);
-            Observation observed = driver.observe(desired).withPreflight(driver.preflight(previous));
+            LocalHistory history = new LocalHistory(network);
+            history.record(desired.getSpec());
+            Observation polled = driver.observe(desired).withPreflight(driver.preflight(previous));
+            history.record(polled);
+            Observation observed = polled.withWorkloads(polled.workloads().withRestoreAdvice(history.restoreAdvice()));
             driver.persistEndorsements(desired, observed);
             NodeFiles.writeRecoveries(network, desired.getSpec().acceptedRecoveries());
             Decision decision =

@@ -23,7 +23,13 @@ final class IncidentTimer {
     static Optional<Condition> incidentIn(TimeNetworkStatus status) {
         return ConditionType.READY
                 .findIn(status)
-                .filter(ready -> ConditionReason.of(ready).filter(ConditionReason::isIncident).isPresent());
+                .filter(ready -> ConditionReason.of(ready).filter(IncidentTimer::blocks).isPresent());
+    }
+
+    private static boolean blocks(ConditionReason reason) {
+        return reason.isIncident()
+                || reason == ConditionReason.GENESIS_UNSUPPORTED
+                || reason == ConditionReason.CHAIN_MISSING;
     }
 
     /** Records a poll, and returns a failure once an incident has outlasted its grace period. */
@@ -48,7 +54,13 @@ final class IncidentTimer {
     private static Optional<Duration> grace(ConditionReason reason) {
         return switch (reason) {
             case PREDECESSOR_GOING -> Optional.empty();
-            case SPEC_UNREADABLE, GENESIS_REFUSED, KEY_SOURCE_CHANGED, NAMESPACE_GOING -> Optional.of(Duration.ZERO);
+            case SPEC_UNREADABLE,
+                    GENESIS_REFUSED,
+                    GENESIS_UNSUPPORTED,
+                    RESTORE_NEEDED,
+                    KEY_SOURCE_CHANGED,
+                    NAMESPACE_GOING ->
+                    Optional.of(Duration.ZERO);
             default -> Optional.of(GRACE);
         };
     }

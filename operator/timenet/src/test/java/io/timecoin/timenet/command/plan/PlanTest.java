@@ -154,7 +154,7 @@ class PlanTest {
         List<KeyedMasternode> founders =
                 new NodeProvisioner(network, ports)
                         .prepare(founded).stream().map(NodeProvisioner.Provisioned::keyed).toList();
-        String genesis = GenesisFile.render(founded, founders, Instant.EPOCH);
+        String genesis = GenesisFile.render(founded, founders, Instant.parse("2027-01-01T00:00:00Z"));
         StateFiles.writeText(network.genesis(), genesis);
         String hash = Genesis.parse(genesis).hash().toHex();
         String join = "join: {genesisHash: '%s', trusted: {height: 0, hash: '%s'}}".formatted(hash, hash);

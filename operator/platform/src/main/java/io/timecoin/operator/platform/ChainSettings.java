@@ -4,28 +4,32 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.TimeSpan;
+import io.timecoin.crds.v1alpha1.spec.Admission;
+import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.masternode.AdmissionRule;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/** Applies the genesis of a joined chain to the spec of the network that joins it. */
-public final class JoinedChain {
-    private JoinedChain() {}
+/** Applies a network's genesis to its spec, which may leave the chain's settings out. */
+public final class ChainSettings {
+    private ChainSettings() {}
 
     /**
-     * Returns the network with the block interval and admission rule of the genesis. Use the result only for decisions:
-     * validation would reject it if it were stored.
+     * Returns the network with the block interval and admission of the genesis. Use the result only for decisions:
+     * validation may reject it if it were stored.
      *
-     * @param genesis called only if the network joins a chain; empty until a node has fetched the genesis
+     * @param genesis empty for a new chain, and for a joined one until a node has fetched it
      */
-    public static TimeNetwork resolve(TimeNetwork network, Supplier<Optional<Genesis>> genesis) {
-        return network.getSpec().chain().join() == null
-                ? network
-                : genesis.get().map(known -> withGenesisSettings(known, network)).orElse(network);
+    public static TimeNetwork resolve(TimeNetwork network, Optional<Genesis> genesis) {
+        return genesis.map(known -> withGenesisSettings(known, network)).orElse(network);
     }
 
     private static TimeNetwork withGenesisSettings(Genesis genesis, TimeNetwork network) {
+        ChainSpec chain = network.getSpec().chain();
+        // An owner who has written Closed wants no masternode to join or leave, whatever the genesis would allow.
+        if (chain.join() == null && chain.admission() == Admission.CLOSED) {
+            return network;
+        }
         ObjectNode tree = (ObjectNode) TimeNetworkCodec.toTree(network);
         tree.withObject("/spec/chain")
                 .put("blockInterval", TimeSpan.ofSeconds(genesis.blockIntervalSeconds()).toString())
@@ -38,6 +42,7 @@ public final class JoinedChain {
             case CLOSED -> "Closed";
             case COLLATERAL -> "Collateral";
             case FREE -> "Free";
+            case ENDORSED -> "Endorsed";
         };
     }
 }

@@ -1,0 +1,96 @@
+package io.timecoin.operator.controller.identity;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.apply.IncidentException;
+import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.resources.MasternodeIdentity;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps a network's voters from signing a second history under its genesis (consensus.md, One history). They may decide
+ * the first block only while the genesis ConfigMap names this TimeNetwork in {@link Labels#MAY_START_CHAIN}. A copy of
+ * the ConfigMap permits nothing, because a recreated TimeNetwork has another UID.
+ */
+public record ClusterHistory(TimeNetwork network, ClusterView cluster, Applier applier) {
+    /** Returns a genesis that this network has just rendered, with the permission to start its chain. */
+    static ConfigMap ofNewChain(TimeNetwork network, ConfigMap genesis) {
+        String uid = network.getMetadata().getUid();
+        return genesis.edit()
+                .editMetadata()
+                .addToAnnotations(Labels.AUTHOR, uid)
+                .addToAnnotations(Labels.MAY_START_CHAIN, uid)
+                .endMetadata()
+                .build();
+    }
+
+    /** Whether the chain has blocks, or may have. */
+    public boolean mayHaveBegun() {
+        return permission().isEmpty();
+    }
+
+    private Optional<ConfigMap> permission() {
+        String name = cluster.names().genesis();
+        return cluster.find(ConfigMap.class, name)
+                .or(() -> applier.read(ConfigMap.class, name))
+                .filter(genesis ->
+                        Labels.findAnnotation(genesis, Labels.MAY_START_CHAIN)
+                                .filter(network.getMetadata().getUid()::equals)
+                                .isPresent());
+    }
+
+    /** Withdraws the permission once a node has a block. */
+    public void record(Observation observed) {
+        if (observed.hasBlock()) {
+            permission()
+                    .ifPresent(genesis ->
+                            applier.patchMetadata(
+                                    genesis,
+                                    Map.of("annotations", Collections.singletonMap(Labels.MAY_START_CHAIN, null))));
+        }
+    }
+
+    /**
+     * Starts no masternode if nothing could supply the blocks. The network then has no volumes yet, so its owner only
+     * has to add {@code spec.restore}.
+     *
+     * @throws IncidentException if so
+     */
+    public void requireSource(NetworkMembers members) throws IncidentException {
+        boolean hasSource = !network.getSpec().peers().isEmpty() || !cluster.all(StatefulSet.class).isEmpty();
+        if (!hasSource && mayHaveBegun() && members.masternodes().stream().noneMatch(this::hasVolume)) {
+            throw new IncidentException(
+                    ConditionReason.RESTORE_NEEDED,
+                    "ConfigMap %s holds the genesis of a chain that may have blocks, but the network has no volumes, so its voters would sign a second history: %s"
+                            .formatted(cluster.names().genesis(), advice()));
+        }
+    }
+
+    private boolean hasVolume(MasternodeIdentity masternode) {
+        return applier.read(PersistentVolumeClaim.class, cluster.names().claim(masternode.name()))
+                .filter(claim -> !claim.isMarkedForDeletion())
+                .isPresent();
+    }
+
+    /** Says what to do if no node has a block; empty while the voters may decide the first one. */
+    public Optional<String> restoreAdvice() {
+        return mayHaveBegun() ? Optional.of(advice()) : Optional.empty();
+    }
+
+    private String advice() {
+        return "restore a backup with spec.restore (docs/disaster-recovery.md), or name a node that has the chain in spec.peers. To start this chain from nothing instead, run: kubectl annotate --overwrite --namespace %s configmap %s %s=%s"
+                .formatted(
+                        network.getMetadata().getNamespace(),
+                        cluster.names().genesis(),
+                        Labels.MAY_START_CHAIN,
+                        network.getMetadata().getUid());
+    }
+}

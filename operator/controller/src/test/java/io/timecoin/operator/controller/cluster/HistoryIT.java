@@ -1,0 +1,90 @@
+package io.timecoin.operator.controller.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.timecoin.node.settings.HistoryMarker;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.simulation.Behaviour;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A network starts its own chain, and no second history under a genesis that it is given. */
+@ExtendWith(ApiServer.class)
+class HistoryIT {
+    private static final Names NAMES = new Names("testnet");
+
+    @Test
+    void savedKeysAndGenesisStartNoMasternodeUntilTheOwnerPermitsIt(ApiServer.Running server) {
+        List<HasMetadata> saved = new ArrayList<>();
+        try (TestCluster first = new TestCluster(server)) {
+            first.bootstrap();
+            first.awaitTrue("the nodes are told that the chain has begun", () -> hasMarker(first));
+            saved.add(first.find(ConfigMap.class, NAMES.genesis()).orElseThrow());
+            saved.addAll(first.all(Secret.class));
+            // As if it had been saved before the first block.
+            Map<String, String> annotations = saved.getFirst().getMetadata().getAnnotations();
+            assertThat(annotations.put(Labels.MAY_START_CHAIN, annotations.get(Labels.AUTHOR))).isNull();
+        }
+        try (TestCluster second = new TestCluster(server)) {
+            saved.forEach(object -> recreate(second, object));
+
+            second.apply(TestCluster.YAML, Behaviour.GOOD);
+
+            String message = second.awaitCondition("Ready", "RestoreNeeded").getMessage();
+            assertThat(message).contains("spec.restore");
+            assertThat(second.all(StatefulSet.class)).isEmpty();
+            assertThat(second.all(PersistentVolumeClaim.class)).isEmpty();
+
+            server.kubectl(message.substring(message.indexOf("annotate ")).split(" ", -1));
+
+            second.await("Running", TestCluster::isComplete);
+            second.awaitTrue("the permission is used up", () -> hasMarker(second));
+        }
+    }
+
+    @Test
+    void theGenesisOfARunningChainIsNotRewritten(ApiServer.Running server) {
+        try (TestCluster cluster = new TestCluster(server)) {
+            cluster.bootstrap();
+            ConfigMap genesis = cluster.find(ConfigMap.class, NAMES.genesis()).orElseThrow();
+
+            cluster.apply(underFirstRuleSet(), Behaviour.GOOD);
+
+            assertThat(cluster.awaitCondition("Ready", "GenesisDiffers").getMessage()).contains("set it to 3");
+            assertThat(cluster.find(ConfigMap.class, NAMES.genesis()).orElseThrow().getData())
+                    .isEqualTo(genesis.getData());
+        }
+    }
+
+    private static String underFirstRuleSet() {
+        return TestCluster.YAML.replace("blockInterval: 1s", "blockInterval: 1s, firstRuleSet: 1");
+    }
+
+    private static boolean hasMarker(TestCluster cluster) {
+        return cluster.find(ConfigMap.class, NAMES.peers())
+                .filter(peers -> peers.getData().containsKey(HistoryMarker.FILE))
+                .isPresent();
+    }
+
+    private static void recreate(TestCluster cluster, HasMetadata object) {
+        object.setMetadata(
+                object.getMetadata()
+                        .edit()
+                        .withNamespace(cluster.namespace())
+                        .withOwnerReferences()
+                        .withManagedFields()
+                        .withResourceVersion(null)
+                        .withUid(null)
+                        .build());
+        cluster.client.resource(object).create();
+    }
+}
