@@ -82,6 +82,7 @@ class StateChangesTest {
     /** Watched files and HTTP routes reach the core only as events. */
     private static final Map<Class<?>, Coverage> EVENTS =
             Map.ofEntries(
+                    Map.entry(NodeEvent.SlotRequested.class, new Generated(Situation.TWO_EARLY_BLOCKS)),
                     Map.entry(NodeEvent.Started.class, ALWAYS),
                     Map.entry(NodeEvent.Peers.class, ALWAYS),
                     Map.entry(NodeEvent.TimerFired.class, ALWAYS),

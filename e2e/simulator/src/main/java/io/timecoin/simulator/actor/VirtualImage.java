@@ -46,6 +46,7 @@ public record VirtualImage(String version, Build build, Optional<SoftwareFault> 
     String statusJson(NodeStatus status, Genesis genesis) {
         ObjectNode json = (ObjectNode) StatusCodec.toTree(status);
         if (build != Build.CURRENT) {
+            json.remove("earlyBlocks");
             json.withObject("/payments").remove("probes");
             json.at("/consensus/members").forEach(member -> asFirstRelease((ObjectNode) member, status, genesis));
         }

@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
@@ -205,7 +206,7 @@ public final class VirtualOperator {
                     pod.assign(revision, Optional.ofNullable(images.get(revision)).orElseThrow(), atOnce);
             case Action.DeleteStuck _ -> pod.kill();
             case Action.FinalizeUpgrade _ -> pod.finalizeUpgrade();
-            case Action.RequestBlock _ -> throw new Violation("no node supports early blocks, but: " + action);
+            case Action.RequestBlock(_, long height) -> pod.node().deliver(new NodeEvent.SlotRequested(height));
             case Action.Register _ -> submitOnce(action, paying -> paying.register(pod.node()));
             case Action.Deregister _ -> submitOnce(action, paying -> paying.leave(pod.node()));
             case Action.Remove _ -> pod.remove();

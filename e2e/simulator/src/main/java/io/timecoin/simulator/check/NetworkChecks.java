@@ -41,6 +41,7 @@ final class NetworkChecks {
                         notices,
                         abstentions,
                         new ShutdownChecker(genesis, history),
+                        new ScheduleChecker(genesis, history),
                         new ConnectionChecker(),
                         endorsements);
     }

@@ -73,7 +73,13 @@ public enum Situation {
     ENDORSEMENT,
     QUIET_TEN_MINUTES,
     QUIET_HOUR,
-    QUIET_DAY;
+    QUIET_DAY,
+    /** Requests have run the chain as far ahead of the clock as they can. */
+    TWO_EARLY_BLOCKS,
+    RESTART_AHEAD_OF_CLOCK,
+    LOST_DISK_AHEAD_OF_CLOCK,
+    REPAIR_AHEAD_OF_CLOCK,
+    REWIND_AHEAD_OF_CLOCK;
 
     /** Returns the name in reports. */
     public String label() {

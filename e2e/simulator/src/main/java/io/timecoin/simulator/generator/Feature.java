@@ -78,7 +78,9 @@ public enum Feature {
 
     RECOVERY(30),
     /** Ten minutes, an hour or a day without a payment. */
-    QUIET_STRETCHES(25);
+    QUIET_STRETCHES(25),
+    /** See {@link EarlyRequests}. */
+    EARLY_BLOCKS(20);
 
     /** The features in which one voter is faulty. */
     private static final Set<Feature> FAULTY_VOTER =
@@ -119,6 +121,10 @@ public enum Feature {
             // A rewind can undo a newcomer's seat and not the founder's departure, which leaves too
             // few voters for a faulty one.
             features.remove(LOST_DISK);
+        }
+        if (features.contains(TURNOVER)) {
+            // It takes many blocks, and so the shortest interval.
+            features.remove(EARLY_BLOCKS);
         }
         if (features.contains(HOSTILE_PAYER)) {
             // What its victim is promised depends on the real limits.

@@ -65,15 +65,16 @@ public final class Owners {
 
     /**
      * Repairs these nodes at once. People do that when things are broken, so one may reach no up-to-date voter
-     * afterwards.
+     * afterwards. Returns whether the manual allowed that for any.
      */
-    public void repair(Set<VirtualNode> nodes) {
+    public boolean repair(Set<VirtualNode> nodes) {
         List<VirtualNode> repaired = repairable(nodes);
         repaired.forEach(stores::repair);
         if (!repaired.isEmpty() && random.nextBoolean()) {
             faults.isolate(repaired.getFirst());
         }
         start(repaired);
+        return !repaired.isEmpty();
     }
 
     /** Repairs these nodes from one copy. Returns whether the manual allowed that for any. */
@@ -106,13 +107,16 @@ public final class Owners {
         simulation.reached(Situation.FOUNDER_SWITCHED_OFF);
     }
 
-    /** A node that has lost its disk counts as faulty, so the voters must tolerate it beside any liar. */
-    public void loseDisk() {
+    /**
+     * A node that has lost its disk counts as faulty, so the voters must tolerate it beside any liar. Returns whether
+     * they do.
+     */
+    public boolean loseDisk() {
         VirtualNode node = roles.forgetful();
         long liars = roles.liar().isByzantine() ? 1 : 0;
         if (!network.nodes().contains(node)
                 || Math.min(network.genesis().memberSet().faulty(), network.members().faulty()) <= liars) {
-            return;
+            return false;
         }
         hasLostDisk = true;
         node.crash();
@@ -125,6 +129,7 @@ public final class Owners {
             simulation.reached(Situation.DISK_SNAPSHOT);
         });
         network.start(node);
+        return true;
     }
 
     public void rewind(List<VirtualNode> fullNodes) {

@@ -139,6 +139,6 @@ public final class VoterProgress {
     }
 
     private Duration within(int blocks) {
-        return READY_WITHIN.plus(network.blockInterval().multipliedBy(blocks));
+        return READY_WITHIN.plus(network.untilNextSlot()).plus(network.blockInterval().multipliedBy(blocks - 1L));
     }
 }

@@ -23,6 +23,7 @@ import io.timecoin.simulator.forgery.FormerKeys;
 import io.timecoin.simulator.forgery.Withholder;
 import io.timecoin.simulator.generator.Boundaries;
 import io.timecoin.simulator.generator.DoubleSpends;
+import io.timecoin.simulator.generator.EarlyRequests;
 import io.timecoin.simulator.generator.Episodes;
 import io.timecoin.simulator.generator.FaultInjector;
 import io.timecoin.simulator.generator.Feature;
@@ -62,6 +63,9 @@ final class GeneratedScenario {
 
     /** Intervals at which a quiet stretch is few enough blocks. */
     private static final List<Integer> LONG_INTERVAL_SECONDS = List.of(5, 30, 600);
+
+    /** The shortest interval that allows early blocks, and the default. */
+    private static final List<Integer> EARLY_INTERVAL_SECONDS = List.of(60, 600);
 
     /** Coins beyond the spender's own, so that payments can last for the whole run. */
     private static final List<Integer> EXTRA_COINS = List.of(0, 0, 60, 200);
@@ -125,6 +129,7 @@ final class GeneratedScenario {
     private final TimeLapse time;
     private final VoterProgress progress;
     private final Episodes episodes;
+    private final EarlyRequests early;
     private final List<VirtualNode> fullNodes = new ArrayList<>();
 
     /** Each stops an actor that keeps lying after the other faults have ended. */
@@ -164,6 +169,7 @@ final class GeneratedScenario {
         this.mishaps = new Mishaps(network, random, faults, owners, time);
         this.progress = new VoterProgress(simulation, network, fresh);
         this.episodes = new Episodes(simulation, network, random, setup, faults, owners, roles, progress);
+        this.early = new EarlyRequests(simulation, network, random, faults, owners, features);
         this.boundaries = new Boundaries(simulation, network, random, faults, owners, mishaps, roles, features);
         this.turnover =
                 new Turnover(network, registrar, leavingOrder(), roles.archive(), setup::add, this::founderGone);
@@ -174,6 +180,9 @@ final class GeneratedScenario {
      * the shortest.
      */
     private Duration anyInterval() {
+        if (has(Feature.EARLY_BLOCKS)) {
+            return Duration.ofSeconds(any(EARLY_INTERVAL_SECONDS));
+        }
         boolean isLong = has(Feature.QUIET_STRETCHES) || (has(Feature.LONE_CERTIFICATES) && !has(Feature.TURNOVER));
         List<Integer> seconds = isLong ? LONG_INTERVAL_SECONDS : INTERVAL_SECONDS;
         return Duration.ofSeconds(has(Feature.TURNOVER) ? seconds.getFirst() : any(seconds));
@@ -348,6 +357,7 @@ final class GeneratedScenario {
             case WRONG_FIELDS -> fieldForger.ifPresent(FieldForger::changeLies);
             case RECOVERY -> owners.recover();
             case QUIET_STRETCHES -> keepQuiet();
+            case EARLY_BLOCKS -> early.runAhead(node, fullNodes);
             case LIAR,
                     FORGER,
                     EARLIER_RELEASE,
@@ -413,7 +423,7 @@ final class GeneratedScenario {
             hostile.attack();
         }
         // Enough fast clocks decide blocks early, and no further block is due until time catches
-        // up.
+        // up. Those that owners asked for have been followed by one on schedule.
         network.await(
                 Duration.ofSeconds(FaultInjector.MAX_SKEW_SECONDS),
                 () -> network.due() >= network.height(),

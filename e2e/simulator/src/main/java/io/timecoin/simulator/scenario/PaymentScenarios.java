@@ -114,7 +114,8 @@ final class PaymentScenarios {
     private static void checkCertificates(Simulation simulation, VirtualNetwork network, Spender spender) {
         Map<OutPoint, Hash> spentBy = new TreeMap<>();
         for (VirtualNode node : network.nodes()) {
-            for (Hash txid : node.disk().certified()) {
+            // A certificate that a rewind has voided stays on disk, and the node ignores it.
+            for (Hash txid : node.disk().finalInBackup()) {
                 Transaction transaction = spender.transaction(txid);
                 for (OutPoint spend : transaction.spends()) {
                     Hash first = spentBy.putIfAbsent(spend, txid);

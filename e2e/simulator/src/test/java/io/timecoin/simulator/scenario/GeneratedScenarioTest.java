@@ -271,7 +271,25 @@ class GeneratedScenarioTest {
                                     new Defect.CallReturns("awaitsCertificate", true),
                                     Scenario.GENERATED,
                                     "former voters' keys"),
-                            Feature.FORMER_KEYS));
+                            Feature.FORMER_KEYS),
+                    new Planted(
+                            new Defect(
+                                    "a slot opens on request however far away it is",
+                                    "node.core.consensus.SlotTimer",
+                                    "refusal",
+                                    new Defect.Returns(Optional.empty()),
+                                    Scenario.GENERATED,
+                                    "before its slot"),
+                            Feature.EARLY_BLOCKS),
+                    new Planted(
+                            new Defect(
+                                    "a repair assumes that no block is early",
+                                    "node.core.consensus.Abstention",
+                                    "heightDue",
+                                    new Defect.CallReturns("limit", 0),
+                                    Scenario.GENERATED,
+                                    "the repair of a lost store would assume"),
+                            Feature.EARLY_BLOCKS));
 
     private static final DefectiveBuild BUILD = new DefectiveBuild(DEFECTS.stream().map(Planted::defect).toList());
 

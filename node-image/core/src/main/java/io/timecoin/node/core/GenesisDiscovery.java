@@ -59,6 +59,7 @@ public final class GenesisDiscovery implements StateMachine {
                     NodeEvent.RecoveriesAccepted _,
                     NodeEvent.CommitPrepared _,
                     NodeEvent.RolloutKnown _,
+                    NodeEvent.SlotRequested _,
                     NodeEvent.Endorsed _,
                     NodeEvent.HistoryKnown _,
                     NodeEvent.ShutdownRequested _ -> {}

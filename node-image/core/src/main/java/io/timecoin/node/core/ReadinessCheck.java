@@ -1,5 +1,6 @@
 package io.timecoin.node.core;
 
+import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.peers.PresenceTracker;
@@ -219,9 +220,13 @@ final class ReadinessCheck {
     /** Payments still become final, so the node stays ready. */
     private String clockWarning(Instant now) {
         Instant head = Instant.ofEpochSecond(chain.head().timestamp());
-        return chain.height() > 0 && head.isAfter(now.plus(NodeStatus.Chain.CLOCK_TOLERANCE))
-                ? ", but the chain is ahead of its clock until " + head
-                : "";
+        Instant latest = now.plus(NodeStatus.Chain.CLOCK_TOLERANCE);
+        if (chain.height() == 0 || !head.isAfter(latest)) {
+            return "";
+        }
+        return EarlySlots.allows(finality.blockInterval(), head, latest)
+                ? "; its newest block came early, and the next is due at " + chain.nextSlot()
+                : ", but the chain is ahead of its clock until " + head;
     }
 
     /** The node votes meanwhile, so it stays ready. */

@@ -1,5 +1,6 @@
 package io.timecoin.node.core;
 
+import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
@@ -175,11 +176,19 @@ final class ShutdownDriver {
     }
 
     private boolean isNeeded() {
-        Duration blockDue = Duration.ofSeconds(genesis.blockIntervalSeconds());
         return chain.members().contains(own)
                 && !readiness.isHalted()
                 && apartSince.filter(since -> hasElapsed(since, RECONNECT_GRACE)).isEmpty()
-                && !hasElapsed(grewAt, blockDue.plus(STALL_THRESHOLD));
+                && !isStalled();
+    }
+
+    /** The next block is due an interval after the head came, or after its slot if it came early. */
+    private boolean isStalled() {
+        Duration interval = Duration.ofSeconds(genesis.blockIntervalSeconds());
+        Duration patience = interval.plus(STALL_THRESHOLD);
+        return hasElapsed(grewAt, patience)
+                && (hasElapsed(genesis.slotTime(chain.height()), patience)
+                        || hasElapsed(grewAt, patience.plus(EarlySlots.lead(interval))));
     }
 
     private boolean hasElapsed(Instant since, Duration time) {

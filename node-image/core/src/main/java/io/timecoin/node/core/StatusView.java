@@ -94,7 +94,7 @@ final class StatusView {
                 seats,
                 joinString(),
                 Optional.empty(),
-                NodeStatus.EarlyBlocks.UNTOLD);
+                new NodeStatus.EarlyBlocks(true, driver.isBacklogged()));
     }
 
     /** Returns the join string. Its checkpoint is stable for many blocks, so it does not change while being shared. */

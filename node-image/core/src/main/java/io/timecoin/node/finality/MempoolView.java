@@ -110,6 +110,11 @@ public final class MempoolView implements KnownPayments {
         return mempool.find(txid).filter(PendingTransaction::isUnconfirmed).map(this::view);
     }
 
+    /** Whether the certified transactions need more than one block. */
+    public boolean exceedsOneBlock() {
+        return mempool.backlogBytes(chain.blockBytes()) > chain.blockBytes();
+    }
+
     /** Returns all mempool transactions in arrival order. */
     public List<PendingView> pending() {
         return mempool.all().stream().filter(PendingTransaction::isUnconfirmed).map(this::view).toList();

@@ -16,6 +16,7 @@ import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.step.Slices;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -251,13 +252,14 @@ class ReportedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
-    void inventedSpendsAreDeletedOnceTheChainHasPassedTheTakeoverByAnHour() {
+    void inventedSpendsAreDeletedOnceTheChainHasPassedTheTakeoverByAnHourEvenIfItsBlocksCameEarly() {
         take(new FinalityEvent.Started());
         handOver(List.of(invented(0, 1)));
 
-        take(world.commit(NOW.plus(Duration.ofMinutes(59))));
+        Instant twoSlotsAhead = NOW.plus(world.blockInterval.multipliedBy(2));
+        take(world.commit(twoSlotsAhead.plus(Duration.ofMinutes(59))));
         assertThat(world.disk.reportedPayments()).hasSize(1);
-        take(world.commit(NOW.plus(Duration.ofMinutes(61))));
+        take(world.commit(twoSlotsAhead.plus(Duration.ofMinutes(61))));
 
         assertThat(world.disk.reportedPayments()).isEmpty();
     }

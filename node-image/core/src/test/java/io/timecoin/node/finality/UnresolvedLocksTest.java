@@ -34,13 +34,13 @@ class UnresolvedLocksTest extends ScriptedPayers {
     }
 
     @Test
-    void aStartLoadsALockUntilTheHeadIsTenMinutesPastIt() {
+    void aStartLoadsALockUntilTheHeadIsTenMinutesPastItEvenIfThatCameEarly() {
         now = now.plus(Duration.ofDays(1));
-        setHeadSlot(NOW.plus(Duration.ofMinutes(10)));
+        setEarlyHead(NOW.plus(Duration.ofMinutes(10)));
         restart();
         assertThat(approved()).as("after an outage").containsExactly(unresolved.txid());
 
-        setHeadSlot(NOW.plus(EXPIRY));
+        setEarlyHead(NOW.plus(EXPIRY));
         restart();
 
         assertThat(pending()).isEmpty();
@@ -53,7 +53,7 @@ class UnresolvedLocksTest extends ScriptedPayers {
     @Test
     void aStartLoadsAFinalPaymentOfAnyAge() {
         approveAtOthers(unresolved, 2);
-        setHeadSlot(NOW.plus(Duration.ofDays(1)));
+        setEarlyHead(NOW.plus(Duration.ofDays(1)));
 
         restart();
 
@@ -64,7 +64,7 @@ class UnresolvedLocksTest extends ScriptedPayers {
     void aStartLoadsWhatTheTakeoverHasJustReadmitted() {
         tick(EXPIRY);
         handOver(List.of());
-        setHeadSlot(now);
+        setEarlyHead(now);
 
         restart();
 
@@ -115,7 +115,7 @@ class UnresolvedLocksTest extends ScriptedPayers {
     @Test
     void fromAClientItIsLockedAnewSoThatAStartLoadsIt() {
         tick(EXPIRY);
-        setHeadSlot(now);
+        setEarlyHead(now);
         assertThat(approvedAfter(unresolved)).containsExactly(unresolved.txid());
 
         restart();
@@ -189,7 +189,8 @@ class UnresolvedLocksTest extends ScriptedPayers {
                 .containsExactly(unresolved.txid(), large.getFirst().txid(), world.payment().txid());
     }
 
-    private void setHeadSlot(Instant slot) {
-        world.nextSlot = slot.plus(world.blockInterval);
+    /** The head came at this time, which is two intervals before its slot. */
+    private void setEarlyHead(Instant came) {
+        world.nextSlot = came.plus(world.blockInterval.multipliedBy(3));
     }
 }

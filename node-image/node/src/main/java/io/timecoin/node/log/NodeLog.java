@@ -84,6 +84,11 @@ public final class NodeLog {
                             .with("rules", rules.number())
                             .log("protocol upgrade activated");
             case NodeReport.MotionCarried carried -> write(carried);
+            case NodeReport.SlotOpenedEarly early ->
+                    LogLine.at(Level.INFO, CONSENSUS)
+                            .with("height", early.height())
+                            .with("slot", early.slot().toString())
+                            .log("slot opened early on request");
             case RoundStarted round ->
                     LogLine.at(Level.INFO, CONSENSUS)
                             .with("height", round.height())

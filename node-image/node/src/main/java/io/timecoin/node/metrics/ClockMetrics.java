@@ -15,6 +15,11 @@ final class ClockMetrics {
 
     ClockMetrics(MetricFactory metrics, InstantSource clock) {
         metrics.functionGauge(
+                "last.slot.timestamp",
+                "Unix time of the newest block's slot, which an early block precedes; 0 without a block",
+                "seconds",
+                () -> headTime.map(Instant::getEpochSecond).orElse(0L));
+        metrics.functionGauge(
                 "clock.offset",
                 "How far the clocks of the peers are ahead of this node's: the median",
                 "seconds",

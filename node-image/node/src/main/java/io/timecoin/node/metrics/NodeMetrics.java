@@ -143,6 +143,7 @@ public final class NodeMetrics {
             case Halted _ -> halted.set(1);
             case ShutdownDelayed _,
                     ShuttingDown _,
+                    NodeReport.SlotOpenedEarly _,
                     NodeReport.RuleSetActivated _,
                     NodeReport.LockConflict _,
                     NodeReport.Recovered _,
@@ -182,7 +183,10 @@ public final class NodeMetrics {
         recordHead(block.height());
         round.set(0);
         committed.increment();
-        afterSlot.record(block.afterSlot());
+        // An early block says nothing about the delay after a slot.
+        if (!block.afterSlot().isNegative()) {
+            afterSlot.record(block.afterSlot());
+        }
     }
 
     private void recordHead(long committedHeight) {

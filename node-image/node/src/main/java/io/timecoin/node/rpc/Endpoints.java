@@ -1,5 +1,7 @@
 package io.timecoin.node.rpc;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.api.OpenRpc;
@@ -17,6 +19,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** Defines the HTTP routes of the RPC port (api.md, Status). */
@@ -34,6 +37,7 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                 open("/metrics", _ -> metrics()),
                 open("/openrpc.json", _ -> Response.json(200, OpenRpc.read().document())),
                 new Route("POST", "/finalize", Audience.TRUSTED, available(_ -> finalizeVersion())),
+                new Route("POST", "/open-slot", Audience.TRUSTED, available(this::openSlot)),
                 calls("/", jsonRpc),
                 calls("/rpc", jsonRpc));
     }
@@ -126,6 +130,28 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
 
     private Response metrics() {
         return new Response(200, PROMETHEUS_TEXT, registry.scrape(PROMETHEUS_TEXT), Map.of());
+    }
+
+    private Response openSlot(Request request) throws InterruptedException {
+        OptionalLong named = heightIn(request);
+        if (named.isEmpty()) {
+            return Response.error(400, "the body must name the height of the next block, such as {\"height\": 7}");
+        }
+        long height = named.getAsLong();
+        return node.openSlot(height)
+                .map(reason -> Response.error(409, "block %d cannot come early: %s".formatted(height, reason)))
+                .orElseGet(() -> Response.json(200, Json.object().put("height", height)));
+    }
+
+    private static OptionalLong heightIn(Request request) {
+        try {
+            JsonNode height = Json.parse(request.body().toUtf8()).path("height");
+            return height.isIntegralNumber() && height.canConvertToLong()
+                    ? OptionalLong.of(height.longValue())
+                    : OptionalLong.empty();
+        } catch (JsonProcessingException notJson) {
+            return OptionalLong.empty();
+        }
     }
 
     private Response finalizeVersion() throws InterruptedException {

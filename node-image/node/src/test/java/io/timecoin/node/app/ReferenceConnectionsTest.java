@@ -4,12 +4,17 @@ import static io.timecoin.node.app.ReferenceVoice.HANDSHAKE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.timecoin.api.NodeAccess;
 import io.timecoin.node.app.runtime.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -113,8 +118,45 @@ class ReferenceConnectionsTest {
                 .allSatisfy(line -> assertThat(line.getBytes(StandardCharsets.UTF_8)).hasSizeBetween(1, SHORT_LINE));
     }
 
+    /** A reference node refuses a block from more than ten minutes ahead, so it must not be offered one unasked. */
+    @Test
+    void aReferenceNodeStaysConnectedWhileTheOwnerRunsTheChainAhead() throws Exception {
+        start(TestNode.network(directory, 1, Duration.ofHours(1)));
+        TestNode node = nodes.getFirst();
+        ReferenceVoice voice = accept();
+        voice.hearHandshake();
+        voice.say("{\"Ack\":{\"message_type\":\"Handshake\"}}");
+        List<String> heard = new ArrayList<>(voice.hearAll());
+
+        for (int height : List.of(1, 2)) {
+            node.await("an open slot", () -> openSlot(node, height).statusCode() == 200);
+            node.awaitHeight(height);
+        }
+        assertThat(openSlot(node, 3).body()).contains("block 3 cannot come early", "more than 2 intervals away");
+
+        heard.addAll(voice.hearAll());
+        assertThat(kinds(heard)).isSubsetOf("Ping", "GetPeers", "PeersResponse");
+        assertThat(node.status().get("peers")).hasSize(1);
+    }
+
+    private static HttpResponse<String> openSlot(TestNode node, int height) throws Exception {
+        NodeAccess access = node.access();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(
+                    HttpRequest.newBuilder(access.resolve("/open-slot"))
+                            .header("Authorization", access.authorization().orElseThrow())
+                            .POST(HttpRequest.BodyPublishers.ofString("{\"height\": %d}".formatted(height)))
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+        }
+    }
+
     private void startNodes(int size) throws Exception {
-        nodes = TestNode.network(directory, size);
+        start(TestNode.network(directory, size));
+    }
+
+    private void start(List<TestNode> network) throws Exception {
+        nodes = network;
         for (TestNode node : nodes) {
             node.start();
         }

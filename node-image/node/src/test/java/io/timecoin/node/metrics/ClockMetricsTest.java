@@ -23,6 +23,7 @@ class ClockMetricsTest {
 
         assertThat(gauge("clock.offset")).isEqualTo(-1.5);
         assertThat(gauge("chain.ahead")).isEqualTo(600);
+        assertThat(gauge("last.slot.timestamp")).isEqualTo((double) now.plusSeconds(600).getEpochSecond());
         now = now.plusSeconds(601);
         assertThat(gauge("chain.ahead")).isZero();
     }

@@ -312,6 +312,11 @@ public final class FakeNode implements NodeQuery {
         return new Finalization("1.0.1", changed);
     }
 
+    @Override
+    public Optional<String> openSlot(long height) {
+        return height == 8 ? Optional.empty() : Optional.of("the next block of this node is 8");
+    }
+
     /** Whether a client has stopped the node. */
     boolean isStopped() {
         return stopped;

@@ -157,12 +157,40 @@ class RpcServerTest extends ServedNode {
         assertThat(second.path("message").textValue()).contains("nothing to do");
     }
 
-    @Test
-    void finalizingNeedsATokenOnLoopbackToo() throws Exception {
-        HttpRequest anonymous = HttpRequest.newBuilder(uri("/finalize")).POST(BodyPublishers.noBody()).build();
+    @ParameterizedTest
+    @ValueSource(strings = {"/finalize", "/open-slot"})
+    void aRolloutsRequestNeedsATokenOnLoopbackToo(String path) throws Exception {
+        String body = "{\"height\": 8}";
+        HttpRequest anonymous = HttpRequest.newBuilder(uri(path)).POST(BodyPublishers.ofString(body)).build();
 
         assertThat(client.send(anonymous, BodyHandlers.ofString()).statusCode()).isEqualTo(401);
-        assertThat(json(post("/finalize", "")).path("changed").booleanValue()).isTrue();
+        assertThat(post(path, body).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aSlotThatIsRefusedIsAConflictWithItsReason() throws Exception {
+        HttpResponse<String> answer = post("/open-slot", "{\"height\": 9}");
+
+        assertThat(answer.statusCode()).isEqualTo(409);
+        assertThat(error(answer)).isEqualTo("block 9 cannot come early: the next block of this node is 8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "8",
+                "{",
+                "{}",
+                "{\"height\": \"8\"}",
+                "{\"height\": 8.5}",
+                "{\"height\": 18446744073709551624}"
+            })
+    void aRequestForASlotMustNameAHeight(String body) throws Exception {
+        HttpResponse<String> answer = post("/open-slot", body);
+
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(error(answer)).contains("must name the height");
     }
 
     @Test

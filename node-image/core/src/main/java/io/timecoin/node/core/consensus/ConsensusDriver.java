@@ -44,9 +44,6 @@ import java.util.function.Predicate;
  * one, which still collects precommits and sends its certificate to lagging voters.
  */
 public final class ConsensusDriver {
-    /** The longest wait for a slot before the clock is read again, because it may have been corrected. */
-    private static final Duration CLOCK_POLL_INTERVAL = Duration.ofSeconds(10);
-
     private final NodeSettings settings;
     private final LocalChain chain;
     private final FinalityDriver finality;
@@ -59,6 +56,7 @@ public final class ConsensusDriver {
     private final DoubleSignProtection protection;
     private final BlockCommitter committer;
     private final MissedSlots missedSlots;
+    private final SlotTimer slotTimer;
 
     private Optional<HeightConsensus> deciding = Optional.empty();
     private Optional<HeightConsensus> decided = Optional.empty();
@@ -95,6 +93,7 @@ public final class ConsensusDriver {
         this.step = step;
 
         this.missedSlots = new MissedSlots(found.missedSlots(), chain.height() > 0, step);
+        this.slotTimer = new SlotTimer(settings.genesis(), step);
         this.own = settings.local().signer();
         this.committer =
                 new BlockCommitter(
@@ -187,13 +186,7 @@ public final class ConsensusDriver {
                                 signer,
                                 settings.timeouts(),
                                 protection.record().filter(_ -> signer.isPresent())));
-        awaitSlot(next.height());
-    }
-
-    private void awaitSlot(long height) {
-        Duration wait = Duration.between(step.now(), settings.genesis().slotTime(height));
-        Duration atMost = wait.compareTo(CLOCK_POLL_INTERVAL) < 0 ? wait : CLOCK_POLL_INTERVAL;
-        step.add(new NodeEffect.Arm(new NodeTimer.SlotOpens(height), atMost.isNegative() ? Duration.ZERO : atMost));
+        slotTimer.begin(next.height());
     }
 
     /**
@@ -220,14 +213,40 @@ public final class ConsensusDriver {
 
     /** Opens the slot of the height if its time has come, and otherwise rearms the timer. */
     public void slotDue(long height) {
-        if (!isDeciding(height)) {
-            return;
-        }
-        if (step.now().isBefore(settings.genesis().slotTime(height))) {
-            awaitSlot(height);
-        } else {
+        if (isDeciding(height) && slotTimer.fired(height)) {
             feed(new ConsensusEvent.SlotOpened());
         }
+    }
+
+    /** Opens the slot of the height before its time, as the owner asks, unless there is a {@link #refusalOfSlot}. */
+    public void slotRequested(long height) {
+        if (refusalOfSlot(height, step.now()).isEmpty() && slotTimer.request(height)) {
+            step.add(new NodeReport.SlotOpenedEarly(height, settings.genesis().slotTime(height)));
+        }
+    }
+
+    /** Returns why this node does not open the slot of the height now, as a sentence fragment. */
+    public Optional<String> refusalOfSlot(long height, Instant now) {
+        if (height != chain.height() + 1) {
+            return Optional.of("the next block of this node is " + (chain.height() + 1));
+        }
+        if (!chain.members().contains(own.publicKey())) {
+            return Optional.of("this node is not a voter");
+        }
+        if (!isDeciding(height) || isHalted() || chain.isRewinding() || protection.abstainsThrough().isPresent()) {
+            return Optional.of("this node does not take part in consensus now; /health/ready says why");
+        }
+        return slotTimer
+                .refusal(height, now)
+                .or(() ->
+                        isBacklogged()
+                                ? Optional.of("the final payments do not fit into one block")
+                                : Optional.empty());
+    }
+
+    /** Whether the gap after an early block could fill the mempool with final payments. */
+    public boolean isBacklogged() {
+        return finality.state().contents().exceedsOneBlock();
     }
 
     public void timedOut(ConsensusTimeout timeout) {

@@ -38,6 +38,9 @@ public sealed interface NodeEvent {
      */
     record RolloutKnown(boolean isFinal) implements NodeEvent {}
 
+    /** The node's owner asks for the block of this height before its slot. No peer can cause this event. */
+    record SlotRequested(long height) implements NodeEvent {}
+
     /**
      * The node's owner requests a step of a recovery.
      *

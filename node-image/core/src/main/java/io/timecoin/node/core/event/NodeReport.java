@@ -9,6 +9,7 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.shutdown.ShutdownReason;
 import java.time.Duration;
+import java.time.Instant;
 
 /** An event for logs and metrics. */
 public sealed interface NodeReport extends NodeAction {
@@ -32,6 +33,9 @@ public sealed interface NodeReport extends NodeAction {
 
     /** A committed block contains a motion. */
     record MotionCarried(long height, Motion motion) implements NodeReport {}
+
+    /** The slot of a height was opened before its time, because the owner asked. */
+    record SlotOpenedEarly(long height, Instant slot) implements NodeReport {}
 
     /** A later round started, because the previous leader timed out or its block got no quorum. */
     record RoundStarted(long height, int round, String leader) implements NodeReport {}

@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.commit.MembershipProof;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.core.consensus.ConsensusDriver;
@@ -232,6 +233,17 @@ public final class SyncDriver {
                 && driver.hasWaited(OVERDUE_AFTER, step.now())
                 && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
             polledAt = step.now();
+            perform(sync.requestNextStatus());
+        }
+    }
+
+    /**
+     * Asks a peer for its height if the next block may have come before its slot. A node that has missed such a block
+     * neither votes nor finds it overdue until then.
+     */
+    public void pollForEarlyBlock() {
+        Instant slot = chain.nextSlot();
+        if (slot.isAfter(step.now()) && EarlySlots.allows(finality.blockInterval(), slot, step.now())) {
             perform(sync.requestNextStatus());
         }
     }

@@ -149,6 +149,15 @@ record NodeQueries(
     }
 
     @Override
+    public Optional<String> openSlot(long height) throws InterruptedException {
+        Optional<String> refusal = query(() -> core.refusalOfSlot(height, clock.now()));
+        if (refusal.isEmpty()) {
+            inbox.add(new NodeEvent.SlotRequested(height));
+        }
+        return refusal;
+    }
+
+    @Override
     public RecoveryState recovery() throws InterruptedException {
         return query(core::recovery);
     }

@@ -96,6 +96,13 @@ public interface NodeQuery {
     /** Irreversibly allows storage formats and the rule set to advance to this node's version. */
     Finalization finalizeVersion() throws InterruptedException;
 
+    /**
+     * Opens the slot of the next block before its time. The block comes if enough voters do so.
+     *
+     * @return why the node refuses, as a sentence fragment; empty if it opens the slot
+     */
+    Optional<String> openSlot(long height) throws InterruptedException;
+
     /** Returns the node's stored recovery state. */
     RecoveryState recovery() throws InterruptedException;
 

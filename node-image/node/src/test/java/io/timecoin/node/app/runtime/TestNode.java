@@ -81,7 +81,7 @@ public final class TestNode {
     }
 
     /** Writes the files of a network with this block interval. Starts no nodes. */
-    static List<TestNode> network(Path directory, int size, Duration interval) throws Exception {
+    public static List<TestNode> network(Path directory, int size, Duration interval) throws Exception {
         List<TestNode> nodes = new ArrayList<>();
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < size; i++) {
