@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.simulator.scenario.Defect;
 import io.timecoin.simulator.scenario.DefectiveBuild;
+import io.timecoin.simulator.scenario.OutageDefects;
 import io.timecoin.simulator.scenario.RecoveryDefects;
 import io.timecoin.simulator.scenario.SeatDefects;
 import java.util.List;
@@ -12,10 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The scenarios about seats and recovery fail when the defect that they are about is planted. */
+/** The scenarios about seats, recovery and outages fail when the defect that they are about is planted. */
 @Tag("slow")
 class ScenarioDefectsTest {
-    static final List<Defect> ALL = Stream.concat(SeatDefects.ALL.stream(), RecoveryDefects.ALL.stream()).toList();
+    static final List<Defect> ALL =
+            Stream.of(SeatDefects.ALL, RecoveryDefects.ALL, OutageDefects.ALL).flatMap(List::stream).toList();
 
     /** Seeds within which a scenario must find its defect. */
     private static final int SEEDS = 10;
