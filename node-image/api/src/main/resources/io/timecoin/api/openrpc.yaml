@@ -299,7 +299,9 @@ methods:
 
   - name: getrawtransaction
     x-command: get-raw-transaction
-    summary: A serialized transaction in hex, or decoded as by gettransaction.
+    summary: >-
+      A serialized transaction in hex, or decoded as by gettransaction. Unlike that, it also finds one that has left the
+      mempool and still holds its coins.
     params:
       - {name: txid, summary: The ID., required: true, schema: {$ref: '#/components/schemas/Hash'}}
       - name: verbose
@@ -325,7 +327,7 @@ methods:
     params:
       - {name: hex, summary: The transaction's bytes., required: true, schema: {$ref: '#/components/schemas/Hex'}}
       - name: maxfeerate
-        summary: Refuse a fee above this many TIME per 1,000 bytes. Default 0, which allows any fee.
+        summary: Refuse a fee above this many TIME per 1,000 bytes. 0 allows any fee. By default, a fee is refused if it is above both a hundredth of the inputs and 0.1 TIME per 1,000 bytes.
         required: false
         schema: {oneOf: [{$ref: '#/components/schemas/Amount'}, {type: string}]}
     result: {name: txid, schema: {$ref: '#/components/schemas/Hash'}}
@@ -352,6 +354,43 @@ methods:
       - name: details
         params: [{name: verbose, value: true}]
         result: {name: transactions, value: {}}
+
+  - name: getaddressmempool
+    x-command: get-address-mempool
+    summary: The transactions in the mempool that pay some addresses, in order of arrival.
+    params:
+      - name: addresses
+        summary: 1 to 1,000 addresses.
+        required: true
+        schema: {type: array, items: {$ref: '#/components/schemas/Address'}, minItems: 1, maxItems: 1000}
+    result:
+      name: transactions
+      schema:
+        type: array
+        items:
+          type: object
+          additionalProperties: false
+          required: [txid, final, senders, received]
+          properties:
+            txid: {$ref: '#/components/schemas/Hash'}
+            final: {type: boolean, description: Whether a quorum has approved it. Never credit one that is not final.}
+            fee: {type: number, minimum: 0, description: Left out while the transaction waits for a parent.}
+            senders: {type: array, items: {$ref: '#/components/schemas/Address'}}
+            received:
+              type: array
+              description: The outputs to the addresses asked for, without collateral.
+              items:
+                type: object
+                additionalProperties: false
+                required: [address, vout, amount]
+                properties:
+                  address: {$ref: '#/components/schemas/Address'}
+                  vout: {type: integer, minimum: 0}
+                  amount: {$ref: '#/components/schemas/Amount'}
+    examples:
+      - name: none
+        params: [{name: addresses, value: [TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm]}]
+        result: {name: transactions, value: []}
 
   - name: getmempoolinfo
     x-command: get-mempool-info

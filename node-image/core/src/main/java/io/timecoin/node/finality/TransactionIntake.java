@@ -7,6 +7,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.admission.MempoolAdmission;
 import io.timecoin.node.finality.admission.PaymentSource;
 import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.Standing;
@@ -75,6 +76,11 @@ final class TransactionIntake {
 
     /** Admits a transaction, unless it is already known or confirmed. */
     SubmissionOutcome admit(Transaction transaction, PaymentSource source) {
+        return admit(transaction, source, FeeLimit.NONE);
+    }
+
+    /** Like {@link #admit(Transaction, PaymentSource)}, and refuses a new transaction whose fee is above the limit. */
+    SubmissionOutcome admit(Transaction transaction, PaymentSource source, FeeLimit feeLimit) {
         Hash txid = transaction.txid();
         Optional<PendingTransaction> known = mempool.find(txid);
         if (known.isPresent() && !source.isGossip()) {
@@ -84,10 +90,10 @@ final class TransactionIntake {
             boolean isFinal = known.map(PendingTransaction::isFinal).orElse(true);
             return new SubmissionOutcome.Accepted(txid, isFinal);
         }
-        return admitNew(transaction, source);
+        return admitNew(transaction, source, feeLimit);
     }
 
-    private SubmissionOutcome admitNew(Transaction transaction, PaymentSource source) {
+    private SubmissionOutcome admitNew(Transaction transaction, PaymentSource source, FeeLimit feeLimit) {
         Hash txid = transaction.txid();
         doubles.check(transaction, txid);
         boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
@@ -108,7 +114,7 @@ final class TransactionIntake {
         PendingTransaction pending = new PendingTransaction(transaction, txid, step.now());
         pending.setAwaitsReapproval(awaitsReapproval);
         Optional<SubmissionOutcome.Refused> refusal =
-                admission.check(new MempoolAdmission.Candidate(pending, source, isFinal));
+                admission.check(new MempoolAdmission.Candidate(pending, source, isFinal, feeLimit));
         if (refusal.isPresent()) {
             if (source.isGossip() && isLasting(refusal.get())) {
                 abandoned.add(txid);
@@ -159,7 +165,7 @@ final class TransactionIntake {
     private static boolean isLasting(SubmissionOutcome.Refused refusal) {
         return switch (refusal.reason()) {
             case INVALID, CONFLICT -> true;
-            case UNKNOWN_INPUT, CHAIN_TOO_LONG -> false;
+            case UNKNOWN_INPUT, CHAIN_TOO_LONG, HIGH_FEE -> false;
             case BUSY -> !refusal.equals(BusyCause.LATE_BLOCK.refusal());
         };
     }

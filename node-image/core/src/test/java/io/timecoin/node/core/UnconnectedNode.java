@@ -36,6 +36,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.finality.api.Capacity;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -201,7 +202,7 @@ public final class UnconnectedNode {
 
     /** Delivers the payment and the approvals of these keys for the current set. */
     public void approve(Transaction payment, int... voters) {
-        finality.submitted(0, payment);
+        finality.submitted(0, payment, FeeLimit.NONE);
         IntStream.of(voters).forEach(voter -> receive(FinalityWire.toWire(approval(payment, 1, voter))));
     }
 

@@ -10,7 +10,7 @@ enum FinalityDefect {
     /** A masternode votes for blocks with uncertified spends. */
     UNCERTIFIED_SPENDS(Course.STEADY, 0),
     /** A new voter set approves without a lock handover. */
-    LOCKS_NOT_TAKEN_OVER(Course.CHANGING, 2),
+    LOCKS_NOT_TAKEN_OVER(Course.CHANGING, 7),
     /** A single voter's claim to have completed the handover is believed. */
     ONE_WITNESS(Course.CHANGING, 0),
     /** A masternode that lost its store waits for a quorum of the previous set, although some of it has left. */

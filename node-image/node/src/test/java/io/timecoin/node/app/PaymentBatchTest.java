@@ -9,6 +9,7 @@ import io.timecoin.api.Calls;
 import io.timecoin.api.RpcSocket;
 import io.timecoin.node.app.runtime.TestNode;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.SpendProof;
@@ -48,14 +49,15 @@ class PaymentBatchTest {
     void aBatchMaySpendWhatItsFirstPaymentMakesAndABadOneFailsAlone() throws Exception {
         JsonNode coin = node.call("listunspent", 1).path(0);
         OutPoint reward = new OutPoint(Hash.fromHex(coin.path("txid").asText()), coin.path("vout").asInt());
-        long share = Amounts.units(coin.path("amount").decimalValue()) / PAYMENTS;
+        long value = Amounts.units(coin.path("amount").decimalValue());
+        long share = (value - Fees.least(value)) / (PAYMENTS - 2);
         Transaction split = pay(reward, share, PAYMENTS - 2);
         List<Transaction> payments = new ArrayList<>(List.of(split));
         for (int vout = 0; vout < split.outputs().size(); vout++) {
-            payments.add(pay(new OutPoint(split.txid(), vout), share / 2, 1));
+            payments.add(pay(new OutPoint(split.txid(), vout), share - Fees.least(share), 1));
         }
         int conflicting = 2;
-        payments.add(conflicting, pay(new OutPoint(split.txid(), 0), share / 3, 1));
+        payments.add(conflicting, pay(new OutPoint(split.txid(), 0), share - 2 * Fees.least(share), 1));
 
         try (RpcSocket socket = RpcSocket.open(node.access(), _ -> {})) {
             List<CompletableFuture<Hash>> answers = socket.sendAll(payments.stream().map(Calls::send).toList());

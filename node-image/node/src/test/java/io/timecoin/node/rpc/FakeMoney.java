@@ -23,6 +23,7 @@ import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.Capacity;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -141,8 +142,8 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
         return finality;
     }
 
-    SubmissionOutcome submit(Transaction transaction) {
-        return finality.step(new FinalityEvent.Submitted(1, transaction), NOW).stream()
+    SubmissionOutcome submit(Transaction transaction, FeeLimit feeLimit) {
+        return finality.step(new FinalityEvent.Submitted(1, transaction, feeLimit), NOW).stream()
                 .filter(FinalityEffect.Answer.class::isInstance)
                 .map(effect -> ((FinalityEffect.Answer) effect).outcome())
                 .findFirst()

@@ -25,6 +25,7 @@ import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.evidence.Evidence.ApprovedSpend;
 import io.timecoin.node.evidence.Evidence.SignedBlock;
 import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.heartbeat.HeartbeatView;
 import io.timecoin.node.masternode.MasternodeTier;
@@ -266,11 +267,11 @@ public final class FakeNode implements NodeQuery {
     }
 
     @Override
-    public Submitted submit(Transaction transaction) {
+    public Submitted submit(Transaction transaction, FeeLimit feeLimit) {
         if (admitsLate) {
-            return () -> money.submit(transaction);
+            return () -> money.submit(transaction, feeLimit);
         }
-        SubmissionOutcome outcome = money.submit(transaction);
+        SubmissionOutcome outcome = money.submit(transaction, feeLimit);
         return () -> outcome;
     }
 

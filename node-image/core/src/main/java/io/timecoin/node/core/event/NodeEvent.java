@@ -3,6 +3,7 @@ package io.timecoin.node.core.event;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.recovery.RecoveryRequest;
 import java.time.Duration;
@@ -22,7 +23,12 @@ public sealed interface NodeEvent {
      *
      * @param ticket identifies the submission in {@link NodeAction.Answer}
      */
-    record Submitted(long ticket, Transaction transaction) implements NodeEvent {}
+    record Submitted(long ticket, Transaction transaction, FeeLimit feeLimit) implements NodeEvent {
+        /** Submits a transaction with any fee. */
+        public Submitted(long ticket, Transaction transaction) {
+            this(ticket, transaction, FeeLimit.NONE);
+        }
+    }
 
     /**
      * Requests a shutdown as soon as the chain can tolerate losing this node.

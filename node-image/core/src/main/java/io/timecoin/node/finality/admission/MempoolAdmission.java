@@ -10,16 +10,21 @@ import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TransactionVerdict.Invalid;
 import io.timecoin.node.chain.TransactionVerdict.Valid;
 import io.timecoin.node.chain.TransactionVerdict.Violation;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.SubmissionOutcome.Reason;
 import io.timecoin.node.finality.api.SubmissionOutcome.Refused;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
+import io.timecoin.node.finality.mempool.PendingState;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.Priority;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.finality.store.BufferedStore;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,7 +41,7 @@ public final class MempoolAdmission {
      * @param isFinal whether a quorum has approved it. If so, the only limit is that on orphans, because this node
      *     needs the transaction to vote for its block
      */
-    public record Candidate(PendingTransaction pending, PaymentSource source, boolean isFinal) {
+    public record Candidate(PendingTransaction pending, PaymentSource source, boolean isFinal, FeeLimit feeLimit) {
         Transaction transaction() {
             return pending.transaction();
         }
@@ -53,7 +58,10 @@ public final class MempoolAdmission {
         }
     }
 
-    /** The cheapest checks come first. Those after the inputs depend on the fee. */
+    /**
+     * The cheapest checks come first, but only a valid payment has too high a fee. Those after the inputs depend on the
+     * fee.
+     */
     private final List<Rule> admission =
             List.of(
                     Rule.unlessFinal(CLIENT::equals, _ -> checkBacklog()),
@@ -66,7 +74,8 @@ public final class MempoolAdmission {
                     Rule.unlessFinal(not(PaymentSource::isLocked), this::checkDust),
                     Rule.unlessFinal(CLIENT::equals, this::checkLeftoverSpace),
                     Rule.unlessFinal(_ -> true, this::checkRoom),
-                    Rule.always(this::checkSignatures));
+                    Rule.always(this::checkSignatures),
+                    Rule.unlessFinal(CLIENT::equals, this::checkFeeLimit));
 
     private final FinalityChain chain;
     private final TransactionRules rules;
@@ -212,6 +221,38 @@ public final class MempoolAdmission {
         return candidate.source() == STORE
                 ? Optional.empty()
                 : rules.faultOfSignatures(candidate.transaction()).map(MempoolAdmission::rejection);
+    }
+
+    /** A payment that this node has locked passes, because nothing else can spend its coins any more. */
+    private Optional<Refused> checkFeeLimit(Candidate candidate) {
+        Transaction transaction = candidate.transaction();
+        long paid = 0;
+        for (TxOutput output : transaction.outputs()) {
+            paid += output.value();
+        }
+        long fee =
+                candidate.pending().state() instanceof PendingState.Waiting
+                        ? inputsOfWaiting(transaction) - paid
+                        : candidate.pending().fee();
+        long highest = candidate.feeLimit().highest(paid + fee, candidate.pending().bytes());
+        return fee <= highest || store.lockedAt(transaction).isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        new Refused(
+                                Reason.HIGH_FEE,
+                                "the fee is %s TIME, and by default this payment may have at most %s TIME; nothing was sent. Add a change output if it is missing. Otherwise pass maxfeerate, where 0 allows any fee"
+                                        .formatted(time(fee), time(highest))));
+    }
+
+    private long inputsOfWaiting(Transaction transaction) {
+        return transaction.spends().stream()
+                .flatMap(spend -> outputs.availableOrPending(spend).stream())
+                .mapToLong(Utxo::value)
+                .sum();
+    }
+
+    private static String time(long units) {
+        return BigDecimal.valueOf(units).divide(BigDecimal.valueOf(TxOutput.UNITS_PER_TIME)).toPlainString();
     }
 
     private static Optional<Refused> busyIf(boolean isBusy, BusyCause cause) {

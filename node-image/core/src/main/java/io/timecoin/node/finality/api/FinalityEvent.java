@@ -18,7 +18,12 @@ public sealed interface FinalityEvent {
      *
      * @param ticket identifies the submission in {@link FinalityEffect.Answer}
      */
-    record Submitted(long ticket, Transaction transaction) implements FinalityEvent {}
+    record Submitted(long ticket, Transaction transaction, FeeLimit feeLimit) implements FinalityEvent {
+        /** Submits a transaction with any fee. */
+        public Submitted(long ticket, Transaction transaction) {
+            this(ticket, transaction, FeeLimit.NONE);
+        }
+    }
 
     /**
      * A peer gossiped a transaction.

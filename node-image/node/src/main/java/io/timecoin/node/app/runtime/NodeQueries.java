@@ -13,6 +13,7 @@ import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.heartbeat.HeartbeatView;
 import io.timecoin.node.loop.EventLoop;
 import io.timecoin.node.loop.Inbox;
@@ -112,8 +113,8 @@ record NodeQueries(
     }
 
     @Override
-    public Submitted submit(Transaction transaction) {
-        return submissions.submit(transaction, CALL_TIMEOUT);
+    public Submitted submit(Transaction transaction, FeeLimit feeLimit) {
+        return submissions.submit(transaction, feeLimit, CALL_TIMEOUT);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.rpc.methods.NodeQuery;
@@ -52,8 +53,8 @@ final class Submissions {
      *
      * @param patience the timeout for a slot, and again for the outcome
      */
-    NodeQuery.Submitted submit(Transaction transaction, Duration patience) {
-        Submission submission = new Submission(transaction);
+    NodeQuery.Submitted submit(Transaction transaction, FeeLimit feeLimit, Duration patience) {
+        Submission submission = new Submission(transaction, feeLimit);
         open.acquire(submission, patience);
         long deadline = System.nanoTime() + patience.toNanos();
         return () -> {
@@ -73,10 +74,12 @@ final class Submissions {
 
     private final class Submission implements InFlightPayments.SlotRequest {
         private final Transaction transaction;
+        private final FeeLimit feeLimit;
         private final Hash txid;
         private final CompletableFuture<SubmissionOutcome> answer = new CompletableFuture<>();
 
-        Submission(Transaction transaction) {
+        Submission(Transaction transaction, FeeLimit feeLimit) {
+            this.feeLimit = feeLimit;
             this.transaction = transaction;
             this.txid = transaction.txid();
         }
@@ -90,7 +93,7 @@ final class Submissions {
         public void admitted() {
             long ticket = tickets.incrementAndGet();
             admitted.put(ticket, this);
-            inbox.accept(new NodeEvent.Submitted(ticket, transaction));
+            inbox.accept(new NodeEvent.Submitted(ticket, transaction, feeLimit));
         }
 
         @Override

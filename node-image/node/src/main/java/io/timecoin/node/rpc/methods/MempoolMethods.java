@@ -12,6 +12,7 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeException;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.PendingView;
@@ -21,6 +22,8 @@ import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Defines the methods that submit transactions and inspect the mempool (api.md). */
 record MempoolMethods(NodeQuery node) {
@@ -34,6 +37,7 @@ record MempoolMethods(NodeQuery node) {
         return List.of(
                 new Method("sendrawtransaction", CLIENT, LIGHT, List.of("hex", "maxfeerate"), new SendMethod(node)),
                 new Method("getrawmempool", CLIENT, HEAVY, List.of("verbose"), this::list),
+                new Method("getaddressmempool", CLIENT, HEAVY, List.of("addresses"), this::paying),
                 new Method("getmempoolinfo", CLIENT, LIGHT, List.of(), _ -> info()));
     }
 
@@ -70,6 +74,41 @@ record MempoolMethods(NodeQuery node) {
                             .put("final", one.isFinal()));
         }
         return byId;
+    }
+
+    /** Lists the transactions that pay some addresses, with the fields that {@code listtransfers} has for blocks. */
+    private JsonNode paying(Parameters parameters) throws CallException, InterruptedException {
+        Set<String> addresses = CoinMethods.requiredAddresses(parameters, node);
+        Set<Bytes> scripts = addresses.stream().map(Bytes::utf8).collect(Collectors.toSet());
+        List<PendingView> paying =
+                node.finality(finality -> finality.contents().pending()).stream()
+                        .filter(view ->
+                                view.transaction().outputs().stream()
+                                        .anyMatch(output -> scripts.contains(output.scriptPubkey())))
+                        .toList();
+        ArrayNode list = Json.array();
+        paying.forEach(view -> list.add(describe(view, scripts)));
+        return list;
+    }
+
+    private ObjectNode describe(PendingView view, Set<Bytes> scripts) {
+        ObjectNode json = Json.object().put("txid", view.txid().toHex()).put("final", view.isFinal());
+        // No valid transaction is free, so 0 means that an input is still missing.
+        if (view.fee() > 0) {
+            json.put("fee", Amounts.decimal(view.fee()));
+        }
+        LedgerView.senders(view.transaction().inputs().stream(), node.genesis().type())
+                .forEach(json.putArray("senders")::add);
+        ArrayNode received = json.putArray("received");
+        for (Utxo output : Utxo.createdBy(view.transaction())) {
+            if (scripts.contains(output.scriptPubkey())) {
+                received.addObject()
+                        .put("address", output.scriptPubkey().toUtf8())
+                        .put("vout", output.outpoint().vout())
+                        .put("amount", Amounts.decimal(output.value()));
+            }
+        }
+        return json;
     }
 
     private JsonNode info() throws InterruptedException {

@@ -10,6 +10,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.heartbeat.HeartbeatView;
@@ -81,7 +82,7 @@ public interface NodeQuery {
     Set<OutPoint> collateral() throws InterruptedException;
 
     /** Submits a transaction without blocking. Transactions are processed in call order. */
-    Submitted submit(Transaction transaction);
+    Submitted submit(Transaction transaction, FeeLimit feeLimit);
 
     /** Returns the on-disk index of confirmed transactions and outputs. */
     LedgerIndex ledger();

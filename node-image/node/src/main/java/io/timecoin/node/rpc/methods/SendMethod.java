@@ -8,6 +8,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
@@ -22,7 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Implements {@code sendrawtransaction}, with the {@code maxfeerate} of Bitcoin Core. Unlike there, it has no default.
+ * Implements {@code sendrawtransaction}, with the {@code maxfeerate} of Bitcoin Core. Without that parameter, {@link
+ * FeeLimit#DEFAULT} applies: a fixed rate would refuse the least fee of a large payment.
  */
 record SendMethod(NodeQuery node) implements Method.Pipelined {
     private static final String MAX_FEE_RATE = "maxfeerate";
@@ -43,7 +45,8 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
         if (maxRate > 0) {
             requireFeeWithin(maxRate, transaction);
         }
-        NodeQuery.Submitted submitted = node.submit(transaction);
+        NodeQuery.Submitted submitted =
+                node.submit(transaction, parameters.has(MAX_FEE_RATE) ? FeeLimit.NONE : FeeLimit.DEFAULT);
         return () ->
                 switch (submitted.await()) {
                     case SubmissionOutcome.Accepted(var txid, _) -> TextNode.valueOf(txid.toHex());
@@ -54,6 +57,7 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
     private CallException refusal(SubmissionOutcome.Reason reason, String sentence) throws InterruptedException {
         return switch (reason) {
             case INVALID, CONFLICT -> new CallException(ErrorCode.TRANSACTION_REFUSED, reason.name(), sentence);
+            case HIGH_FEE -> new CallException(ErrorCode.MAX_FEE_EXCEEDED, sentence);
             case CHAIN_TOO_LONG, BUSY -> new CallException(ErrorCode.BUSY, reason.name(), sentence);
             // This very transaction may have spent the input, in a pruned block.
             case UNKNOWN_INPUT -> PrunedHistory.of(node).unknown(ErrorCode.BUSY, reason.name(), sentence);

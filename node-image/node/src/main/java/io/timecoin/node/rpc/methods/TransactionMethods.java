@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.MempoolView;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.Method;
@@ -55,8 +57,25 @@ record TransactionMethods(NodeQuery node) {
     }
 
     private JsonNode raw(Parameters parameters) throws CallException, InterruptedException {
-        JsonNode verbose = get(parameters);
+        Optional<Transaction> locked = onlyLocked(parameters.hash("txid"));
+        JsonNode verbose =
+                locked.isPresent()
+                        ? LedgerJson.transaction(locked.get()).put("state", "pending").put("confirmations", 0)
+                        : get(parameters);
         return parameters.optionalVerbosity("verbose", 0, 1) == 1 ? verbose : verbose.path("hex");
+    }
+
+    /**
+     * Returns a transaction that has left the mempool and still holds its coins, so that anybody can resubmit it.
+     * {@code gettransaction} does not find it, because that is how a wallet learns that it has to.
+     */
+    private Optional<Transaction> onlyLocked(Hash txid) throws InterruptedException {
+        Optional<Transaction> stored =
+                node.finality(finality ->
+                        finality.contents().pending(txid).isPresent()
+                                ? Optional.empty()
+                                : finality.contents().known(txid).map(MempoolView.Known::transaction));
+        return stored.filter(_ -> node.ledger().location(txid).isEmpty());
     }
 
     private Block blockAt(long height) throws CallException, InterruptedException {

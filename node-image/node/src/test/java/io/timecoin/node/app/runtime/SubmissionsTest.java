@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.rpc.methods.NodeQuery;
@@ -51,7 +52,7 @@ class SubmissionsTest {
             submit(payment(i), false);
         }
 
-        SubmissionOutcome outcome = submissions.submit(payment(-1), Duration.ZERO).await();
+        SubmissionOutcome outcome = submissions.submit(payment(-1), FeeLimit.DEFAULT, Duration.ZERO).await();
         submissions.onNotice(new FinalityNotice.Finalized(payment(0), 3, 4));
 
         assertThat(outcome)
@@ -64,7 +65,7 @@ class SubmissionsTest {
 
     @Test
     void aPaymentThatTheEventLoopDoesNotComeToMayStillBeTaken() {
-        NodeQuery.Submitted submitted = submissions.submit(payment(1), Duration.ZERO);
+        NodeQuery.Submitted submitted = submissions.submit(payment(1), FeeLimit.DEFAULT, Duration.ZERO);
 
         assertThatThrownBy(submitted::await).hasMessageContaining("look for the transaction later");
         assertThat(inbox).hasSize(1);
@@ -74,7 +75,7 @@ class SubmissionsTest {
     @ParameterizedTest
     @EnumSource(BusyCause.class)
     void everyBusyOfTheMempoolIsCountedByItsCause(BusyCause cause) throws Exception {
-        NodeQuery.Submitted submitted = submissions.submit(payment(1), PATIENCE);
+        NodeQuery.Submitted submitted = submissions.submit(payment(1), FeeLimit.DEFAULT, PATIENCE);
 
         submissions.answer(((NodeEvent.Submitted) inbox.remove()).ticket(), cause.refusal());
 
@@ -83,7 +84,7 @@ class SubmissionsTest {
     }
 
     private SubmissionOutcome submit(Transaction payment, boolean isFinal) throws Exception {
-        NodeQuery.Submitted submitted = submissions.submit(payment, PATIENCE);
+        NodeQuery.Submitted submitted = submissions.submit(payment, FeeLimit.DEFAULT, PATIENCE);
         long ticket = ((NodeEvent.Submitted) inbox.remove()).ticket();
         submissions.answer(ticket, new SubmissionOutcome.Accepted(payment.txid(), isFinal));
         return submitted.await();

@@ -292,7 +292,7 @@ public final class TestNode {
                         0,
                         1);
         Hash chain = Hash.fromHex(call("getblockhash", 0).asText());
-        return call("sendrawtransaction", Bincode.encode(SpendProof.sign(chain, unsigned, signer)).toHex()).asText();
+        return call("sendrawtransaction", Bincode.encode(SpendProof.sign(chain, unsigned, signer)).toHex(), 0).asText();
     }
 
     /** The signer for the node's own coins. */

@@ -109,6 +109,7 @@ class OpenRpcTest {
                 .containsExactlyInAnyOrder(
                         "decoderawtransaction",
                         "getaddresshistory",
+                        "getaddressmempool",
                         "getaddresssummary",
                         "getblock",
                         "getrawblock",

@@ -96,6 +96,7 @@ class ParameterEffectTest {
                 new Pair("sendrawtransaction.hex", payment, coinbase),
                 new Pair(BEFORE_THE_PAYMENT, "10", "0.00000001", "'hex':" + payment),
                 new Pair("getrawmempool.verbose", "false", "true"),
+                new Pair("getaddressmempool.addresses", "[" + OWNER + "]", "[" + OTHER + "]"),
                 new Pair("getfinalityproof.txid", TXID, UNKNOWN),
                 new Pair("getutxostate.txid", TXID, UNKNOWN),
                 new Pair("getutxostate.vout", "0", "1", "'txid':" + TXID),

@@ -30,9 +30,10 @@ class SendMethodTest {
     private final FakeNode node = new FakeNode();
     private final JsonRpc rpc = new JsonRpc(Methods.of(node, _ -> true));
 
-    @Test
-    void aPaymentWithoutItsChangeIsRefusedAndNotSubmitted() throws Exception {
-        JsonNode error = send(pay(FakeMoney.COIN, TIME), "0.1").path("error");
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "0.1"})
+    void aPaymentWithoutItsChangeIsRefusedAndNotSubmitted(String rate) throws Exception {
+        JsonNode error = send(pay(FakeMoney.COIN, TIME), rate).path("error");
 
         assertThat(error.path("code").intValue()).isEqualTo(-25);
         assertThat(error.at("/data/reason").asText()).isEqualTo("MAX_FEE_EXCEEDED");
@@ -41,7 +42,7 @@ class SendMethodTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"null", "0", "\"0\"", "1000", "\"1000.5\"", "1e3"})
+    @ValueSource(strings = {"0", "\"0\"", "1000", "\"1000.5\"", "1e3"})
     void anyFeeIsSentWithoutALimitOrBelowIt(String rate) throws Exception {
         Transaction payment = pay(FakeMoney.COIN, TIME);
 
@@ -66,9 +67,38 @@ class SendMethodTest {
     @Test
     void aPaymentThatTheNodeHasIsNeverReportedAsRefused() throws Exception {
         Transaction payment = pay(FakeMoney.COIN, TIME);
-        send(payment, "null");
+        send(payment, "0");
 
         assertThat(send(payment, "0.1").path("result").asText()).isEqualTo(payment.txid().toHex());
+        assertThat(send(payment, "null").path("result").asText()).isEqualTo(payment.txid().toHex());
+    }
+
+    @Test
+    void aPaymentThatOnlyHoldsItsLocksIsReturnedRawAndNotAsKnown() throws Exception {
+        Transaction payment = pay(FakeMoney.COIN, 99 * TIME);
+        node.ledger().storeLocked(payment);
+        String txid = "\"" + payment.txid() + "\"";
+
+        assertThat(ask("getrawtransaction", txid).path("result").asText()).isEqualTo(Bincode.encode(payment).toHex());
+        assertThat(ask("gettransaction", txid).at("/error/data/reason").asText()).isEqualTo("NOT_FOUND");
+    }
+
+    @Test
+    void theMempoolIsListedByRecipient() throws Exception {
+        Transaction payment = pay(FakeMoney.COIN, 99 * TIME);
+        send(payment, "null");
+
+        JsonNode listed = ask("getaddressmempool", "[\"" + FakeMoney.OWNER + "\"]").at("/result/0");
+
+        assertThat(listed.path("txid").asText()).isEqualTo(payment.txid().toHex());
+        assertThat(listed.path("fee").decimalValue()).isEqualByComparingTo("1");
+        assertThat(listed.at("/senders/0").asText()).isEqualTo(FakeMoney.OWNER);
+        assertThat(listed.at("/received/0/amount").decimalValue()).isEqualByComparingTo("99");
+        assertThat(ask("getaddressmempool", "[\"TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b\"]").path("result")).isEmpty();
+    }
+
+    private JsonNode ask(String method, String parameters) throws InterruptedException {
+        return answer("{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}".formatted(method, parameters));
     }
 
     @Test
