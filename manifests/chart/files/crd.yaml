@@ -217,9 +217,11 @@ spec:
                     minimum: 1.0
                     type: integer
                   fundingSecret:
-                    description: Secret whose key.pem entry pays the collateral of
+                    description: 'Secret whose key.pem entry pays the collateral of
                       masternodes that join later. On Testnet, the genesis funds it
-                      and the operator creates it as NAME-funding by default.
+                      and waits for it. The operator never creates a Secret that this
+                      field names. Default: NAME-funding, which it creates on Testnet
+                      and for a joined chain.'
                     maxLength: 253
                     type: string
                   genesisTime:

@@ -70,8 +70,8 @@ class GoldenObjectsTest {
             case "statefulset" -> MasternodeStatefulSet.of(network, MASTERNODE, revision, CLAIM, "00ff", false);
             case "peer-service" -> Services.peers(network);
             case "external-peer-service" -> Services.externalPeers(network, List.of(MASTERNODE)).getFirst();
-case "rpc-service" -> Services.rpc(network, network.getSpec().rpc().service());
-case "peers" -> ConfigMaps.peers(network, List.of(MASTERNODE), false);
+            case "rpc-service" -> Services.rpc(network, network.getSpec().rpc().service());
+            case "peers" -> ConfigMaps.peers(network, List.of(MASTERNODE), false);
             case "settings" -> ConfigMaps.settings(network, NodeConfigFile.of(network.getSpec()));
             case "genesis" -> ConfigMaps.genesis(network, "{}");
             case "secret" ->

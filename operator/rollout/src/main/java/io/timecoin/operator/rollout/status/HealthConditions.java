@@ -230,12 +230,17 @@ record HealthConditions(ReconcileContext context, Network network) {
         if (!down.isEmpty()) {
             return yes(type, ConditionReason.MASTERNODES_DOWN, "down: " + MessageText.abbreviate(down));
         }
-return sidecars().describe().map(unready -> yes(type, ConditionReason.SIDECAR_NOT_READY, unready)).orElseGet(() -> no(type, ConditionReason.AS_EXPECTED, noneDown()));
-}
+        return sidecars()
+                .describe()
+                .map(unready -> yes(type, ConditionReason.SIDECAR_NOT_READY, unready))
+                .orElseGet(() -> no(type, ConditionReason.AS_EXPECTED, noneDown()));
+    }
 
-private String noneDown() {
-List<String> lost = network.lostVoters().stream().map(LostVoter::name).toList();
-return lost.isEmpty() ? "no masternode is down" : "declared lost: %s; no other masternode is down".formatted(MessageText.abbreviate(lost));
+    private String noneDown() {
+        List<String> lost = network.lostVoters().stream().map(LostVoter::name).toList();
+        return lost.isEmpty()
+                ? "no masternode is down"
+                : "declared lost: %s; no other masternode is down".formatted(MessageText.abbreviate(lost));
     }
 
     private static String nameWithProgress(Masternode down) {
