@@ -2363,6 +2363,10 @@ spec:
                         format: date-time
                         type: string
                     type: object
+                  earlyBlocksSupported:
+                    description: Whether the releases of all nodes that answer support
+                      blocks before their slots.
+                    type: boolean
                   headHash:
                     description: Hash of the newest block.
                     type: string

@@ -37,7 +37,9 @@ public record ChainStatus(
                 @Nullable CatchUpStatus catchUp,
         @JsonPropertyDescription(
                         "Present from a rollout's request for a block before its slot until a block has come on schedule. No upgrade is finalized meanwhile.")
-                @Nullable EarlyBlockStatus earlyBlock) {
+                @Nullable EarlyBlockStatus earlyBlock,
+        @JsonPropertyDescription("Whether the releases of all nodes that answer support blocks before their slots.")
+                boolean earlyBlocksSupported) {
     public ChainStatus {
         masternodes = masternodes == null ? List.of() : List.copyOf(masternodes);
     }
@@ -62,7 +64,8 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock);
+                earlyBlock,
+                earlyBlocksSupported);
     }
 
     /** Returns a copy with these seats and this number of the network's registered masternodes. */
@@ -84,7 +87,8 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock);
+                earlyBlock,
+                earlyBlocksSupported);
     }
 
     /** Returns a copy with this start of a catch-up, or none. */
@@ -106,11 +110,12 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock);
+                earlyBlock,
+                earlyBlocksSupported);
     }
 
-    /** Returns a copy with this requested block, or none. */
-    public ChainStatus withEarlyBlock(@Nullable EarlyBlockStatus earlyBlock) {
+    /** Returns a copy with this requested block, or none, and with what the nodes support. */
+    public ChainStatus withEarlyBlocks(@Nullable EarlyBlockStatus earlyBlock, boolean earlyBlocksSupported) {
         return new ChainStatus(
                 height,
                 headHash,
@@ -128,7 +133,8 @@ public record ChainStatus(
                 registered,
                 seats,
                 catchUp,
-                earlyBlock);
+                earlyBlock,
+                earlyBlocksSupported);
     }
 
     /** Returns the status of a head and its quorum. The {@code with} methods add the join string, rules and seats. */
@@ -158,6 +164,7 @@ public record ChainStatus(
                 0,
                 null,
                 null,
-                null);
+                null,
+                false);
     }
 }

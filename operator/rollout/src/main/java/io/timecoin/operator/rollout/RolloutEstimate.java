@@ -8,10 +8,12 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.operator.rollout.RolloutTimeline.Course;
 import io.timecoin.operator.rollout.network.GenesisTime;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.RevisionFields;
+import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +51,7 @@ final class RolloutEstimate {
     private final Duration interval;
     private final RemainingWaves remaining;
     private final Duration soak;
+    private final Duration lead;
 
     private RolloutEstimate(ReconcileContext context, RemainingWaves remaining, Duration soak) {
         this.context = context;
@@ -57,6 +60,7 @@ final class RolloutEstimate {
         this.interval = context.input().blockInterval();
         this.remaining = remaining;
         this.soak = soak;
+        this.lead = EarlyBlocks.areExpected(context) ? EarlySlots.lead(interval) : Duration.ZERO;
     }
 
     /**
@@ -82,7 +86,8 @@ final class RolloutEstimate {
         }
         Optional<Duration> measured = lastRestart(timeline);
         return new ChangePlan.Estimate(
-                timeline.duration(start, course(), measured.orElse(TYPICAL_RESTART)), measured.isPresent());
+                timeline.duration(start, course(timeline.slot()), measured.orElse(TYPICAL_RESTART)),
+                measured.isPresent());
     }
 
     /** A first start has one wave, which stops no node. */
@@ -105,7 +110,7 @@ final class RolloutEstimate {
         }
         List<Boolean> awaitsBlock =
                 IntStream.range(0, ended.waves()).mapToObj(wave -> wave == 0 && !waivesFirstBlock()).toList();
-        Course course = new Course(awaitsBlock, false, true, soak);
+        Course course = new Course(awaitsBlock, false, true, soak, Instant.MIN, lead);
         Function<Duration, Duration> error =
                 restart -> timeline.duration(start, course, restart).minus(took.get()).abs();
         Duration tolerance = interval.plus(LONGEST_RESTART);
@@ -119,11 +124,11 @@ final class RolloutEstimate {
      * Follows the rule of {@link io.timecoin.operator.rollout.reconcile.UnprovenVoters}: after the first block, waves
      * wait only at the limit.
      */
-    private Course course() {
+    private Course course(Instant headSlot) {
         boolean keepsQuorum = remaining.strategy() != RolloutStrategy.ALL_AT_ONCE;
         int waves = remaining.waves().size();
         if (!keepsQuorum || waivesFirstBlock() || context.isRollback() || context.isRevert()) {
-            return new Course(Collections.nCopies(waves, false), false, keepsQuorum, soak);
+            return new Course(Collections.nCopies(waves, false), false, keepsQuorum, soak, headSlot, lead);
         }
         Set<String> signed = new HashSet<>(signedSoFar());
         boolean hasFirstBlock = !signed.isEmpty();
@@ -142,7 +147,7 @@ final class RolloutEstimate {
                 unproven.clear();
             }
         }
-        return new Course(awaitsBlock, hasFirstBlock, true, soak);
+        return new Course(awaitsBlock, hasFirstBlock, true, soak, headSlot, lead);
     }
 
     /** Returns the changes of the voters that have passed their wave in this rollout. */

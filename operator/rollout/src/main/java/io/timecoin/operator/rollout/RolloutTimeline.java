@@ -3,6 +3,7 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.spec.GatesSpec;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.gates.Gates;
+import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,8 +25,16 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
      * @param hasFirstBlock whether an earlier wave has had such a block
      * @param keepsQuorum whether waves leave the chain running, and so do not start just before a slot
      * @param soak how long the rollout holds after its first wave
+     * @param headSlot the slot of the newest block, which may lie in the future
+     * @param lead how long before its slot a block can come; zero without early blocks
      */
-    record Course(List<Boolean> awaitsBlock, boolean hasFirstBlock, boolean keepsQuorum, Duration soak) {}
+    record Course(
+            List<Boolean> awaitsBlock,
+            boolean hasFirstBlock,
+            boolean keepsQuorum,
+            Duration soak,
+            Instant headSlot,
+            Duration lead) {}
 
     /**
      * Returns the time from the start of the first wave to the end of the final gate.
@@ -33,6 +42,7 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
      * @param restart the time from the start of a wave until its masternodes are ready
      */
     Duration duration(Instant start, Course course, Duration restart) {
+        Head head = new Head(course.headSlot(), start);
         int minAdvance = gates().blocks().minAdvance();
         boolean isEveryWave = Gates.requiresBlocksInEveryWave(spec);
         Instant passed = start;
@@ -41,7 +51,8 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
             ready = (course.keepsQuorum() ? afterHold(passed) : passed).plus(restart);
             passed = ready.plus(gateWindow());
             if (isEveryWave || course.awaitsBlock().get(wave)) {
-                passed = later(passed, slotAfter(ready, isEveryWave ? minAdvance : 1));
+                head = afterBlocks(head, ready, passed, isEveryWave ? minAdvance : 1, course.lead());
+                passed = later(passed, head.came());
             }
             if (wave == 0) {
                 passed = passed.plus(course.soak());
@@ -52,7 +63,27 @@ record RolloutTimeline(TimeNetworkSpec spec, Duration interval, Instant slot) {
                         && (course.hasFirstBlock()
                                 || course.awaitsBlock().reversed().stream().skip(1).anyMatch(Boolean::booleanValue));
         int blocks = countsFirstBlock ? Math.max(1, minAdvance - 1) : minAdvance;
-        return Duration.between(start, later(passed, slotAfter(ready, blocks)));
+        boolean hasLastBlocks = isEveryWave || course.awaitsBlock().getLast();
+        int further = blocks - (hasLastBlocks ? (isEveryWave ? minAdvance : 1) : 0);
+        return Duration.between(start, later(passed, afterBlocks(head, ready, passed, further, course.lead()).came()));
+    }
+
+    /** The newest block that a rollout has waited for: its slot, and when it came. */
+    private record Head(Instant slot, Instant came) {}
+
+    /**
+     * Returns the last of so many further blocks after masternodes have become ready.
+     *
+     * @param asked when the other gates pass, so that only blocks are lacking
+     */
+    private Head afterBlocks(Head known, Instant ready, Instant asked, int count, Duration lead) {
+        Head head = new Head(later(known.slot(), slotAfter(ready, 0)), known.came());
+        for (int block = 0; block < count; block++) {
+            Instant next = head.slot().plus(interval);
+            Instant early = later(next.minus(lead), later(asked, head.came().plus(EarlyBlocks.SPACING)));
+            head = new Head(next, early.isBefore(next) ? early : next);
+        }
+        return head;
     }
 
     /**

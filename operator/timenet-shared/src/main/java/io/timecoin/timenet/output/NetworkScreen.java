@@ -84,10 +84,15 @@ public record NetworkScreen(
     }
 
     private String of(ChainStatus chain) {
-        String last =
-                Optional.ofNullable(chain.advancedAt()).map(at -> ", the last %s ago".formatted(span(at))).orElse("");
+        String when =
+                Optional.ofNullable(chain.earlyBlock())
+                        .map(gap -> ", the next at " + gap.nextBlockAt())
+                        .or(() ->
+                                Optional.ofNullable(chain.advancedAt())
+                                        .map(at -> ", the last %s ago".formatted(span(at))))
+                        .orElse("");
         return "height %d%s, %s, missed slots %d"
-                .formatted(chain.height(), last, StatusLines.quorum(status, chain), chain.missedSlots());
+                .formatted(chain.height(), when, StatusLines.quorum(status, chain), chain.missedSlots());
     }
 
     private static String of(ConnectionCounts counts) {

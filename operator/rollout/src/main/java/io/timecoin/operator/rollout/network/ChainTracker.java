@@ -54,7 +54,8 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                         0,
                         null,
                         null,
-                        null);
+                        null,
+                        false);
         ChainLiveness liveness = evaluateLiveness(network, next, interval, now);
         Optional<CatchUpStatus> catchUp =
                 liveness == ChainLiveness.LIVE ? catchUp(network, known, interval, now) : Optional.empty();

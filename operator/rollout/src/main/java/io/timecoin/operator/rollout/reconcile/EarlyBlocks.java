@@ -33,17 +33,24 @@ public final class EarlyBlocks {
     private EarlyBlocks() {}
 
     /** Whether the spec wants early blocks, and its block interval allows them. */
-    public static boolean areEnabled(TimeNetworkSpec spec) {
+    private static boolean areEnabled(TimeNetworkSpec spec) {
         boolean isTestnet = spec.chain().network() == ChainNetwork.TESTNET;
         return Objects.requireNonNullElse(spec.rollout().gates().blocks().early(), isTestnet)
                 && EarlySlots.limit(spec.chain().blockInterval().duration()) > 0;
     }
 
-    /**
-     * Whether rollouts of this network use early blocks, as far as its spec and its owners decide. A first start does
-     * not: the chain begins at its genesis time.
-     */
-    public static boolean apply(ReconcileContext context) {
+    /** Whether a rollout will probably get early blocks. The stored status decides, so that a plan needs no poll. */
+    public static boolean areExpected(ReconcileContext context) {
+        return apply(context) && wereSupported(context);
+    }
+
+    private static boolean wereSupported(ReconcileContext context) {
+        ChainStatus stored = context.input().previous().chain();
+        return stored != null && stored.earlyBlocksSupported();
+    }
+
+    /** Whether the spec and the owners allow early blocks. A first start has none: it begins at its genesis time. */
+    private static boolean apply(ReconcileContext context) {
         Network network = context.network();
         return areEnabled(context.input().spec())
                 && context.stable().isPresent()
@@ -117,8 +124,14 @@ public final class EarlyBlocks {
                         .or(() -> lastRequested(context));
         EarlyBlockStatus early =
                 height.flatMap(last -> nextSlot(context).map(slot -> new EarlyBlockStatus(last, slot))).orElse(null);
+        boolean isSupported =
+                context.network()
+                        .statuses(_ -> true)
+                        .map(EarlyBlocks::supports)
+                        .reduce(Boolean::logicalAnd)
+                        .orElseGet(() -> wereSupported(context));
         ChainStatus chain = status.chain();
-        return chain == null ? status : status.toBuilder().chain(chain.withEarlyBlock(early)).build();
+        return chain == null ? status : status.toBuilder().chain(chain.withEarlyBlocks(early, isSupported)).build();
     }
 
     /**
@@ -136,13 +149,16 @@ public final class EarlyBlocks {
                 .or(() -> Optional.of(completed));
     }
 
-    /** Returns when the next block is due, if the newest one came early and its own slot still lies in the future. */
+    /** Returns when the next block is due, if the newest one came early. A wrong clock can put it further ahead. */
     public static Optional<Instant> gapUntil(ReconcileContext context) {
+        ChainStatus chain = context.input().chain().status();
         Duration interval = context.input().blockInterval();
         Instant latest = context.now().plus(NodeStatus.Chain.CLOCK_TOLERANCE);
-        boolean mayBeEarly = lastRequested(context).isPresent() || areEnabled(context.input().spec());
-        return Optional.ofNullable(context.input().chain().status().lastBlockTime())
-                .filter(slot -> mayBeEarly && slot.isAfter(latest) && EarlySlots.allows(interval, slot, latest))
+        boolean wasRequested = lastRequested(context).isPresent();
+        return Optional.ofNullable(chain.lastBlockTime())
+                // The status with the request may have been lost.
+                .filter(slot -> wasRequested || (areEnabled(context.input().spec()) && slot.isAfter(latest)))
+                .filter(slot -> EarlySlots.allows(interval, slot, latest))
                 .map(slot -> slot.plus(interval));
     }
 
