@@ -80,7 +80,7 @@ final class OutageResender {
 
     /** Judges the payments that a start has loaded by the newest block, which is the last known sign of a quorum. */
     void started() {
-        Instant head = chain.nextSlot().minus(chain.blockInterval());
+        Instant head = chain.headNotBefore();
         for (PendingTransaction pending : mempool.uncertified()) {
             if (store.lockedAt(pending.transaction()).filter(at -> at.plus(IN_FLIGHT).isBefore(head)).isPresent()) {
                 pending.passOver();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +73,10 @@ final class Rebroadcaster {
     /** Certificates of overdue payments that all voters together send per round, or one each in a larger set. */
     private static final int MAX_OVERDUE_PER_ROUND = 64;
 
-    /** The slot of the latest block. That of a chain that catches up is in the past, and makes nothing overdue. */
+    /**
+     * The slot of the latest block, or its commit if it came early. The slot of a chain that catches up is in the past,
+     * and makes nothing overdue.
+     */
     private Instant slot = Instant.EPOCH;
 
     /**
@@ -132,7 +136,7 @@ final class Rebroadcaster {
      * the mempool.
      */
     void committed(Block block) {
-        slot = Instant.ofEpochSecond(block.header().timestamp());
+        slot = Collections.min(List.of(Instant.ofEpochSecond(block.header().timestamp()), step.now()));
         long bytes = 0;
         Instant newest = Instant.EPOCH;
         for (Optional<PendingTransaction> payment : mempool.paymentsOf(block)) {

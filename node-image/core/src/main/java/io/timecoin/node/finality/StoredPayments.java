@@ -1,7 +1,6 @@
 package io.timecoin.node.finality;
 
 import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.admission.DustAllowance;
 import io.timecoin.node.finality.api.FinalityChain;
@@ -9,7 +8,6 @@ import io.timecoin.node.finality.mempool.AbandonedPayments;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.TopologicalSort;
 import io.timecoin.node.finality.store.BufferedStore;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,12 +55,10 @@ record StoredPayments(
 
     /**
      * Whether the transaction holds its locks and had not expired at the time of the head block. Measuring by the clock
-     * would expire payments merely because the node was down. The block may have come before its slot.
+     * would expire payments merely because the node was down.
      */
     private boolean isRecent(Transaction transaction) {
-        Duration interval = chain.blockInterval();
-        Instant headCame = chain.nextSlot().minus(interval).minus(EarlySlots.lead(interval));
-        Instant expiredBefore = headCame.minus(Rebroadcaster.EXPIRES_AFTER);
+        Instant expiredBefore = chain.headNotBefore().minus(Rebroadcaster.EXPIRES_AFTER);
         return store.lockedAt(transaction).filter(lockedAt -> !lockedAt.isBefore(expiredBefore)).isPresent();
     }
 

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A voter resends what it locked while no quorum approved payments, and nothing else. */
 class OutageResenderTest extends ScriptedPayers {
@@ -107,6 +110,21 @@ class OutageResenderTest extends ScriptedPayers {
         assertThat(quorumApproves()).containsExactly(payment.txid());
     }
 
+    /** The slot of that block lies after the payment, but is no sign that a quorum has seen it. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 25})
+    void aVoterThatRestartsAfterAnEarlyBlockStillResends(int minutesLater) {
+        world.nextSlot = now.plus(world.blockInterval.multipliedBy(3));
+        approvedAfter(payment);
+        tick(Duration.ofMinutes(minutesLater));
+
+        restart();
+        tick(EXPIRY);
+
+        assertThat(pending()).isEmpty();
+        assertThat(quorumApproves()).containsExactly(payment.txid());
+    }
+
     @Test
     void aPaymentThatAPeerBroughtBackIsNotResent() {
         approvedAfter(payment);
@@ -198,7 +216,7 @@ class OutageResenderTest extends ScriptedPayers {
     @Test
     void neitherARestartNorAShortOutageMakesAnOlderPaymentYoung() {
         approvedAfter(payment);
-        now = now.plus(Duration.ofMinutes(5));
+        now = now.plus(Duration.ofMinutes(5)).plus(EarlySlots.lead(world.blockInterval));
         world.nextSlot = now.plus(world.blockInterval);
         restart();
         tick(Duration.ofMinutes(9));

@@ -84,6 +84,18 @@ class RebroadcasterTest {
     }
 
     @Test
+    void anEarlyBlockPassesOverOnlyWhatCameBeforeIt() {
+        certify(world.payment());
+        now = now.plusSeconds(10);
+        step(world.commit(now.plus(Duration.ofMinutes(20))));
+        certify(world.payments(1).getFirst());
+
+        assertThat(shownNext()).containsExactly(world.payment());
+        assertThat(shownNext()).as("in the gap").isEmpty();
+        assertThat(shownNext()).as("later in the gap").isEmpty();
+    }
+
+    @Test
     void theVotersShareTheLimitOfOverdueCertificates() {
         world.beginSet(6);
         world.disk.adopt(1);

@@ -1,6 +1,7 @@
 package io.timecoin.node.finality.api;
 
 import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.crypto.Hash;
@@ -61,6 +62,11 @@ public interface FinalityChain {
 
     /** Returns the time between two slots. */
     Duration blockInterval();
+
+    /** Returns the earliest time at which the newest block can have been decided, because it may have come early. */
+    default Instant headNotBefore() {
+        return nextSlot().minus(blockInterval()).minus(EarlySlots.lead(blockInterval()));
+    }
 
     /** Whether a new payment may have any number of ancestors in the mempool. */
     default boolean allowsLongChains() {
