@@ -1,5 +1,6 @@
 package io.timecoin.timenet.load;
 
+import io.timecoin.node.chain.EarlySlots;
 import java.time.Duration;
 
 /**
@@ -8,7 +9,8 @@ import java.time.Duration;
  * @param rate payments per second
  * @param seconds the duration
  * @param doubleSpends how many payments per thousand are conflicting pairs, sent to two nodes
- * @param grace the time for all payments to be final and in a block, beyond one block interval after the last
+ * @param grace the time for all payments to be final and in a block, beyond one block interval after the last, or after
+ *     the slot of an early block
  */
 public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) {
     /** Coins per unit of rate: each coin idles this many seconds between spends, which keeps chains short. */
@@ -25,6 +27,17 @@ public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) 
     /** Returns the total number of payments. */
     public int spends() {
         return Math.multiplyExact(rate, seconds);
+    }
+
+    /**
+     * Returns how long after the last payment all must be final and in a block.
+     *
+     * @param untilEarlySlot the time from that payment to the slot of the newest block that came early; not positive
+     *     without one
+     */
+    Duration patience(Duration blockInterval, Duration untilEarlySlot) {
+        long gap = Math.clamp(untilEarlySlot.toSeconds(), 0, EarlySlots.lead(blockInterval).toSeconds());
+        return grace.plus(blockInterval).plusSeconds(gap);
     }
 
     /** Returns the number of coins in circulation. */

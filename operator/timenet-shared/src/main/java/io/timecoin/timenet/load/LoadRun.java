@@ -14,6 +14,7 @@ import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.WalletException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -252,16 +253,21 @@ public final class LoadRun implements AutoCloseable {
 
     /** Waits up to the grace period for every payment to be final and in a block. */
     private SentSpends.Totals awaitAll(LoadAudit audit) throws InterruptedException {
-        long end = System.nanoTime() + plan.grace().plus(blockInterval).toNanos();
+        long start = System.nanoTime();
+        Instant paid = Instant.now();
+        Duration patience = plan.patience(blockInterval, Duration.ZERO);
         SentSpends.Totals totals;
         boolean isWaiting;
         do {
             Thread.sleep(TimeUnit.NANOSECONDS.toMillis(POLL_NANOS));
             resendOverdue();
             isWaiting = !audit.readNewBlocks() || !missing().isEmpty();
+            if (ledger.headSlot().isAfter(Instant.now())) {
+                patience = plan.patience(blockInterval, Duration.between(paid, ledger.headSlot()));
+            }
             // Counted last, so that a payment that has just become final is awaited in a block.
             totals = spends.totals();
-        } while ((isWaiting || totals.lost() > 0) && System.nanoTime() - end < 0);
+        } while ((isWaiting || totals.lost() > 0) && System.nanoTime() - start < patience.toNanos());
         for (SentSpend sent : missing()) {
             terminal.printErr("not final: %s, sent to node %d first".formatted(sent.txid(), sent.node()));
         }
