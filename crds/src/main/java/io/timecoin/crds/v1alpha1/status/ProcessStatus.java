@@ -24,7 +24,7 @@ public record ProcessStatus(
         @JsonPropertyDescription("Height at which it was first seen to be live.") @Nullable Long liveAt,
         @JsonPropertyDescription("Whether it was seen to sign a block.") boolean signed,
         @JsonPropertyDescription(
-                        "Most blocks in a row that it has missed while live, if more than one. Its successor begins with one less.")
+                        "Most blocks in a row that it has missed while live, if more than one. Its successors forget that slowly.")
                 int longestGap) {
 
     public ProcessStatus {

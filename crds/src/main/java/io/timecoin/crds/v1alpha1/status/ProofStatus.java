@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @ApiBlock
 public record ProofStatus(
         @JsonPropertyDescription(
-                        "Masternodes that were given the change, and have yet to pass the gates while live or to show a signed block. Waves count such voters as down.")
+                        "Masternodes that have the change and must pass the gates on it, for the first time or because they have lost their proof. Waves count such voters as down.")
                 List<String> unproven,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. Masternodes that were down when the rollout began, and have not been live on the stable revision since. A rollback does not wait for them.")
@@ -24,34 +24,54 @@ public record ProofStatus(
                         "Internal; do not rely on it. Height at which a voter with the change was first seen to have signed a block. That block counts towards minAdvance in the final gate.")
                 @Nullable Long firstBlock,
         @JsonPropertyDescription(
-                        "Internal; do not rely on it. Height at which each masternode was seated during the rollout. Only its signature of a later block proves the change.")
+                        "Internal; do not rely on it. Height at which each masternode was seated during the rollout.")
                 Map<String, Long> seatedAt,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. True if masternodes answered when the rollout began, and none of them approved payments.")
-                boolean paymentsWereStopped) {
+                boolean paymentsWereStopped,
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. Masternodes that this rollout has restarted. Only they lend and borrow signatures.")
+                List<String> restarted,
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. True if the last sample of the gates lacked only a block that is signed with the change.")
+                boolean awaitsFirstBlock) {
 
     /** The proof of a rollout that has restarted no masternode. */
-    public static final ProofStatus NONE = new ProofStatus(List.of(), List.of(), null, Map.of(), false);
+    public static final ProofStatus NONE =
+            new ProofStatus(List.of(), List.of(), null, Map.of(), false, List.of(), false);
 
     public ProofStatus {
         unproven = unproven == null ? List.of() : List.copyOf(unproven);
         downOnStable = downOnStable == null ? List.of() : List.copyOf(downOnStable);
         seatedAt = seatedAt == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(seatedAt));
+        restarted = restarted == null ? List.of() : List.copyOf(restarted);
     }
 
     public ProofStatus withUnproven(List<String> names) {
-        return new ProofStatus(names, downOnStable, firstBlock, seatedAt, paymentsWereStopped);
+        return new ProofStatus(
+                names, downOnStable, firstBlock, seatedAt, paymentsWereStopped, restarted, awaitsFirstBlock);
     }
 
     public ProofStatus withDownOnStable(List<String> names) {
-        return new ProofStatus(unproven, names, firstBlock, seatedAt, paymentsWereStopped);
+        return new ProofStatus(unproven, names, firstBlock, seatedAt, paymentsWereStopped, restarted, awaitsFirstBlock);
     }
 
-    public ProofStatus withFirstBlock(long height) {
-        return new ProofStatus(unproven, downOnStable, height, seatedAt, paymentsWereStopped);
+    public ProofStatus withFirstBlock(@Nullable Long height) {
+        return new ProofStatus(
+                unproven, downOnStable, height, seatedAt, paymentsWereStopped, restarted, awaitsFirstBlock);
     }
 
     public ProofStatus withSeatedAt(Map<String, Long> heights) {
-        return new ProofStatus(unproven, downOnStable, firstBlock, heights, paymentsWereStopped);
+        return new ProofStatus(
+                unproven, downOnStable, firstBlock, heights, paymentsWereStopped, restarted, awaitsFirstBlock);
+    }
+
+    public ProofStatus withRestarted(List<String> names) {
+        return new ProofStatus(
+                unproven, downOnStable, firstBlock, seatedAt, paymentsWereStopped, names, awaitsFirstBlock);
+    }
+
+    public ProofStatus withAwaitsFirstBlock(boolean awaits) {
+        return new ProofStatus(unproven, downOnStable, firstBlock, seatedAt, paymentsWereStopped, restarted, awaits);
     }
 }

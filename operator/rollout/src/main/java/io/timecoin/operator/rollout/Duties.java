@@ -3,10 +3,13 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EarlierOperators;
+import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
+import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,11 +44,18 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
         HibernatedNodes hibernated = HibernationPlanner.plan(context);
         PartialDecision step =
                 rollout.act(recreations(rollout))
+                        .act(blockRequests(rollout))
                         .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))
                         .followedBy(
                                 PartialDecision.of(context, RolloutState::recordKnownRules).then(Timekeeping::record));
         return new Duties(scaling.status(), hibernated, step);
+    }
+
+    private static List<Action.RequestBlock> blockRequests(PartialDecision rollout) {
+        return rollout.move() instanceof Move.Wait wait && wait.reason() == WaitReason.AWAITING_BLOCK
+                ? EarlyBlocks.request(rollout.context())
+                : List.of();
     }
 
     /** A wave that assigns a deleted masternode a revision creates it anyway. */

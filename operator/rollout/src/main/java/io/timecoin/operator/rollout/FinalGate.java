@@ -63,7 +63,7 @@ final class FinalGate {
     }
 
     private static PartialDecision completeWithExcused(ReconcileContext context) {
-        Set<String> excused = GateChecks.gated(context, context.current().excused()::contains);
+        Set<String> excused = GateChecks.gated(context, name -> context.standing(name).isExcused());
         GateReport report =
                 Gates.evaluate(
                         GateChecks.of(context, excused, true).withoutBaseline(),

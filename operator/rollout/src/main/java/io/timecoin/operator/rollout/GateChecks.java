@@ -12,6 +12,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -70,13 +71,14 @@ final class GateChecks {
     }
 
     private static GateDemands demands(ReconcileContext context, Set<String> signers) {
-        if (context.isRollback()) {
-            return GateDemands.NONE;
+        Map<String, Long> seenAt = context.input().processes().seenAt();
+        if (context.isUndoing()) {
+            return GateDemands.none(seenAt);
         }
         ProofStatus proof = context.proof();
         return new GateDemands(
                 signers,
-                proof.seatedAt(),
+                seenAt,
                 Optional.ofNullable(proof.firstBlock()).filter(_ -> context.current().missedSlots() == 0),
                 context.stable().isPresent() && !proof.paymentsWereStopped());
     }
@@ -90,6 +92,6 @@ final class GateChecks {
 
     /** Names the masternodes that the final gate checks. */
     static Set<String> wholeNetwork(ReconcileContext context) {
-        return gated(context, name -> !context.current().excused().contains(name));
+        return gated(context, name -> !context.standing(name).isExcused());
     }
 }

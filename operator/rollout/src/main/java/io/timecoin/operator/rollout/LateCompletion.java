@@ -52,7 +52,7 @@ final class LateCompletion {
                         Set.of(),
                         true,
                         true,
-                        GateDemands.NONE,
+                        GateDemands.none(context.input().processes().seenAt()),
                         Optional.empty(),
                         context.now());
         return !context.network().has(one -> gated.contains(one.name()) && !one.isAssigned(target.id()))

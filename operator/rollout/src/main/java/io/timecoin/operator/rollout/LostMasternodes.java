@@ -10,6 +10,7 @@ import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Standing;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,10 +29,10 @@ final class LostMasternodes {
                 || (!context.isRollback() && rollout.strategy() == RolloutStrategy.ALL_AT_ONCE)) {
             return PartialDecision.of(context);
         }
-        List<Masternode> lost = context.network().masternodes(one -> rollout.lostMasternodes().contains(one.name()));
+        List<Masternode> lost = context.network().masternodes(one -> context.standing(one).isAway());
         List<String> broken = names(lost.stream().filter(one -> isBrokenOnStable(context, one)));
         List<String> back =
-                rollout.lostMasternodes().stream()
+                context.marked(Standing.Mark.AWAY).stream()
                         .filter(name -> !broken.contains(name) && !isStillAway(context, name))
                         .toList();
         List<String> gone =
@@ -46,8 +47,7 @@ final class LostMasternodes {
                         .then(next -> Proofs.afterReturn(next, back));
         // One that was away, and that a superseded wave has restarted since, has been reported
         // before.
-        List<String> known =
-                names(awayFromStart(context).filter(one -> context.proof().unproven().contains(one.name())));
+        List<String> known = names(awayFromStart(context).filter(one -> context.standing(one).isOnTrial()));
         List<String> news = gone.stream().filter(name -> !known.contains(name)).toList();
         return news.isEmpty()
                 ? step
@@ -63,12 +63,9 @@ final class LostMasternodes {
 
     /** Returns those that were down when the rollout began, and turn out to be merely away. */
     private static Stream<Masternode> awayFromStart(ReconcileContext context) {
-        RolloutStatus rollout = context.current();
         return context.network()
                 .matching(one ->
-                        !context.isRollback()
-                                && rollout.excused().contains(one.name())
-                                && !rollout.lostMasternodes().contains(one.name()))
+                        !context.isRollback() && context.standing(one).isExcused() && !context.standing(one).isAway())
                 .filter(one -> !one.isAssigned(context.target().id()) && Outages.isAwayOnStable(context, one));
     }
 
@@ -77,25 +74,25 @@ final class LostMasternodes {
      * its cure.
      */
     private static boolean isBrokenOnStable(ReconcileContext context, Masternode masternode) {
-        return context.proof().downOnStable().contains(masternode.name())
+        return context.standing(masternode).wasDownOnStable()
                 && isOnStable(context, masternode)
                 && Outages.isBroken(context, masternode);
     }
 
     /** Returns the masternodes that are down on the stable revision, and neither excused nor restarted by the wave. */
     static Stream<Masternode> downOnStable(ReconcileContext context) {
-        List<String> excused = context.rollout().orElseThrow().excused();
+
         List<String> restarted = restartedByWave(context).map(Masternode::name).toList();
         return context.network()
                 .matching(context.network()::isDown)
                 .filter(one -> isOnStable(context, one))
-                .filter(one -> !excused.contains(one.name()) && !restarted.contains(one.name()));
+                .filter(one -> !context.standing(one).isExcused() && !restarted.contains(one.name()));
     }
 
     /** Names the gated masternodes of the wave that it has restarted, and that may not be back yet. */
     static List<String> restarting(ReconcileContext context) {
         return restartedByWave(context)
-                .filter(one -> !context.current().excused().contains(one.name()))
+                .filter(one -> !context.standing(one).isExcused())
                 .filter(one -> one.isGone() || !context.network().isLive(one) || isJustAssigned(context, one))
                 .map(Masternode::name)
                 .toList();
@@ -109,7 +106,7 @@ final class LostMasternodes {
         RolloutStatus rollout = context.current();
         String target = context.target().id();
         return context.network()
-                .matching(one -> rollout.upgrading().contains(one.name()))
+                .matching(one -> context.standing(one).isInWave())
                 .filter(one ->
                         rollout.wave() == 0
                                 || one.isAssigned(target)
@@ -119,18 +116,17 @@ final class LostMasternodes {
 
     /** The observed StatefulSets may not show the last assignments yet, which the wave awaits. */
     private static boolean isJustAssigned(ReconcileContext context, Masternode masternode) {
-        return context.isBeingChecked() && context.current().awaitedMasternodes().contains(masternode.name());
+        return context.isBeingChecked() && context.standing(masternode).isAwaited();
     }
 
     /** A dead host is known as such only after a while, in which a wave may assign its masternode the change. */
     private static Stream<Masternode> goneBeforeRestart(ReconcileContext context) {
-        RolloutStatus rollout = context.current();
         return context.network()
                 .matching(one -> one.container() instanceof ContainerState.Stopped)
                 .filter(one ->
-                        (rollout.upgrading().contains(one.name())
-                                        || (!context.isRollback() && context.proof().unproven().contains(one.name())))
-                                && !rollout.lostMasternodes().contains(one.name()))
+                        (context.standing(one).isInWave()
+                                        || (!context.isRollback() && context.standing(one).isOnTrial()))
+                                && !context.standing(one).isAway())
                 .filter(one ->
                         !isOnStable(context, one) && context.stable().map(Revision::id).filter(one::runs).isPresent());
     }

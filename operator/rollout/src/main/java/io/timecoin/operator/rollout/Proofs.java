@@ -2,7 +2,6 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
-import io.timecoin.operator.rollout.gates.FirstBlock;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
@@ -15,13 +14,14 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.Standing;
 import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Keeps {@code status.rollout.proof} up to date, which {@link UnprovenVoters} applies its rule to. */
+/** Begins and ends the trials of masternodes, as {@link UnprovenVoters} judges them. */
 final class Proofs {
     private Proofs() {}
 
@@ -35,7 +35,8 @@ final class Proofs {
         Optional<String> stable = context.stable().map(Revision::id);
         List<String> liveOnStable =
                 network.names(one -> network.isUp(one) && stable.filter(one::hasTemplateOf).isPresent());
-        List<Masternode> excused = UnprovenVoters.of(context).excused();
+        UnprovenVoters unproven = UnprovenVoters.of(context);
+        List<Masternode> excused = unproven.excused();
         List<String> up = network.names(one -> excused.contains(one) && network.isUp(one));
         List<Masternode> newVoters = network.masternodes(one -> isJustSeated(context, one));
         List<String> seated = names(newVoters);
@@ -44,8 +45,9 @@ final class Proofs {
         return PartialDecision.of(
                         context,
                         state ->
-                                state.addUnproven(joiners)
-                                        .addUnproven(seatedOnChange)
+                                state.putOnTrial(joiners)
+                                        .putOnTrial(seatedOnChange)
+                                        .putOnTrial(unproven.lapsed())
                                         .noteSeated(seated)
                                         .noteSoundOnStable(liveOnStable)
                                         .lose(List.of(), up))
@@ -60,7 +62,7 @@ final class Proofs {
                         .anyMatch(
                                 standby -> context.network().nodeId(masternode).equals(Optional.of(standby.nodeId())));
         return context.network().isVoter(masternode)
-                && !context.proof().seatedAt().containsKey(masternode.name())
+                && context.standing(masternode).seatedAt().isEmpty()
                 && (wasStandby || context.input().scalingStep(masternode).equals(Optional.of(ScalingStep.JOINING)));
     }
 
@@ -88,23 +90,26 @@ final class Proofs {
         List<String> up = names(assigned.stream().filter(network::isUp).toList());
         // The change does not cure one that needs only its host, so a rollback must gate it.
         List<String> away = names(assigned.stream().filter(one -> Outages.isAwayOnStable(context, one)).toList());
-        boolean areKnown = context.proof().unproven().containsAll(names);
+        boolean areKnown = names.stream().map(context::standing).allMatch(Standing::isOnTrial);
         return PartialDecision.of(
                 context,
                 state ->
-                        (areKnown ? state : state.addUnproven(names).restartGates())
+                        (areKnown ? state : state.restartGates())
+                                .restart(names)
                                 .noteSoundOnStable(away)
                                 .lose(List.of(), up));
     }
 
-    /** Records what gates that have just passed prove. */
+    /** Records what gates that have just passed prove. The voters that this proves then lend their signatures. */
     static PartialDecision record(ReconcileContext context, GateContext gates) {
-        UnprovenVoters unproven = UnprovenVoters.of(context);
-        Set<String> unsigned = unproven.unsigned();
-        List<Masternode> signers =
-                context.network().masternodes(one -> unsigned.contains(one.name()) && FirstBlock.isSigned(gates, one));
-        List<String> proven = unproven.provenBy(gates.checked(), signers);
-        return PartialDecision.of(context, state -> (signers.isEmpty() ? state : state.noteFirstBlock()).prove(proven));
+        boolean hasFirstBlock = UnprovenVoters.of(context).hasFirstBlock(gates.checked());
+        return PartialDecision.of(context, state -> hasFirstBlock ? state.noteFirstBlock() : state)
+                .then(next -> prove(next, gates.checked()))
+                .then(next -> prove(next, gates.checked()));
+    }
+
+    private static PartialDecision prove(ReconcileContext context, Set<String> passed) {
+        return PartialDecision.of(context, state -> state.prove(UnprovenVoters.of(context).provenBy(passed)));
     }
 
     /**
@@ -113,13 +118,11 @@ final class Proofs {
      */
     static PartialDecision checkWhileWaiting(ReconcileContext context) {
         UnprovenVoters unproven = UnprovenVoters.of(context);
-        Set<String> checked = unproven.toCheck();
-        List<Masternode> members = context.network().masternodes(one -> checked.contains(one.name()));
-        Set<String> provable =
-                Set.copyOf(unproven.provenBy(checked, members.stream().filter(context.network()::isVoter).toList()));
-        if (members.stream().noneMatch(one -> context.network().isRegistered(one) && provable.contains(one.name()))) {
+        if (!unproven.canProveAny()) {
             return PartialDecision.of(context);
         }
+        Set<String> checked = unproven.toCheck();
+        List<Masternode> members = context.network().masternodes(one -> checked.contains(one.name()));
         GateContext gates = GateChecks.of(context, checked, false, unproven.unsigned());
         PartialDecision passed =
                 GateChecks.sample(context, gates)

@@ -31,18 +31,23 @@ final class Rebuilds {
         if (context.phase() instanceof RolloutPhase.BeforeWaves) {
             return PartialDecision.of(context);
         }
-        List<RebuildStatus> known = context.current().rebuilds();
+
         List<RebuildStatus> next =
                 context.network().masternodes().stream().flatMap(one -> follow(context, one).stream()).toList();
-        boolean hasProgressed = next.stream().anyMatch(rebuild -> !rebuild.finished() && !known.contains(rebuild));
+        boolean hasProgressed =
+                next.stream()
+                        .anyMatch(rebuild ->
+                                !rebuild.finished()
+                                        && !context.standing(rebuild.masternode())
+                                                .rebuild()
+                                                .equals(Optional.of(rebuild)));
         return PartialDecision.of(
                 context, state -> (hasProgressed ? state.suspendDeadline().unblock() : state).recordRebuilds(next));
     }
 
     private static Optional<RebuildStatus> follow(ReconcileContext context, Masternode masternode) {
         String name = masternode.name();
-        Optional<RebuildStatus> known =
-                context.current().rebuilds().stream().filter(one -> one.masternode().equals(name)).findFirst();
+        Optional<RebuildStatus> known = context.standing(masternode).rebuild();
         if (masternode.status().isPresent()) {
             return known.map(rebuild -> new RebuildStatus(name, Map.of(), true));
         }

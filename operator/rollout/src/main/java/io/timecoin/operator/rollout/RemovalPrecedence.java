@@ -113,7 +113,7 @@ final class RemovalPrecedence {
                 one ->
                         scope.runsChange(one)
                                 || network.liveness(one) == NodeLiveness.RESTARTING
-                                || (rollout.upgrading().contains(one.name())
+                                || (context.standing(one).isInWave()
                                         && (rollout.wave() == 0 || one.isAssigned(scope.target())));
         return context.isBeingChecked()
                 || network.matching(Scopes.gated(context, scope.target()).and(isTouched))

@@ -4,6 +4,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  *
  * <p>Guarantees: a masternode is assigned a revision only if the stored status lists it in the wave; while the chain is
  * live, no voter that the quorum needs is restarted, and an unproven change reaches no more voters than it can lose
- * ({@link io.timecoin.operator.rollout.reconcile.UnprovenVoters}); after a crash between any two steps, another process
+ * ({@link io.timecoin.operator.rollout.reconcile.ProvenVoters}); after a crash between any two steps, another process
  * continues from the stored status. The platform must store the status, with an optimistic lock, before it acts ({@link
  * Decision}).
  */
@@ -66,6 +67,7 @@ public final class Rollout {
         TimeNetworkStatus status =
                 StatusBuilder.build(
                         context, wait, duties.scaling(), duties.hibernated(), desired.getMetadata().getGeneration());
+        status = EarlyBlocks.addTo(status, context, done.actions());
         if (desired.getSpec().rollout().paused() && !context.network().masternodes().isEmpty()) {
             ChangePlan plan = Forecast.of(desired, observed, previous, now, false);
             status = status.toBuilder().pending(plan.hasChanges() ? plan.pending() : null).build();

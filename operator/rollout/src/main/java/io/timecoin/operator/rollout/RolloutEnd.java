@@ -3,6 +3,7 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
@@ -57,7 +58,8 @@ final class RolloutEnd {
         Optional<Instant> completed =
                 context.rollout()
                         .filter(last -> last.step() == RolloutStep.COMPLETE && last.finalizedAt() == null)
-                        .map(last -> Objects.requireNonNullElse(last.completedAt(), last.startedAt()));
+                        .map(last -> Objects.requireNonNullElse(last.completedAt(), last.startedAt()))
+                        .flatMap(at -> EarlyBlocks.finalizableSince(context, at));
         if (completed.isEmpty()) {
             return PartialDecision.of(context);
         }

@@ -127,7 +127,7 @@ final class RolloutEstimate {
     private Course course(Instant headSlot) {
         boolean keepsQuorum = remaining.strategy() != RolloutStrategy.ALL_AT_ONCE;
         int waves = remaining.waves().size();
-        if (!keepsQuorum || waivesFirstBlock() || context.isRollback() || context.isRevert()) {
+        if (!keepsQuorum || waivesFirstBlock() || context.isUndoing()) {
             return new Course(Collections.nCopies(waves, false), false, keepsQuorum, soak, headSlot, lead);
         }
         Set<String> signed = new HashSet<>(signedSoFar());

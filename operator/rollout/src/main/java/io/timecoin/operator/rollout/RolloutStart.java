@@ -22,7 +22,6 @@ import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -52,14 +51,9 @@ final class RolloutStart {
         return context.rollout()
                 .filter(last -> context.isRevert() || RolloutPhase.restartPreflight(last).isPresent())
                 .filter(last -> last.revision().equals(context.input().desired().id()))
-                .filter(last -> last.failedMasternodes().contains(masternode.name()) || isUnproven(last, masternode))
-                .isPresent();
-    }
-
-    /** A failure names only the masternodes that failed first, and the others of their wave may be broken too. */
-    private static boolean isUnproven(RolloutStatus last, Masternode masternode) {
-        return Optional.ofNullable(last.proof())
-                .filter(proof -> proof.unproven().contains(masternode.name()))
+                // A failure names only the masternodes that failed first, and the others of their wave may be broken
+                // too.
+                .filter(_ -> context.standing(masternode).isAtFault() || context.standing(masternode).isOnTrial())
                 .isPresent();
     }
 
@@ -68,7 +62,8 @@ final class RolloutStart {
         return !context.isRevert()
                 && masternode.assigned().isPresent()
                 && context.stable().filter(stable -> !masternode.hasTemplateOf(stable.id())).isPresent()
-                && context.rollout().filter(last -> !last.excused().contains(masternode.name())).isPresent();
+                && context.rollout().isPresent()
+                && !context.standing(masternode).isExcused();
     }
 
     /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */
@@ -84,7 +79,7 @@ final class RolloutStart {
                                         old.image().equals(desired) ? "another edit" : desired,
                                         old.wave(),
                                         old.waves()))
-                .then(next -> begin(next, one -> old.excused().contains(one.name())));
+                .then(next -> begin(next, one -> context.standing(one).isExcused()));
     }
 
     private static PartialDecision begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {

@@ -16,11 +16,11 @@ import io.timecoin.operator.rollout.reconcile.DroppedMasternodes;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.operator.rollout.reconcile.ProvenVoters;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
-import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import io.timecoin.operator.rollout.text.PauseText;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +70,12 @@ final class Scaling {
         PartialDecision reported =
                 stored.map(before -> reportIfDone(context, before)).orElse(PartialDecision.of(context));
         return handingOver(context.input(), stored)
-                .or(() -> choose(context.input(), stored, joinersNow(context)))
+                .or(() ->
+                        choose(
+                                context.input(),
+                                stored,
+                                joinersNow(context),
+                                one -> departureBlocker(context, one).isPresent()))
                 .map(chosen -> step(reported, chosen, stored))
                 .orElse(new Progress(Optional.empty(), reported));
     }
@@ -80,16 +85,22 @@ final class Scaling {
         Optional<ScalingStatus> stored = Optional.ofNullable(input.previous().scaling());
         List<PendingStep> changes = new ArrayList<>();
         ReconcileInput next = input;
-        Optional<Masternode> chosen = choose(next, stored, admittedJoiners(next));
+        Optional<Masternode> chosen = chooseByLiveness(next, stored);
         while (chosen.isPresent()) {
             ScalingStep step = stepOf(next.roster(), chosen.get());
             next = next.after(chosen.get());
             if (step != ScalingStep.REMOVING || !Roster.isWanted(input.spec(), chosen.get())) {
                 changes.add(new PendingStep(chosen.get(), step, next));
             }
-            chosen = choose(next, stored, admittedJoiners(next));
+            chosen = chooseByLiveness(next, stored);
         }
         return changes;
+    }
+
+    /** A forecast assumes that every live voter will be proven. */
+    private static Optional<Masternode> chooseByLiveness(ReconcileInput input, Optional<ScalingStatus> stored) {
+        return choose(
+                input, stored, admittedJoiners(input), one -> DeregistrationChecks.blocker(input, one).isPresent());
     }
 
     /** Returns the masternode and step that a status schedules for the next reconcile. */
@@ -127,8 +138,8 @@ final class Scaling {
 
     /**
      * Returns the masternodes that join before the next departure. During a rollout, those are only replacements. One
-     * that cannot start or register yet delays neither the others nor the removal of a voter that is down, once the
-     * preflight is over.
+     * that cannot start or register yet delays neither the others nor the removal of a voter that is down or unproven,
+     * once the preflight is over.
      */
     private static List<Masternode> joinersNow(ReconcileContext context) {
         List<Masternode> joiners = admittedJoiners(context.input());
@@ -140,17 +151,36 @@ final class Scaling {
         }
         boolean isBeforeWaves = context.active().isPresent() && context.phase() instanceof RolloutPhase.BeforeWaves;
         boolean isRemovalUrgent =
-                !isBeforeWaves && leavers(context.input()).stream().anyMatch(context.network()::isDown);
+                !isBeforeWaves && leavers(context.input()).stream().anyMatch(one -> isUnfit(context, one));
         List<Masternode> startable =
                 joiners.stream()
                         .filter(one -> JoinerRevisions.revisionFor(context, one).isPresent())
-                        .filter(one -> !isRemovalUrgent || mayRegister(context, one))
+                        .filter(one -> !isRemovalUrgent || one.assigned().isEmpty() || mayRegister(context, one))
                         .toList();
         return startable.isEmpty() && !isRemovalUrgent ? joiners : startable;
     }
 
+    /** A wave cures a voter that a change has broken, so its removal need not hurry. */
+    private static boolean isUnfit(ReconcileContext context, Masternode leaver) {
+        return context.network().isDown(leaver)
+                || (context.proven().faulty().contains(leaver.name()) && !context.isOffStable(leaver));
+    }
+
+    /** The smallest chain cannot remove a dead voter first, so there any replacement may join. */
     private static boolean mayRegister(ReconcileContext context, Masternode joiner) {
-        return context.active().isEmpty() || UnprovenVoters.of(context).admitsJoiner(joiner);
+        boolean replacesDeadVoter =
+                context.network().quorum().members() <= DeregistrationChecks.MIN_VOTERS
+                        && context.dropped().stream().anyMatch(one -> isUnfit(context, one));
+        return joiner.tier() == Tier.NONE
+                || replacesDeadVoter
+                || JoinerRevisions.revisionFor(context, joiner)
+                        .filter(revision -> context.proven().canSeat(joiner, revision))
+                        .isPresent();
+    }
+
+    private static Optional<String> departureBlocker(ReconcileContext context, Masternode leaver) {
+        return DeregistrationChecks.blocker(context.input(), leaver)
+                .or(() -> DeregistrationChecks.missingProof(context, leaver));
     }
 
     private static List<Masternode> admittedJoiners(ReconcileInput input) {
@@ -186,13 +216,15 @@ final class Scaling {
 
     /** A change in progress finishes first, unless it is a blocked departure; then come additions, then departures. */
     private static Optional<Masternode> choose(
-            ReconcileInput input, Optional<ScalingStatus> stored, List<Masternode> joiners) {
+            ReconcileInput input,
+            Optional<ScalingStatus> stored,
+            List<Masternode> joiners,
+            Predicate<Masternode> mustStay) {
         Roster roster = input.roster();
         List<Masternode> all = new ArrayList<>(roster.gone());
         all.addAll(joiners);
         all.addAll(leavers(input));
-        Predicate<Masternode> isBlocked =
-                one -> roster.leaving().contains(one) && DeregistrationChecks.blocker(input, one).isPresent();
+        Predicate<Masternode> isBlocked = one -> roster.leaving().contains(one) && mustStay.test(one);
         return all.stream().min(Comparator.comparing(isBlocked::test).thenComparing(one -> !isStored(one, stored)));
     }
 
@@ -264,7 +296,7 @@ final class Scaling {
             case JOINING ->
                     mayRegister(context, chosen) ? Optional.of(new Action.Register(chosen.name())) : Optional.empty();
             case LEAVING ->
-                    departureWait(context.input(), chosen).isPresent()
+                    departureWait(context, chosen).isPresent()
                             ? Optional.empty()
                             : Optional.of(new Action.Deregister(chosen.name()));
             case REMOVING ->
@@ -275,11 +307,11 @@ final class Scaling {
     }
 
     /** Why no deregistration is sent now. Another one during the wait for a motion would only cost a fee. */
-    private static Optional<String> departureWait(ReconcileInput input, Masternode leaver) {
-        return DeregistrationChecks.blocker(input, leaver)
+    private static Optional<String> departureWait(ReconcileContext context, Masternode leaver) {
+        return departureBlocker(context, leaver)
                 .or(() ->
                         Optional.of("the motion that releases its seat")
-                                .filter(_ -> DeregistrationChecks.awaitsMotion(input, leaver)));
+                                .filter(_ -> DeregistrationChecks.awaitsMotion(context.input(), leaver)));
     }
 
     private static String describeWait(ReconcileContext context, Masternode chosen, ScalingStep step) {
@@ -290,12 +322,20 @@ final class Scaling {
             case JOINING ->
                     mayRegister(context, chosen)
                             ? obstacle.orElse("a block that registers " + chosen.name())
-                            : "a quorum that does not need %s, whose change is unproven; %s"
-                                    .formatted(chosen.name(), QuorumBudget.describe(context.network()));
+                            : describeUnprovenJoiner(context, chosen);
             case LEAVING ->
-                    departureWait(input, chosen).or(() -> obstacle).orElse("a block that deregisters " + chosen.name());
+                    departureWait(context, chosen)
+                            .or(() -> obstacle)
+                            .orElse("a block that deregisters " + chosen.name());
             case REMOVING -> DeregistrationChecks.handover(input, chosen).orElse(chosen.name() + " to stop");
         };
+    }
+
+    private static String describeUnprovenJoiner(ReconcileContext context, Masternode joiner) {
+        Network network = context.network();
+        ProvenVoters proven = context.proven();
+        String cause = proven.hasDoubts() ? proven.describe() : QuorumBudget.describeShortage(network);
+        return "a quorum that does not need %s, which is unproven; %s".formatted(joiner.name(), cause);
     }
 
     private static String describeStart(ReconcileContext context, Masternode joiner) {

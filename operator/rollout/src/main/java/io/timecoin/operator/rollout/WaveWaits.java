@@ -7,6 +7,7 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.operator.rollout.reconcile.ProvenVoters;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
@@ -48,9 +49,7 @@ final class WaveWaits {
         boolean ownFault =
                 network.matching(Scopes.gated(context, target))
                         .anyMatch(one ->
-                                one.isAssigned(target)
-                                        && !network.isUp(one)
-                                        && !context.current().excused().contains(one.name()));
+                                one.isAssigned(target) && !network.isUp(one) && !context.standing(one).isExcused());
         return Proofs.checkWhileWaiting(context)
                 .then(next ->
                         ownFault
@@ -65,16 +64,19 @@ final class WaveWaits {
     private static PartialDecision forVoters(ReconcileContext context) {
         if (context.input().spec().rollout().strategy() == RolloutStrategy.ALL_AT_ONCE
                 && context.current().strategy() != RolloutStrategy.ALL_AT_ONCE) {
-            return Waves.hurry(context);
+            return WaveStarts.hurry(context);
         }
         Network network = context.network();
         Obstacle shortage = new Obstacle(QuorumBudget.describeShortage(network), QuorumBudget.votersNotLive(network));
+        if (network.live() > network.quorum().votes() && context.proven().hasDoubts() && !context.isUndoing()) {
+            return forProof(context);
+        }
         List<String> excused =
                 network.names(one ->
                         network.isVoter(one)
                                 && network.isDown(one)
                                 && one.isAssigned(context.target().id())
-                                && context.current().excused().contains(one.name())
+                                && context.standing(one).isExcused()
                                 && !isAway(context, one));
         List<String> blocking =
                 Stream.concat(excused.stream(), network.lostVoters().stream().map(LostVoter::name)).toList();
@@ -93,9 +95,34 @@ final class WaveWaits {
         return blocked.waitFor(new Obstacle(stalled, blocking), WaitReason.PROGRESS_DEADLINE_EXCEEDED);
     }
 
+    /** Enough voters are live, but too few of them are proven. A fault that no block ends needs the owner. */
+    private static PartialDecision forProof(ReconcileContext context) {
+        ProvenVoters proven = context.proven();
+        String shortage =
+                "proof: a restart must leave %d proven voters, and %s"
+                        .formatted(context.network().quorum().votes(), proven.describe());
+        if (proven.awaitsBlock()) {
+            return withoutDeadline(context, new Obstacle(shortage, proven.doubted()))
+                    .because(WaitReason.AWAITING_BLOCK);
+        }
+        if (proven.faulty().isEmpty()) {
+            return withoutDeadline(context, new Obstacle(shortage, proven.doubted()));
+        }
+        Duration patience =
+                context.input().spec().rollout().progressDeadline().duration().plus(context.input().blockInterval());
+        boolean isStalled =
+                context.now()
+                        .isAfter(
+                                Objects.requireNonNullElse(context.timers().blockedSince(), context.now())
+                                        .plus(patience));
+        return PartialDecision.of(context, state -> state.suspendDeadline().block())
+                .waitFor(
+                        new Obstacle(shortage, proven.doubted()),
+                        isStalled ? WaitReason.PROGRESS_DEADLINE_EXCEEDED : WaitReason.IN_PROGRESS);
+    }
+
     private static boolean isAway(ReconcileContext context, Masternode voter) {
-        return Outages.isAwayOnStable(context, voter)
-                || (voter.isGone() && context.current().lostMasternodes().contains(voter.name()));
+        return Outages.isAwayOnStable(context, voter) || (voter.isGone() && context.standing(voter).isAway());
     }
 
     private static PartialDecision withoutDeadline(ReconcileContext context, Obstacle what) {

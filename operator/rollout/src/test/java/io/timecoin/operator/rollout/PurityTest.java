@@ -80,6 +80,8 @@ class PurityTest {
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(RolloutState.class, StatusBuilder.class)
+                .and()
+                .doNotHaveSimpleName("Standings")
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(RolloutStatus.Builder.class)

@@ -2,11 +2,8 @@ package io.timecoin.operator.rollout.gates;
 
 import io.timecoin.crds.v1alpha1.status.GateBaseline;
 import io.timecoin.node.status.NodeStatus;
-import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
 
 /**
  * Captures a baseline: the current time, the height, and the counters of missed slots and handshakes. Nodes report only
@@ -52,24 +49,9 @@ final class Baselines {
                 handshakes.failed());
     }
 
-    /** Returns the height of the last block whose slot opened before all checked masternodes had started. */
+    /** Returns the height at which the last of the checked processes was first seen. */
     static long heightAtLastStart(GateContext context) {
-        return heightAt(
-                context,
-                context.instances().map(Instance::startedAt).max(Comparator.naturalOrder()).orElse(context.now()));
-    }
-
-    /** Returns the height of the last block whose slot opened before this time. */
-    static long heightAt(GateContext context, Instant start) {
-        long height = context.network().height();
-        Duration interval = context.spec().chain().blockInterval().duration();
-        long blocksSince =
-                context.network()
-                        .headSlot()
-                        .map(head -> Duration.between(start, head).toMillis())
-                        .map(millis -> Math.ceilDiv(millis, interval.toMillis()))
-                        .orElse(0L);
-        return height - Math.clamp(blocksSince, 0, height);
+        return context.members().stream().mapToLong(context::seenAt).max().orElse(context.network().height());
     }
 
     /**

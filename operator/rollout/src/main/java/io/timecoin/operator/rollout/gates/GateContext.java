@@ -103,15 +103,28 @@ public record GateContext(
     }
 
     /**
-     * Whether missing blocks are the fault of other owners: the shared chain has a quorum without the checked
-     * masternodes, or lacks one even with all own voters.
+     * Whether missing blocks are the fault of other owners: the shared chain lacks a quorum even with all own voters,
+     * or has one without the checked voters, which have all signed since their start. Otherwise two owners with a bad
+     * change would each wait for the other.
      */
     boolean isExternalFault() {
         if (!network.isShared()) {
             return false;
         }
         long checkedLive = signers().stream().filter(network::isLive).count();
-        return network.lacksExternalVoters() || network.live() - checkedLive >= network.quorum().votes();
+        boolean haveSigned = signers().stream().allMatch(one -> lastSigned(one) > seenAt(one));
+        return network.lacksExternalVoters()
+                || (haveSigned && network.live() - checkedLive >= network.quorum().votes());
+    }
+
+    /** Returns the height up to which blocks came before a masternode's running process. */
+    long seenAt(Masternode masternode) {
+        return demands.seenAt().getOrDefault(masternode.name(), 0L);
+    }
+
+    /** Returns the last height that another masternode saw this one's key sign. */
+    long lastSigned(Masternode masternode) {
+        return network.nodeId(masternode).map(network.activity()::lastSigned).orElse(0L);
     }
 
     /** Whether a masternode is checked for the first time, and so is no reference for the others. */

@@ -7,21 +7,21 @@ import java.util.Set;
 /**
  * What the state of a rollout asks of the gates, beyond the spec.
  *
- * @param signers the checked voters that must have signed a block, even where heartbeats would do
- * @param seatedAt by name, the height up to which a new voter's signature does not count, because nodes credit a voter
- *     with the block that seated it
+ * @param signers the checked voters that have yet to sign a block, even where heartbeats would do
+ * @param seenAt by name, the height up to which blocks came before the running process, or before its seat
  * @param firstBlock the height of the first block that was signed with the change, if it counts towards {@code
  *     minAdvance}
  * @param approvals whether the voters must approve payments even if no node is left to compare them with
  */
-public record GateDemands(
-        Set<String> signers, Map<String, Long> seatedAt, Optional<Long> firstBlock, boolean approvals) {
+public record GateDemands(Set<String> signers, Map<String, Long> seenAt, Optional<Long> firstBlock, boolean approvals) {
 
-    /** Only the spec counts. */
-    public static final GateDemands NONE = new GateDemands(Set.of(), Map.of(), Optional.empty(), false);
+    /** Returns the demands of gates for which only the spec counts. */
+    public static GateDemands none(Map<String, Long> seenAt) {
+        return new GateDemands(Set.of(), seenAt, Optional.empty(), false);
+    }
 
     public GateDemands {
         signers = Set.copyOf(signers);
-        seatedAt = Map.copyOf(seatedAt);
+        seenAt = Map.copyOf(seenAt);
     }
 }

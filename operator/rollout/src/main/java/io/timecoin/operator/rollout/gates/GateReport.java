@@ -33,6 +33,22 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
         return !passes(name) && allPass(other -> other != name);
     }
 
+    /** Whether the next block may be all that the gates lack. */
+    public boolean lacksOnlyABlock() {
+        return failsOnlyFor(Verdict.Cause.NEXT_BLOCK) || lacksOnlyFirstBlock();
+    }
+
+    /** Whether the gates lack only a block that is signed with the change. */
+    public boolean lacksOnlyFirstBlock() {
+        return failsOnlyFor(Verdict.Cause.FIRST_BLOCK);
+    }
+
+    private boolean failsOnlyFor(Verdict.Cause cause) {
+        return failsOnly(GateName.BLOCKS)
+                && verdicts.get(GateName.BLOCKS) instanceof Verdict.Fail fail
+                && fail.cause() == cause;
+    }
+
     /** The verdicts of the other gates. */
     public GateReport without(GateName name) {
         Map<GateName, Verdict> others = new EnumMap<>(verdicts);
@@ -119,7 +135,7 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
     private static boolean indicatesNoMasternode(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Pass(), Verdict.Blocked _ -> false;
-            case Verdict.Fail fail -> fail.foreign();
+            case Verdict.Fail fail -> fail.cause() == Verdict.Cause.NOT_A_MASTERNODE;
             case Verdict.Unknown unknown -> unknown.foreign();
         };
     }

@@ -17,6 +17,9 @@ import java.util.Set;
  * evaluation until enough consecutive samples have passed. This class also estimates how long that takes.
  */
 public final class Gates {
+    /** With {@code when: Auto}, networks with a longer block interval do not wait for blocks in every wave. */
+    private static final Duration LONGEST_SHORT_INTERVAL = Duration.ofMinutes(1);
+
     private Gates() {}
 
     /** Evaluates all gates. */
@@ -46,6 +49,11 @@ public final class Gates {
     public static Duration blockTime(TimeNetworkSpec spec, boolean isFinalGate) {
         int blocks = BlocksGate.requiresBlocks(spec, isFinalGate) ? spec.rollout().gates().blocks().minAdvance() : 1;
         return spec.chain().blockInterval().duration().multipliedBy(blocks);
+    }
+
+    /** Whether the block interval is so long that a rollout should wait for as few blocks as it can. */
+    public static boolean areBlocksRare(TimeNetworkSpec spec) {
+        return spec.chain().blockInterval().duration().compareTo(LONGEST_SHORT_INTERVAL) > 0;
     }
 
     /** Whether every wave waits for {@code minAdvance} blocks, rather than for heartbeats. */

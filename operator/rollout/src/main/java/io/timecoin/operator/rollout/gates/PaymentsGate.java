@@ -4,6 +4,8 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.ObservedApprovals;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -36,6 +38,11 @@ final class PaymentsGate implements Gate {
             return isAtFault ? Verdict.fail(masternode.name() + " " + status.payments().reason()) : Verdict.pass();
         }
 
+        if (context.network().approvals().isOverdue(status)) {
+            return Verdict.fail(
+                    "no other masternode saw %s approve the probe for %s"
+                            .formatted(masternode.name(), MessageText.of(ObservedApprovals.PROBE_TIMEOUT)));
+        }
         Instant start = masternode.instance().map(Instance::startedAt).orElse(context.now());
         if (context.network().approvals().hasApprovedSince(status.nodeId(), start)) {
             return Verdict.pass();

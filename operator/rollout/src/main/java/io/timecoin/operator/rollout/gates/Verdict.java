@@ -12,14 +12,31 @@ public sealed interface Verdict {
      * The gate fails.
      *
      * @param message the masternode, and the measured and expected values
-     * @param permanent whether the failure is permanent
-     * @param foreign whether the container does not appear to run a masternode
      * @param masternodes the names of the masternodes at fault, if known
      */
-    record Fail(String message, boolean permanent, boolean foreign, List<String> masternodes) implements Verdict {
-        Fail(String message, boolean permanent, boolean foreign) {
-            this(message, permanent, foreign, List.of());
+    record Fail(String message, Cause cause, List<String> masternodes) implements Verdict {
+        Fail(String message, Cause cause) {
+            this(message, cause, List.of());
         }
+
+        /** Whether waiting cannot resolve it. */
+        boolean permanent() {
+            return cause == Cause.PERMANENT;
+        }
+    }
+
+    /** Why a gate fails, as far as the rollout's next step depends on it. */
+    enum Cause {
+        /** Something is wrong or not done yet, and waiting may resolve it. */
+        PASSING,
+        /** Waiting cannot resolve it. */
+        PERMANENT,
+        /** The container does not appear to run a masternode. */
+        NOT_A_MASTERNODE,
+        /** The gate needs a further block, or a signature of one. */
+        NEXT_BLOCK,
+        /** The gate needs a block that is signed with the change. */
+        FIRST_BLOCK
     }
 
     /**
@@ -51,7 +68,7 @@ public sealed interface Verdict {
     default Verdict about(String... names) {
         return switch (this) {
             case Pass(), Blocked _ -> this;
-            case Fail fail -> new Fail(fail.message(), fail.permanent(), fail.foreign(), List.of(names));
+            case Fail fail -> new Fail(fail.message(), fail.cause(), List.of(names));
             case Unknown unknown -> new Unknown(unknown.message(), unknown.foreign(), List.of(names));
         };
     }
@@ -62,12 +79,12 @@ public sealed interface Verdict {
 
     /** Returns a failure that waiting may resolve. */
     static Verdict fail(String message) {
-        return new Fail(message, false, false);
+        return new Fail(message, Cause.PASSING);
     }
 
     /** Returns a failure that waiting cannot resolve. */
     static Verdict failPermanently(String message) {
-        return new Fail(message, true, false);
+        return new Fail(message, Cause.PERMANENT);
     }
 
     static Verdict unknown(String message) {

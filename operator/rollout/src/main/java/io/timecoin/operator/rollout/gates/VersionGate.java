@@ -72,8 +72,7 @@ final class VersionGate implements Gate {
             return new Verdict.Fail(
                     "%s runs %s, which does not answer as a masternode does: %s%s"
                             .formatted(name, context.target().image(), answer, NO_MASTERNODE),
-                    false,
-                    true);
+                    Verdict.Cause.NOT_A_MASTERNODE);
         }
         // A crashing node is silent after each start, and a deadline may end just then.
         if (instance.restarts() > 0) {
@@ -106,7 +105,9 @@ final class VersionGate implements Gate {
                                 .formatted(context.target().image(), MessageText.of(silent), NO_MASTERNODE)
                         : "";
         return context.network().liveness(masternode) == NodeLiveness.DOWN
-                ? new Verdict.Fail(Silence.confirmedByPeers(name) + doubt, false, foreign)
+                ? new Verdict.Fail(
+                        Silence.confirmedByPeers(name) + doubt,
+                        foreign ? Verdict.Cause.NOT_A_MASTERNODE : Verdict.Cause.PASSING)
                 : new Verdict.Unknown(name + " does not answer: " + cause(masternode) + doubt, foreign);
     }
 

@@ -26,6 +26,7 @@ public final class ObservedApprovals {
     private final Map<String, Instant> newest = new HashMap<>();
     private final Set<String> recent = new HashSet<>();
     private final Set<String> watched = new HashSet<>();
+    private final Set<String> probing = new HashSet<>();
     private Instant traffic = Instant.MIN;
 
     ObservedApprovals(Collection<NodeStatus> answers) {
@@ -56,6 +57,13 @@ public final class ObservedApprovals {
                 && !recent.contains(masternode.nodeId());
     }
 
+    /**
+     * Whether a voter that cannot be polled was once seen to approve the probe, and nothing for {@link #PROBE_TIMEOUT}.
+     */
+    public boolean hasStopped(String nodeId) {
+        return probing.contains(nodeId) && !recent.contains(nodeId);
+    }
+
     /** Whether any masternode reports that it approved a real payment after that time. */
     public boolean hasTrafficSince(Instant time) {
         return traffic.isAfter(time);
@@ -66,6 +74,7 @@ public final class ObservedApprovals {
         if (reportsApprovals(witness) && witness.uptime().compareTo(PROBE_TIMEOUT) > 0) {
             watched.add(seen.nodeId());
         }
+        seen.lastProbe().ifPresent(_ -> probing.add(seen.nodeId()));
         Instant now = witness.startedAt().plus(witness.uptime());
         last(seen)
                 .ifPresent(at -> {

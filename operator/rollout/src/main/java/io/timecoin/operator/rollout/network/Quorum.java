@@ -22,6 +22,11 @@ public record Quorum(int members) {
         return members - votes();
     }
 
+    /** Returns the part of the fault tolerance that is due to an owner of this many voters; at least one. */
+    public int shareOf(int own) {
+        return Math.max(1, faultTolerance() * own / members);
+    }
+
     /** Returns how many own voters must stay up; none if the other owners' voters are a quorum. */
     public int minAvailable(int own) {
         return Math.max(0, own - faultTolerance());

@@ -30,6 +30,9 @@ public record RevisionFields(SortedMap<String, String> hashes) {
     /** Paths in the spec, for the parts of a revision that have another name. */
     private static final Map<String, String> PATHS = Map.of("restartAt", RESTART_AT, "rpcTls", "rpc.tls");
 
+    /** The fields of a pool that say who its masternodes are, and not how they run. */
+    private static final Set<String> IDENTITY = Set.of(".tier", ".rewardAddress", ".keySecretRef");
+
     public RevisionFields {
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
     }
@@ -122,17 +125,32 @@ public record RevisionFields(SortedMap<String, String> hashes) {
     }
 
     /**
-     * Returns the {@link #changesIn changes} that a pool's masternodes get, apart from a plain restart. If the fields
-     * are unknown, the whole pool counts as changed.
+     * Returns the {@link #changesIn changes} that a pool's masternodes get. If the fields are unknown, the whole pool
+     * counts as changed. A plain restart is a change too, because it reads again what the pool's settings refer to.
      */
     public Set<String> changesOf(String pool, RevisionFields next) {
         if (!isKnown()) {
             return Set.of(pathOf(pool));
         }
-        return changesIn(next).stream()
-                .filter(path -> !path.equals(RESTART_AT))
-                .filter(path -> !path.startsWith(POOLS) || path.startsWith(pathOf(pool)))
-                .collect(Collectors.toUnmodifiableSet());
+        Set<String> changes =
+                changesIn(next).stream()
+                        .filter(path -> !path.equals(RESTART_AT))
+                        .filter(path -> !path.startsWith(POOLS) || path.startsWith(pathOf(pool)))
+                        .collect(Collectors.toUnmodifiableSet());
+        return changes.isEmpty() ? Set.of("a restart with " + settingsOf(pool)) : changes;
+    }
+
+    /**
+     * Returns a hash of a pool's image and settings, which is equal for pools that differ only in tier, keys and
+     * addresses.
+     */
+    public String settingsOf(String pool) {
+        String own = pathOf(pool);
+        SortedMap<String, String> settings = new TreeMap<>();
+        hashes.forEach((path, hash) -> settings.put(path.startsWith(own) ? path.substring(own.length()) : path, hash));
+        settings.keySet()
+                .removeIf(path -> path.startsWith(POOLS) || path.equals(RESTART_AT) || IDENTITY.contains(path));
+        return Revision.hash(settings.toString());
     }
 
     /** The path of the pool that a field belongs to; its own for a field of the whole network. */

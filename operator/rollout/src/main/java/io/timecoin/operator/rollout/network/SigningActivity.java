@@ -43,6 +43,15 @@ public final class SigningActivity {
         return lastSigned.getOrDefault(nodeId, 0L);
     }
 
+    /** The highest height that a node knows its own key to have signed; 0 for none since its start. */
+    static long claimedBy(NodeStatus status) {
+        return status.consensus().members().stream()
+                .filter(member -> member.nodeId().equals(status.nodeId()))
+                .mapToLong(NodeStatus.MemberActivity::lastSignedHeight)
+                .findFirst()
+                .orElse(0);
+    }
+
     /** Whether another masternode has heard of this voter in the last three minutes. */
     public boolean isActive(String nodeId) {
         return active.contains(nodeId);

@@ -64,6 +64,8 @@ public final class Planner {
                 .sorted(Comparator.comparing(Masternode::tier))
                 .forEach(one -> queueOf(one, isFree.test(one)).add(one));
         unprovenVoters.sort(Comparator.comparing(this::hasSignedHead));
+        changedVoters.sort(Comparator.comparingInt(this::rank));
+        otherVoters.sort(Comparator.comparingInt(this::rank));
     }
 
     /** If more voters are unproven than the quorum can lose, it may depend on those of them that sign. */
@@ -71,10 +73,18 @@ public final class Planner {
         return network.nodeId(voter).map(network.activity()::lastSigned).orElse(0L) >= network.height();
     }
 
+    /** Restarting a doubted voter costs the proven ones nothing. */
+    private int rank(Masternode voter) {
+        if (scope.doubted().contains(voter.name())) {
+            return -1;
+        }
+        return scope.late().contains(voter.name()) ? 1 : 0;
+    }
+
     private List<Masternode> queueOf(Masternode masternode, boolean isFree) {
         boolean isChanged = missingCanaries > 0 && scope.runsChange(masternode);
         if (!isFree) {
-            if (scope.unproven().contains(masternode.name()) && scope.runsChange(masternode)) {
+            if (scope.unproven().contains(masternode.name())) {
                 return unprovenVoters;
             }
             return isChanged ? changedVoters : otherVoters;
@@ -136,7 +146,7 @@ public final class Planner {
 
     private List<String> nextWave(int budget, int joiningCanaries) {
         boolean isCanaryWave = missingCanaries > 0;
-        int width = limits.width(network.quorum(), network.masternodes().size(), budget);
+        int width = Math.min(scope.share(), limits.width(network.quorum(), network.masternodes().size(), budget));
         List<Masternode> wave = new ArrayList<>(unlimited);
         unlimited.clear();
         wave.addAll(rpcNodes.next(isCanaryWave));
@@ -160,6 +170,10 @@ public final class Planner {
     private List<Masternode> takeVoters(int count) {
         List<Masternode> taken = new ArrayList<>(Zones.take(unprovenVoters, count));
         taken.addAll(Zones.take(changedVoters, count - taken.size()));
+        // A zone must not draw a proven voter ahead of a doubted one.
+        while (taken.size() < count && !otherVoters.isEmpty() && rank(otherVoters.getFirst()) < 0) {
+            taken.add(otherVoters.removeFirst());
+        }
         taken.addAll(Zones.take(otherVoters, count - taken.size()));
         return taken;
     }

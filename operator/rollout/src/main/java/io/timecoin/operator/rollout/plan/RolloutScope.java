@@ -16,6 +16,9 @@ import java.util.Set;
  * @param excused masternodes that are down for a cause other than the change
  * @param deferred masternodes that keep their revision until the last wave, such as those whose host is away
  * @param unproven masternodes that an unproven change has reached, and that are replaced first
+ * @param doubted the other live voters that are not proven, which go before those that are
+ * @param late the voters whose vote often comes too late, which would be slow to prove a change and so go last
+ * @param share the most live voters that restart together, because other owners may restart theirs
  * @param joiningCanaries how many masternodes run a change and are not registered yet
  * @param leaving the live voters that count as down, because the chain may release them at any time
  */
@@ -26,6 +29,9 @@ public record RolloutScope(
         Set<String> excused,
         Set<String> deferred,
         Set<String> unproven,
+        Set<String> doubted,
+        Set<String> late,
+        int share,
         int joiningCanaries,
         Set<String> leaving) {
 
@@ -34,16 +40,30 @@ public record RolloutScope(
         excused = Set.copyOf(excused);
         deferred = Set.copyOf(deferred);
         unproven = Set.copyOf(unproven);
+        doubted = Set.copyOf(doubted);
+        late = Set.copyOf(late);
         leaving = Set.copyOf(leaving);
     }
 
     /** Returns the scope that moves every masternode to a revision, while none joins or leaves. */
     public static RolloutScope of(String target) {
-        return new RolloutScope(target, Optional.empty(), Set.of(), Set.of(), Set.of(), Set.of(), 0, Set.of());
+        return new RolloutScope(
+                target,
+                Optional.empty(),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Integer.MAX_VALUE,
+                0,
+                Set.of());
     }
 
     RolloutScope withNoneDeferred() {
-        return new RolloutScope(target, stable, skipped, excused, Set.of(), unproven, joiningCanaries, leaving);
+        return new RolloutScope(
+                target, stable, skipped, excused, Set.of(), unproven, doubted, late, share, joiningCanaries, leaving);
     }
 
     /** Returns the masternodes that have yet to be restarted. */

@@ -42,6 +42,17 @@ public final class DeregistrationChecks {
                 .map(count -> "a live quorum without it: " + count + howToForce(leaver));
     }
 
+    /**
+     * Describes the proof that a deregistration waits for; empty if the proven voters are a quorum without the leaver.
+     */
+    public static Optional<String> missingProof(ReconcileContext context, Masternode leaver) {
+        ProvenVoters proven = context.proven();
+        if (proven.canSpare(leaver) || isForced(context.input(), leaver)) {
+            return Optional.empty();
+        }
+        return Optional.of("a proven quorum without it: " + proven.describe() + howToForce(leaver));
+    }
+
     /** Whether a voter's deregistration is in a block, and only its seat motion is missing. */
     public static boolean awaitsMotion(ReconcileInput input, Masternode leaver) {
         Network network = input.network();

@@ -44,12 +44,27 @@ public final class EarlierOperators {
                 .orElse(PartialDecision.of(context));
     }
 
+    /** Returns the proof of a rollout that an earlier operator has stored without one, or without its restarts. */
+    static Optional<ProofStatus> adoptProof(RolloutStatus stored, ReconcileInput input) {
+        return missingProof(stored, input)
+                .or(() -> Optional.ofNullable(stored.proof()).filter(_ -> input.previous().processes().isEmpty()))
+                .map(proof -> proof.withRestarted(restarted(stored, input)));
+    }
+
     /**
-     * Returns the proof that an operator before 1.6.0 does not store, if it is missing. The waves that it has passed
+     * Operators before 1.7.0 record neither processes nor restarts. A plain restart leaves no trace, and so lends
+     * nothing.
+     */
+    private static List<String> restarted(RolloutStatus stored, ReconcileInput input) {
+        return input.network().names(one -> one.hasTemplateOf(stored.revision()) && !isOnStable(one.name(), input));
+    }
+
+    /**
+     * Returns the proof that an operator before 1.6.0 does not store, if it is missing. The gates that it has passed
      * count, except for the masternodes that it did not check. After a failure, the status does not tell which those
      * are.
      */
-    static Optional<ProofStatus> missingProof(RolloutStatus stored, ReconcileInput input) {
+    private static Optional<ProofStatus> missingProof(RolloutStatus stored, ReconcileInput input) {
         if (stored.proof() != null
                 || stored.step() == RolloutStep.COMPLETE
                 || stored.step() == RolloutStep.ROLLED_BACK) {

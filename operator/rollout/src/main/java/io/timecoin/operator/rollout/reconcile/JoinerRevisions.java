@@ -34,23 +34,22 @@ public final class JoinerRevisions {
     }
 
     private static boolean hasCanarySlot(ReconcileContext context, Masternode joiner) {
-        List<String> excused = context.current().excused();
-        List<String> wave = context.current().upgrading();
+
         Network network = context.network();
         long others =
                 Stream.concat(
                                 onChange(context).stream(),
                                 network.matching(network::isRegistered)
-                                        .filter(one -> isOffStable(context, one) || wave.contains(one.name()))
-                                        .filter(one -> network.isLive(one) || !excused.contains(one.name())))
+                                        .filter(one -> context.isOffStable(one) || context.standing(one).isInWave())
+                                        .filter(one -> network.isLive(one) || !context.standing(one).isExcused()))
                         .count();
-        return isOffStable(context, joiner) || others < context.input().spec().rollout().canary();
+        return context.isOffStable(joiner) || others < context.input().spec().rollout().canary();
     }
 
     /** Returns the joining masternodes that were started on a rollout's revision. */
     public static List<Masternode> onChange(ReconcileContext context) {
         return DroppedMasternodes.replacements(context.input()).stream()
-                .filter(one -> !context.history().stableHasPool(one.pool()) && isOffStable(context, one))
+                .filter(one -> !context.history().stableHasPool(one.pool()) && context.isOffStable(one))
                 .toList();
     }
 
@@ -69,12 +68,7 @@ public final class JoinerRevisions {
         Network network = context.network();
         return !context.history().stableHasPool(joiner.pool())
                 && network.matching(network::isVoter)
-                        .filter(one -> context.proof().unproven().contains(one.name()))
-                        .anyMatch(one -> isOffStable(context, one) && !one.isAssigned(context.target().id()));
-    }
-
-    private static boolean isOffStable(ReconcileContext context, Masternode masternode) {
-        return masternode.assigned().isPresent()
-                && context.stable().filter(stable -> masternode.hasTemplateOf(stable.id())).isEmpty();
+                        .filter(one -> context.standing(one).isOnTrial())
+                        .anyMatch(one -> context.isOffStable(one) && !one.isAssigned(context.target().id()));
     }
 }

@@ -99,7 +99,7 @@ public final class Outages {
                 network.count(one ->
                         network.isVoter(one)
                                 && network.liveness(one) == NodeLiveness.UNKNOWN
-                                && context.proof().unproven().contains(one.name())
+                                && context.standing(one).isOnTrial()
                                 && hadTimeToStart(context, one)
                                 && isSilent(network, one));
         return context.input().isHalted() || silenced > network.quorum().faultTolerance();

@@ -13,25 +13,31 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A read-only view of one reconcile: its input, and the {@link RolloutState} after the transitions so far. */
 public final class ReconcileContext {
     private final ReconcileInput input;
     private final List<Masternode> dropped;
+    private final PoolChanges changes;
     private final RolloutState state;
 
+    /** Derived on demand, because most transitions never ask for it. */
+    private @Nullable ProvenVoters proven;
+
     public ReconcileContext(ReconcileInput input) {
-        this(input, DroppedMasternodes.dropped(input), new RolloutState(input));
+        this(input, DroppedMasternodes.dropped(input), new PoolChanges(input), new RolloutState(input));
     }
 
-    private ReconcileContext(ReconcileInput input, List<Masternode> dropped, RolloutState state) {
+    private ReconcileContext(ReconcileInput input, List<Masternode> dropped, PoolChanges changes, RolloutState state) {
         this.input = input;
         this.dropped = dropped;
+        this.changes = changes;
         this.state = state;
     }
 
     ReconcileContext after(UnaryOperator<RolloutState> transition) {
-        return new ReconcileContext(input, dropped, transition.apply(state));
+        return new ReconcileContext(input, dropped, changes, transition.apply(state));
     }
 
     public ReconcileInput input() {
@@ -61,9 +67,33 @@ public final class ReconcileContext {
         return active().orElseThrow(() -> new IllegalStateException("no rollout is in progress"));
     }
 
-    /** Returns what the rollout in progress, or the last one, has yet to prove. */
+    /**
+     * Returns the facts about the proof of the rollout in progress, or the last one, that concern no one masternode.
+     */
     public ProofStatus proof() {
         return rollout().isPresent() ? state.proof() : ProofStatus.NONE;
+    }
+
+    /** Returns where a masternode stands in the rollout in progress, or stood in the last one. */
+    public Standing standing(Masternode masternode) {
+        return standing(masternode.name());
+    }
+
+    public Standing standing(String name) {
+        return state.standings().of(name);
+    }
+
+    /** Names the masternodes with a mark, also those that have been removed since. */
+    public List<String> marked(Standing.Mark mark) {
+        return state.standings().names(mark);
+    }
+
+    /** Returns the voters that the quorum can rely on now, with or without a rollout. */
+    public ProvenVoters proven() {
+        if (proven == null) {
+            proven = new ProvenVoters(this, changes);
+        }
+        return proven;
     }
 
     /** Returns the timers of the rollout in progress, which must exist. */
@@ -92,6 +122,18 @@ public final class ReconcileContext {
     /** Returns the last revision that passed every gate on the whole network. */
     public Optional<Revision> stable() {
         return history().stable();
+    }
+
+    /** Whether a masternode is assigned something other than the stable revision, which exists. */
+    public boolean isOffStable(Masternode masternode) {
+        return masternode.assigned().isPresent()
+                && stable().filter(stable -> !masternode.hasTemplateOf(stable.id())).isPresent();
+    }
+
+    /** Whether a masternode has a change, or was restarted by a rollout that has not completed. */
+    public boolean isTouched(Masternode masternode) {
+        Standing standing = standing(masternode);
+        return standing.isRestarted() || standing.isOnTrial() || isOffStable(masternode);
     }
 
     /** Names the masternodes that cannot move to a revision, because it is the stable one and their pool is newer. */

@@ -18,6 +18,7 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.ObservedSeats;
 import io.timecoin.operator.rollout.network.PreflightResult;
+import io.timecoin.operator.rollout.network.Processes;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.RegistrationState;
@@ -53,6 +54,7 @@ public record ReconcileInput(
         Set<String> deleted,
         RegistrationState registrations,
         ChainTracker chain,
+        Processes processes,
         TimeNetworkStatus previous,
         Optional<HibernationStatus> hibernation,
         Optional<Map<String, PreflightResult>> preflight,
@@ -90,6 +92,10 @@ public record ReconcileInput(
                 deleted.keySet(),
                 observed.registrations(),
                 hibernation.isPresent() ? chain.whileHibernated() : chain,
+                new Processes(
+                        network,
+                        previous,
+                        previous.stable() == null && spec.chain().join() == null && spec.restore() == null),
                 previous,
                 hibernation,
                 seen.preflight(),
@@ -154,6 +160,7 @@ public record ReconcileInput(
                 deleted,
                 registrations,
                 chain,
+                processes,
                 previous,
                 hibernation,
                 preflight,

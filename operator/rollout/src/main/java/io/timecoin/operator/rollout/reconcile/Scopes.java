@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
@@ -19,7 +20,7 @@ public final class Scopes {
 
     /** Returns the scope of the rollout or rollback in progress. */
     public static RolloutScope current(ReconcileContext context) {
-        return of(context, context.target().id(), context.limits().strategy(), context.current().excused());
+        return of(context, context.target().id(), context.limits().strategy(), context.marked(Standing.Mark.EXCUSED));
     }
 
     /**
@@ -43,16 +44,38 @@ public final class Scopes {
                     .masternodes(one -> one.restart() && one.hasTemplateOf(target))
                     .forEach(one -> skipped.add(one.name()));
         }
-        boolean returnsToStable = stable.equals(Optional.of(target));
+        Network network = context.network();
+        List<Masternode> unproven = network.masternodes(one -> isUnproven(context, one));
+        boolean curesFirst =
+                unproven.stream()
+                        .anyMatch(one ->
+                                network.isVoter(one) && !one.isAssigned(target) && !skipped.contains(one.name()));
+        boolean areBlocksRare = Gates.areBlocksRare(context.input().spec());
+        boolean cannotWait = stable.equals(Optional.of(target)) || JoinerRevisions.waitForRollout(context);
         return new RolloutScope(
                 target,
                 stable,
                 skipped,
                 Set.copyOf(excused),
                 deferred(context, target),
-                Set.copyOf(context.proof().unproven()),
+                names(unproven),
+                // Where blocks come often, waiting for one costs less than an order that changes with each.
+                Set.copyOf(areBlocksRare ? context.proven().doubted() : context.proven().faulty()),
+                names(
+                        network.masternodes(
+                                one -> areBlocksRare && context.input().processes().longestGap(one.name()) > 1)),
+                network.isShared() && !context.isUndoing()
+                        ? network.quorum().shareOf(network.seatsHeld())
+                        : Integer.MAX_VALUE,
                 JoinerRevisions.onChange(context).size(),
-                leavingSeats(context, returnsToStable || JoinerRevisions.waitForRollout(context)));
+                leavingSeats(context, cannotWait, curesFirst));
+    }
+
+    /** One on the stable revision is on trial for a restart, which may not have happened yet. */
+    private static boolean isUnproven(ReconcileContext context, Masternode masternode) {
+        return context.standing(masternode).isOnTrial()
+                && (context.isOffStable(masternode)
+                        || (context.network().isVoter(masternode) && !context.proven().doesItsJob(masternode)));
     }
 
     /**
@@ -62,14 +85,14 @@ public final class Scopes {
     private static Set<String> deferred(ReconcileContext context, String target) {
         Network network = context.network();
         if (context.active().filter(rollout -> rollout.revision().equals(target)).isPresent()) {
-            return Set.copyOf(context.current().lostMasternodes());
+            return Set.copyOf(context.marked(Standing.Mark.AWAY));
         }
         Predicate<Masternode> isDeferred =
                 context.isRollback() && context.history().isStable(target)
                         ? one ->
                                 network.isLive(one)
-                                        && context.proof().downOnStable().contains(one.name())
-                                        && !context.proof().unproven().contains(one.name())
+                                        && context.standing(one).wasDownOnStable()
+                                        && !context.standing(one).isOnTrial()
                         : one -> Outages.isAwayOnStable(context, one);
         return names(network.masternodes(isDeferred));
     }
@@ -81,15 +104,23 @@ public final class Scopes {
     /**
      * A dropped voter counts as down. If the rollout cannot wait for the removal, it does only once its deregistration
      * is under way, which scaling never begins while a wave is down.
+     *
+     * @param curesFirst whether an unproven voter is to be replaced, for which the removal may be waiting
      */
-    private static Set<String> leavingSeats(ReconcileContext context, boolean cannotWait) {
+    private static Set<String> leavingSeats(ReconcileContext context, boolean cannotWait, boolean curesFirst) {
         Network network = context.network();
+        Predicate<Masternode> isHeld =
+                one ->
+                        curesFirst
+                                && !context.proven().canSpare(one)
+                                && !DeregistrationChecks.awaitsMotion(context.input(), one);
         return names(
                 network.masternodes(one ->
                         network.isVoter(one)
                                 && network.isLive(one)
-                                && ((!cannotWait && context.isDropped(one))
-                                        || DroppedMasternodes.isUnderWay(context.input(), one))));
+                                && ((!cannotWait && !curesFirst && context.isDropped(one))
+                                        || (DroppedMasternodes.isUnderWay(context.input(), one)
+                                                && !isHeld.test(one)))));
     }
 
     /** Whether the gates of a rollout to this revision check a masternode, unless it is excused. */

@@ -4,6 +4,8 @@ package io.timecoin.operator.rollout.reconcile;
 public enum WaitReason {
     /** The normal case: the disruption budget, restarts or gates. */
     IN_PROGRESS,
+    /** The next block is all that the gates or the next wave lack. */
+    AWAITING_BLOCK,
     /** {@code rollout.paused} is set. */
     PAUSED,
     /** The maintenance window is closed. */

@@ -70,7 +70,7 @@ final class RolloutCondition {
         return switch (RolloutPhase.of(rollout)) {
             case RolloutPhase.RollingOut _, RolloutPhase.RollingBack _ ->
                     switch (waitReason) {
-                        case IN_PROGRESS -> ConditionReason.IN_PROGRESS;
+                        case IN_PROGRESS, AWAITING_BLOCK -> ConditionReason.IN_PROGRESS;
                         case PAUSED -> ConditionReason.PAUSED;
                         case OUTSIDE_WINDOW -> ConditionReason.OUTSIDE_WINDOW;
                         case SOAKING -> ConditionReason.SOAKING;

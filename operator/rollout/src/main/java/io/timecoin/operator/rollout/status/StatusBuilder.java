@@ -68,6 +68,7 @@ public final class StatusBuilder {
                         .failedRevision(context.history().failed().orElse(null))
                         .history(context.history().records())
                         .members(Members.of(context))
+                        .processes(context.input().processes().toStatus())
                         .conditions(
                                 ConditionEvaluator.evaluate(context, wait, scaling, hibernated, matrix).stream()
                                         .map(result ->

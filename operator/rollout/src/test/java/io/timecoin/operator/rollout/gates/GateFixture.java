@@ -19,6 +19,7 @@ import io.timecoin.operator.rollout.simulation.Scenario;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,7 +37,7 @@ abstract class GateFixture {
     RegistrationState registration = RegistrationState.NONE;
     Instant now = Instant.EPOCH;
     boolean isFinalGate;
-    GateDemands demands = GateDemands.NONE;
+    GateDemands demands = GateDemands.none(Map.of());
     boolean isAllAtOnce;
     Set<String> checked = Set.of("gold-0");
     Optional<GateBaseline> baseline = Optional.empty();

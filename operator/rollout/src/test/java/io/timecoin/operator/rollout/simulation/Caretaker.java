@@ -2,11 +2,12 @@ package io.timecoin.operator.rollout.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
+import io.timecoin.operator.rollout.reconcile.ProvenVoters;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /** Does only what the conditions ask of a person, which must be enough for a network to reach its spec. */
 final class Caretaker {
@@ -28,19 +29,26 @@ final class Caretaker {
     }
 
     void followTheConditions() {
+        followUntil(() -> world.hasStableFault() || actOnConditions());
+    }
+
+    /** Goes on although the stable revision has a fault, which the owner has just taken out of the spec. */
+    void followTheCure() {
+        followUntil(this::actOnConditions);
+    }
+
+    private void followUntil(BooleanSupplier isDone) {
         Duration blocks =
                 world.network.interval().multipliedBy((long) BLOCKS_PER_MASTERNODE * world.network.names().size());
         world.reconcile();
-        assertThat(world.passUntil(PATIENCE.plus(blocks), this::actOnConditions))
+        assertThat(world.passUntil(PATIENCE.plus(blocks), isDone))
                 .withFailMessage("every wait has a deadline, or names what to do")
                 .isTrue();
     }
 
     /** Returns whether the network has reached its spec. */
     private boolean actOnConditions() {
-        if (world.hasStableFault()) {
-            return true;
-        }
+
         if (!world.leaders.areUpToDate()) {
             return false;
         }
@@ -59,11 +67,11 @@ final class Caretaker {
         } else if (advice.contains("timenet promote")) {
             owner.promote();
         } else if (advice.contains(ReconcileInput.CONFIRMED_SIZE)) {
-            int size = scenario.spec().masternodes().stream().mapToInt(MasternodePool::replicas).sum();
-            owner.annotate(ReconcileInput.CONFIRMED_SIZE, Integer.toString(size));
+            owner.confirmSize();
         } else if (advice.contains("correct or revert it")
                 || advice.contains("change the spec")
-                || (advice.contains("if the change keeps them down") && isBad)) {
+                || ((advice.contains("if the change keeps them down") || advice.contains(ProvenVoters.ADVICE))
+                        && isBad)) {
             mishaps.repair(world.ledger::isWanted);
             owner.edit(
                     "a correction",

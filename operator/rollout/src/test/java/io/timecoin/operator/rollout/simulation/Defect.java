@@ -1,9 +1,13 @@
 package io.timecoin.operator.rollout.simulation;
 
-/** A fault of a revision that no node's status shows. The others are each a {@link Behaviour}. */
+/** A fault of a revision that a node's status shows late, or not as one. The others are each a {@link Behaviour}. */
 enum Defect {
     /** Signs blocks, but never proposes one. */
     NEVER_PROPOSES,
+    /** Signs one block after each start, and no other. */
+    SIGNS_ONCE,
+    /** Takes its store for a lost one, and so approves no payments. */
+    ABSTAINS,
     /** Asks for more than any host has. */
     UNSCHEDULABLE,
     /** Has an image that no host can pull. */

@@ -27,11 +27,11 @@ class DepartureTest {
     @ValueSource(booleans = {false, true})
     void aLeaverKeepsRunningUntilAQuorumHasTakenOver(boolean byMotion) {
         Scenario scenario = running(5, 0, byMotion);
+        scenario.scale(0, 4).runUntil(A_WHILE, _ -> !scenario.network.isMember("gold-4"));
+
         scenario.network.seats.withoutLocks.addAll(List.of("gold-0", "gold-1"));
+        scenario.run(A_WHILE);
 
-        scenario.scale(0, 4).run(A_WHILE);
-
-        assertThat(scenario.network.isMember("gold-4")).isFalse();
         assertThat(scenario.network.names()).contains("gold-4");
         assertThat(scaled(scenario).getMessage())
                 .contains("the lock handover: 2 voters have taken over, 3 must", DeregistrationChecks.FORCE);
@@ -178,7 +178,9 @@ class DepartureTest {
 
     @Test
     void noVoterLeavesAClosedChain() {
-        Scenario scenario = Scenario.running(Networks.gold(4));
+        Scenario scenario =
+                Scenario.running(
+                        Networks.edit(Networks.gold(4), tree -> tree.withObject("/chain").put("admission", "Closed")));
 
         deregister(scenario, true).run(A_WHILE);
 

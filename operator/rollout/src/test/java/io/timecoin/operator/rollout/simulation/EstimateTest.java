@@ -86,14 +86,25 @@ class EstimateTest {
     void poolsWithChangesOfTheirOwnEachWaitForABlock() {
         ObservedRollout rollout = BadChangeTest.fourPools("10m");
 
-        rollout.scenario.apply(BadChangeTest.withSetting(rollout.scenario.spec(), 0, 1, 2), Behaviour.GOOD);
+        TimeNetworkSpec onSchedule = ObservedRollout.early(rollout.scenario.spec(), false);
+
+        rollout.scenario.apply(BadChangeTest.withSetting(onSchedule, 0, 1, 2), Behaviour.GOOD).comparingTemplates();
+
+        assertTakesItsEstimate(rollout, WITH_LONG_SLOTS);
+    }
+
+    @Test
+    void aReturnToAnEarlierImageWaitsForItsFirstBlockToo() {
+        ObservedRollout rollout = beforeSlot(voters(4, "10m"), 300);
+        rollout.upgrade(Behaviour.GOOD).toEnd();
+        rollout.run(Duration.ofMinutes(1)).scenario.upgrade("time-node:1.0.0", Behaviour.GOOD);
 
         assertTakesItsEstimate(rollout, WITH_LONG_SLOTS);
     }
 
     @Test
     void aRolloutThatHasItsFirstBlockWaitsOnlyForTheFinalGate() {
-        ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
+        ObservedRollout rollout = new ObservedRollout(ObservedRollout.early(voters(4, "10m"), false));
 
         assertTakesItsEstimate(rollout.upgrade(Behaviour.GOOD).untilChanged(2), WITH_LONG_SLOTS);
     }
@@ -111,7 +122,7 @@ class EstimateTest {
 
     @Test
     void aPausedNetworkPublishesTheEstimateOfThePlanAndKeepsIt() {
-        Scenario scenario = Scenario.running(voters(4, "10m"));
+        Scenario scenario = Scenario.running(ObservedRollout.early(voters(4, "10m"), false));
         scenario.edit(tree -> tree.withObject("/rollout").put("paused", true))
                 .upgrade(ObservedRollout.NEXT, Behaviour.GOOD);
 
@@ -129,7 +140,7 @@ class EstimateTest {
     }
 
     private static ObservedRollout beforeSlot(TimeNetworkSpec spec, int seconds) {
-        ObservedRollout rollout = new ObservedRollout(spec);
+        ObservedRollout rollout = new ObservedRollout(ObservedRollout.early(spec, false));
         Instant slot = rollout.network.nextSlot().plus(spec.chain().blockInterval().duration());
         rollout.scenario.run(Duration.between(rollout.network.now(), slot).minusSeconds(seconds));
         return rollout;

@@ -4,6 +4,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What each revision of a {@link FakeNetwork} does to the nodes that run it. A pool's own entry overrides the
@@ -15,6 +16,18 @@ final class FakeImages {
     private final Map<Key, Behaviour> behaviours = new HashMap<>();
     private final Map<Key, Defect> defects = new HashMap<>();
     private final Map<String, String> versions = new HashMap<>();
+
+    private final Map<String, Behaviour> spoiled = new HashMap<>();
+
+    /** Sets what a start in these pools reads, and makes it good in all others. */
+    void spoilStarts(Set<String> pools, Behaviour behaviour) {
+        spoiled.clear();
+        pools.forEach(pool -> spoiled.put(pool, behaviour));
+    }
+
+    Optional<Behaviour> spoiled(String pool) {
+        return Optional.ofNullable(spoiled.get(pool));
+    }
 
     void define(Revision revision, Optional<String> pool, Behaviour behaviour) {
         behaviours.put(new Key(revision.id(), pool), behaviour);
@@ -31,7 +44,11 @@ final class FakeImages {
         node.imageMissing = defect.equals(Optional.of(Defect.UNPULLABLE));
         node.version = versions.getOrDefault(node.running, "");
         node.behaviour =
-                node.crashesOn.test(node.running) ? Behaviour.CRASHES : find(behaviours, node).orElse(Behaviour.GOOD);
+                node.crashesOn.test(node.running)
+                        ? Behaviour.CRASHES
+                        : node.spoiled.or(() -> find(behaviours, node)).orElse(Behaviour.GOOD);
+        node.signsOnce = defect.equals(Optional.of(Defect.SIGNS_ONCE));
+        node.abstains = defect.equals(Optional.of(Defect.ABSTAINS));
         node.proposes = !defect.equals(Optional.of(Defect.NEVER_PROPOSES));
         node.unschedulable =
                 node.unschedulableOn.test(node.running) || defect.equals(Optional.of(Defect.UNSCHEDULABLE));

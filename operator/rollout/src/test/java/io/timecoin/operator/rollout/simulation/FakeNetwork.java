@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.status.DiskSpace;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -42,6 +43,7 @@ public final class FakeNetwork {
     private final Duration interval;
     private final Instant genesis;
     private boolean admits;
+    private boolean cameEarly;
     private boolean asks;
     private long withoutQuorum;
     private Instant now;
@@ -184,7 +186,12 @@ public final class FakeNetwork {
 
     /** The next block that can do without this voter's signature does so. */
     void voteLate(String name) {
-        node(name).votesLate = true;
+        node(name).lateVotes = 1;
+    }
+
+    /** From now on, this many blocks do without the voter's signature after each that has it, unless they need it. */
+    void moveAway(String name, int missed) {
+        node(name).distance = missed;
     }
 
     /** The masternode reports that it approves no payments until this many further blocks have come. */
@@ -195,6 +202,37 @@ public final class FakeNetwork {
     /** After each later start, and after its host returns, the masternode needs this long to sync. */
     void syncSlowly(String name, Duration time) {
         node(name).syncTime = time;
+    }
+
+    /** Asks a voter to open the slot of this height now. It refuses as a node does, and forgets it at a restart. */
+    public void requestBlock(String name, long wanted) {
+        FakeNode node = node(name);
+        if (node.isSynced(now)
+                && isMember(name)
+                && node.opensEarly
+                && !node.isBacklogged
+                && wanted == height + 1
+                && EarlySlots.allows(interval, nextSlot(), now.plus(clockError))) {
+            node.openedHeight = wanted;
+        }
+    }
+
+    /** Whether the newest block came before its slot. */
+    boolean cameEarly() {
+        return cameEarly;
+    }
+
+    /** The others follow once so many have opened the slot that they are no quorum without one of them. */
+    private boolean isOpenedEarly() {
+        return voters().stream().filter(voter -> voter.openedHeight == height + 1).count() > quorum().faultTolerance();
+    }
+
+    /**
+     * From now on, a process that starts in one of these pools behaves so, as after a bad edit of a ConfigMap or a
+     * moved tag.
+     */
+    void spoilStarts(Set<String> pools, Behaviour behaviour) {
+        images.spoilStarts(pools, behaviour);
     }
 
     /** Sets the masternodes' clocks ahead by this amount. */
@@ -361,6 +399,15 @@ public final class FakeNetwork {
         }
     }
 
+    /** Brings a host back with its Pod, whose container the kubelet counts as restarted. */
+    void endReboot(String name) {
+        breakHost(name, false);
+        FakeNode node = node(name);
+        node.restarts += node.stopped ? 0 : 1;
+        node.spoiled = images.spoiled(node.pool);
+        images.imprint(node);
+    }
+
     public boolean isBroken(String name) {
         return node(name).hostBroken;
     }
@@ -417,7 +464,7 @@ public final class FakeNetwork {
         for (FakeNode node : nodes.values()) {
             next = earlier(next, asks && node.waitsToStop ? now : node.nextEvent(now));
         }
-        return canDecide() ? earlier(next, nextSlot().plus(COMMIT).minus(clockError)) : next;
+        return canDecide() ? earlier(next, isOpenedEarly() ? now : nextSlot().plus(COMMIT).minus(clockError)) : next;
     }
 
     private static Instant earlier(Instant one, Instant other) {
@@ -468,12 +515,14 @@ public final class FakeNetwork {
 
     private void begin(FakeNode node) {
         node.start(now);
+        node.spoiled = images.spoiled(node.pool);
         images.imprint(node);
     }
 
     private void crash(FakeNode node) {
         if (!node.stopped && node.isCrashing() && node.isUp(now)) {
             node.restarts++;
+            node.hasCrashed = true;
             node.upAt = now.plus(FakeNode.BACK_OFF);
         }
     }
@@ -486,9 +535,11 @@ public final class FakeNetwork {
     private void decideBlocks() {
         for (int i = 0; i < CATCH_UP_BLOCKS; i++) {
             Instant slot = nextSlot();
-            if (now.plus(clockError).isBefore(slot.plus(COMMIT)) || !canDecide()) {
+            boolean isEarly = now.plus(clockError).isBefore(slot.plus(COMMIT));
+            if ((isEarly && !isOpenedEarly()) || !canDecide()) {
                 return;
             }
+            cameEarly = isEarly;
             List<FakeNode> voters = voters();
             height++;
             decidedAt = now;
@@ -508,11 +559,11 @@ public final class FakeNetwork {
         List<FakeNode> signers = signers();
         int spare = signers.size() - quorum().votes();
         for (FakeNode signer : signers) {
-            if (signer.votesLate && spare > 0) {
-                signer.votesLate = false;
+            if (signer.lateVotes > 0 && spare > 0) {
+                signer.lateVotes--;
                 spare--;
             } else {
-                signer.lastSigned = height;
+                signer.sign(height);
             }
         }
     }

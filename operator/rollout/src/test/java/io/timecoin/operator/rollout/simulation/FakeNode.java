@@ -72,7 +72,32 @@ final class FakeNode {
 
     boolean unschedulable;
     boolean proposes = true;
-    boolean votesLate;
+
+    /** How many of the next blocks do without its vote, if they can. */
+    int lateVotes;
+
+    /** How many blocks do so after each that it signs. */
+    int distance;
+
+    /** Whether it signs no block after its first. */
+    boolean signsOnce;
+
+    /** Whether it takes its store for a lost one, whatever the height. */
+    boolean abstains;
+
+    /** What its process read at its start, outside its template, has done to it. */
+    Optional<Behaviour> spoiled = Optional.empty();
+
+    /** Whether its release can open a slot early, which 1.6.0 cannot. */
+    boolean opensEarly = true;
+
+    boolean isBacklogged;
+
+    /** The height whose slot it has opened on request. */
+    long openedHeight;
+
+    /** Whether its last restart followed a crash, and not a reboot. */
+    boolean hasCrashed;
 
     /** The height from which it approves payments again. */
     long abstainsUntil;
@@ -123,9 +148,19 @@ final class FakeNode {
         upAt = now.plus(delay);
         syncedAt = upAt.plus(syncTime);
         heightAtStart = height;
+        openedHeight = 0;
+        hasCrashed = false;
         if (nextRebuild.isPositive()) {
             beginRebuild(nextRebuild);
             nextRebuild = Duration.ZERO;
+        }
+    }
+
+    void sign(long block) {
+        lastSigned = block;
+        lateVotes = Math.max(lateVotes, distance);
+        if (signsOnce) {
+            behaviour = Behaviour.NEVER_SIGNS;
         }
     }
 
@@ -213,7 +248,7 @@ final class FakeNode {
         if (isPod && restarts == 0 && !isUp(now)) {
             return new ContainerState.Waiting("ContainerCreating");
         }
-        boolean backingOff = restarts > 0 && !isUp(now);
+        boolean backingOff = restarts > 0 && hasCrashed && !isUp(now);
         return backingOff ? new ContainerState.Waiting(ContainerState.CRASH_LOOP) : new ContainerState.Running();
     }
 

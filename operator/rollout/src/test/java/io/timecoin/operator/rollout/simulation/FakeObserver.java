@@ -91,14 +91,15 @@ record FakeObserver(
                         node.waitsToStop
                                 ? List.of(new NodeStatus.WaitingToStop(node.nodeId, node.ownName(), now, 1))
                                 : List.of())
-                .withSeats(seats(node));
+                .withSeats(seats(node))
+                .withEarlyBlocks(new NodeStatus.EarlyBlocks(node.opensEarly, node.isBacklogged));
     }
 
     private NodeStatus.Payments payments(FakeNode node) {
         if (node.behaviour == Behaviour.NEVER_APPROVES || seats.withoutLocks.contains(node.name)) {
             return new NodeStatus.Payments(false, "has lost its store", false);
         }
-        return node.height < node.abstainsUntil
+        return node.abstains || node.height < node.abstainsUntil
                 ? new NodeStatus.Payments(false, NodeStatus.Payments.ABSTAINS, false)
                 : new NodeStatus.Payments(true, "approves", false);
     }

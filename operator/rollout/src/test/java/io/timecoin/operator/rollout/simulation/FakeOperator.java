@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Decision;
@@ -148,7 +149,25 @@ public final class FakeOperator {
 
     /** Puts this rollout into the stored status, as another operator would have. */
     void replaceRollout(RolloutStatus rollout) {
-        storedJson = write(stored.toBuilder().rollout(rollout).build());
+        replaceStatus(stored.toBuilder().rollout(rollout).build());
+    }
+
+    /** Keeps of the status only what a platform's checkpoint has of a rollout in progress, as after a restore. */
+    void loseStatus() {
+        replaceStatus(TimeNetworkStatus.builder().stable(stored.stable()).history(stored.history()).build());
+    }
+
+    /** Leaves the status as operator 1.6.0 would have stored it. */
+    void forgetWhat16DoesNotStore() {
+        RolloutStatus rollout = Objects.requireNonNull(stored.rollout());
+        ProofStatus proof =
+                Objects.requireNonNull(rollout.proof()).withRestarted(List.of()).withAwaitsFirstBlock(false);
+        replaceStatus(
+                stored.toBuilder().processes(List.of()).rollout(rollout.toBuilder().proof(proof).build()).build());
+    }
+
+    private void replaceStatus(TimeNetworkStatus status) {
+        storedJson = write(status);
         stored = parse(storedJson);
         storedVersion++;
     }
@@ -193,7 +212,8 @@ public final class FakeOperator {
                     }
                     network.remove(owner + name);
                 }
-                case Action.DeleteStuck _, Action.FinalizeUpgrade _, Action.RequestBlock _, Action.Terminate _ -> {}
+                case Action.RequestBlock(String name, long height) -> network.requestBlock(owner + name, height);
+                case Action.DeleteStuck _, Action.FinalizeUpgrade _, Action.Terminate _ -> {}
             }
         }
     }

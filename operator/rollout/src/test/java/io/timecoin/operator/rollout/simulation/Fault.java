@@ -19,15 +19,21 @@ record Fault(String name, Behaviour behaviour, Optional<Defect> defect) {
     static final Fault NEVER_SIGNS = of(Behaviour.NEVER_SIGNS);
     static final Fault NEVER_PROPOSES = of(Defect.NEVER_PROPOSES);
 
+    static final Fault SIGNS_ONCE = of(Defect.SIGNS_ONCE);
+    static final Fault ABSTAINS = of(Defect.ABSTAINS);
+
+    /** The faults that the gates find in a voter's first wave, or in the blocks. */
     static final List<Fault> ALL =
             Stream.concat(
                             Stream.of(Behaviour.values())
                                     .filter(behaviour -> behaviour != Behaviour.GOOD)
                                     .map(Fault::of),
-                            Stream.of(Defect.values()).map(Fault::of))
+                            Stream.of(Defect.values())
+                                    .filter(defect -> defect != Defect.SIGNS_ONCE && defect != Defect.ABSTAINS)
+                                    .map(Fault::of))
                     .toList();
 
-    private static Fault of(Behaviour behaviour) {
+    static Fault of(Behaviour behaviour) {
         return new Fault(nameOf(behaviour), behaviour, Optional.empty());
     }
 
@@ -40,7 +46,9 @@ record Fault(String name, Behaviour behaviour, Optional<Defect> defect) {
     }
 
     static Optional<Fault> ofImage(String image) {
-        return ALL.stream().filter(fault -> image.startsWith(fault.name + "/")).findFirst();
+        return Stream.concat(ALL.stream(), Stream.of(SIGNS_ONCE, ABSTAINS))
+                .filter(fault -> image.startsWith(fault.name + "/"))
+                .findFirst();
     }
 
     /** The fault of its image, or else that of its pool's settings. */

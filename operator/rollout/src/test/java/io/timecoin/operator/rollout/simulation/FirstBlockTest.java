@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FirstBlockTest {
     @Test
     void theFirstWaveWaitsForABlockAndSaysWhenItIsDue() {
-        ObservedRollout rollout = new ObservedRollout(voters(4, "10m")).upgrade(Behaviour.GOOD);
+        ObservedRollout rollout =
+                new ObservedRollout(ObservedRollout.early(voters(4, "10m"), false)).upgrade(Behaviour.GOOD);
 
         rollout.run(Duration.ofMinutes(5));
 
@@ -89,22 +90,31 @@ class FirstBlockTest {
     }
 
     @Test
-    void aPlainRestartNeedsNoBlock() {
+    void aPlainRestartNeedsOneBlock() {
         ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
 
         rollout.scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "now"));
 
-        assertThat(blocksUntilAllAreChanged(rollout)).isZero();
+        assertThat(blocksUntilAllAreChanged(rollout)).isEqualTo(1);
     }
 
     @Test
-    void aReturnToTheEarlierImageNeedsNoBlock() {
+    void soDoesThatOfPoolsWhichDifferOnlyInTheirTiers() {
+        ObservedRollout rollout = BadChangeTest.fourPools("10m");
+
+        rollout.scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "now"));
+
+        assertThat(blocksUntilAllAreChanged(rollout)).isEqualTo(1);
+    }
+
+    @Test
+    void aReturnToTheEarlierImageNeedsOneBlock() {
         ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
         rollout.upgrade(Behaviour.GOOD).toEnd();
         rollout.scenario.upgrade("time-node:1.2.0", Behaviour.GOOD);
         rollout.toEnd();
 
-        assertThat(blocksUntilAllAreChanged(rollout.upgrade(Behaviour.GOOD))).isZero();
+        assertThat(blocksUntilAllAreChanged(rollout.upgrade(Behaviour.GOOD))).isEqualTo(1);
     }
 
     /** A server-side apply turns an emptied object into a null, which the API server refuses. */

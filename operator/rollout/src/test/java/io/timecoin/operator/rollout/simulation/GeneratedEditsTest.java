@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class GeneratedEditsTest {
     private static final int STORIES_PER_SEED = 20;
+    private static final int SHARED_CHAINS_PER_SEED = 6;
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 4);
 
     static IntStream stories() {
@@ -24,14 +25,24 @@ class GeneratedEditsTest {
         Story.run(seed);
     }
 
+    static IntStream sharedChains() {
+        return IntStream.range(0, SHARED_CHAINS_PER_SEED * SEEDS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sharedChains")
+    void twoOwnersKeepAWorkingQuorum(int seed) {
+        SharedChain.generate(seed);
+    }
+
     @Test
     void aVoterThatARollbackCannotReachStaysUnproven() {
-        Story.run(179);
+        Story.runPlain(179);
     }
 
     @Test
     void aVoterThatWasAwayIsNotCalledLostAgainForItsRestart() {
-        Story.run(202);
+        Story.runPlain(202);
     }
 
     @Test

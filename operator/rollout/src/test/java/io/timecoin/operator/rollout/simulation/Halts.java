@@ -5,6 +5,8 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** Says from the spec and the true state of a {@link FakeNetwork} when there are no blocks for a rollout to protect. */
@@ -43,7 +45,11 @@ final class Halts {
         }
         Duration interval = network.interval();
         Duration late = interval.compareTo(MAX_LATENESS) < 0 ? interval : MAX_LATENESS;
-        boolean isOverdue = !now.isBefore(network.decidedAt().plus(interval).plus(late).plus(ROUNDS_GRACE));
+        boolean isOverdue =
+                !now.isBefore(
+                        Collections.max(List.of(network.decidedAt().plus(interval), network.nextSlot()))
+                                .plus(late)
+                                .plus(ROUNDS_GRACE));
         if (isOverdue || (network.live() == 0 && lacksQuorumFor(QUORUM_GRACE, now))) {
             haltedAt = now;
         }

@@ -43,6 +43,11 @@ final class ObservedRollout {
                 });
     }
 
+    /** Returns the spec with early blocks allowed, or with every block at its slot. */
+    static TimeNetworkSpec early(TimeNetworkSpec spec, boolean isAllowed) {
+        return Networks.withRollout(spec, tree -> tree.withObject("/gates/blocks").put("early", isAllowed));
+    }
+
     ObservedRollout upgrade(Behaviour behaviour) {
         scenario.upgrade(NEXT, behaviour);
         return this;
@@ -67,7 +72,7 @@ final class ObservedRollout {
         return until(LONGEST_RUN, condition);
     }
 
-    private ObservedRollout until(Duration atMost, BooleanSupplier condition) {
+    ObservedRollout until(Duration atMost, BooleanSupplier condition) {
         scenario.runUntil(
                 atMost,
                 _ -> {

@@ -113,7 +113,9 @@ final class OutcomeRules {
     }
 
     private boolean isBad() {
-        return !ledger.faultsOf(scenario.revision()).isEmpty() || isMistyped();
+        return !ledger.faultsOf(scenario.revision()).isEmpty()
+                || isMistyped()
+                || network.nodes().stream().anyMatch(node -> node.spoiled.isPresent());
     }
 
     private boolean isMistyped() {
@@ -121,7 +123,7 @@ final class OutcomeRules {
     }
 
     private Optional<Fault> faultOf(FakeNode node) {
-        return scenario.revisions.assignedTo(node).flatMap(Fault::of);
+        return node.spoiled.map(Fault::of).or(() -> scenario.revisions.assignedTo(node).flatMap(Fault::of));
     }
 
     private void onlyRealTroubleFailsAGoodRevision(RolloutEvent failure) {
@@ -148,17 +150,27 @@ final class OutcomeRules {
     }
 
     private void aCompleteRevisionWorksOnEveryVoter() {
-        boolean demandsSignatures = scenario.spec().rollout().gates().blocks().signedByUpgraded();
+
         for (FakeNode node : ledger.voters()) {
             if (ledger.isWanted(node.name) && !node.assigned.isEmpty()) {
                 assertThat(scenario.revisions.assignedTo(node))
                         .as("%s as the rollout completes", node.name)
                         .isEqualTo(scenario.revisions.of(scenario.revision(), node.pool));
-                assertThat(faultOf(node).filter(fault -> demandsSignatures || !fault.equals(Fault.NEVER_SIGNS)))
+                assertThat(faultOf(node).filter(this::isVisible))
                         .as("the fault of %s as the rollout completes", node.name)
                         .isEmpty();
             }
         }
+    }
+
+    /**
+     * One block may be all that the gates ask for, and voters that all abstain may have been restored from a backup.
+     */
+    private boolean isVisible(Fault fault) {
+        if (fault.equals(Fault.NEVER_SIGNS)) {
+            return scenario.spec().rollout().gates().blocks().signedByUpgraded();
+        }
+        return !fault.equals(Fault.SIGNS_ONCE) && !(fault.equals(Fault.ABSTAINS) && halts.isAllAtOnce());
     }
 
     /** Checks the claim that the network is rolled back. */

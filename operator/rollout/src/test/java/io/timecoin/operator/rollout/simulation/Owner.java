@@ -14,6 +14,7 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -95,7 +96,10 @@ final class Owner {
     }
 
     private void badImage(ObjectNode tree) {
-        Fault fault = dice.oneIn(5) ? Fault.NEVER_PROPOSES : anyFault();
+        badImage(tree, dice.oneIn(5) ? Fault.NEVER_PROPOSES : anyFault());
+    }
+
+    void badImage(ObjectNode tree, Fault fault) {
         tree.put("image", "%s/time-node:1.%d.0".formatted(fault.name(), edits));
     }
 
@@ -247,6 +251,12 @@ final class Owner {
                         RolloutStep.FINAL_GATE_OF_ROLLBACK,
                         RolloutStep.ROLLED_BACK,
                         RolloutStep.FAILED);
+    }
+
+    /** Confirms the number of masternodes in the spec. */
+    void confirmSize() {
+        int size = scenario.spec().masternodes().stream().mapToInt(MasternodePool::replicas).sum();
+        annotate(ReconcileInput.CONFIRMED_SIZE, Integer.toString(size));
     }
 
     void annotate(String key, String value) {

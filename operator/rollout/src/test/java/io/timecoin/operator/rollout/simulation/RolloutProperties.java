@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -21,6 +22,7 @@ final class RolloutProperties {
     final RestartRules restartRules;
     private final SpreadRules spreadRules;
     private final OutcomeRules outcomeRules;
+    private final WorkingQuorum workingQuorum;
     private final Scenario scenario;
     private final FakeNetwork network;
     private final List<String> changed = new ArrayList<>();
@@ -36,6 +38,7 @@ final class RolloutProperties {
         restartRules = new RestartRules(scenario, ledger);
         spreadRules = new SpreadRules(scenario, ledger);
         outcomeRules = new OutcomeRules(scenario, ledger);
+        workingQuorum = new WorkingQuorum(network);
         wanted = wanted();
     }
 
@@ -52,6 +55,7 @@ final class RolloutProperties {
     /** Checks the network after time has passed. */
     void watch() {
         spreadRules.watch();
+        workingQuorum.check(spreadRules.demandsSignatures());
         isUnharmed &=
                 !scenario.operator.halts.isAllAtOnce() && ledger.voters().stream().noneMatch(this::hasHiddenFault);
         if (isUnharmed) {
@@ -60,7 +64,9 @@ final class RolloutProperties {
     }
 
     private boolean hasHiddenFault(FakeNode node) {
-        return !node.proposes || (node.behaviour == Behaviour.NEVER_SIGNS && !spreadRules.demandsSignatures());
+        return !node.proposes
+                || node.signsOnce
+                || (node.behaviour == Behaviour.NEVER_SIGNS && !spreadRules.demandsSignatures());
     }
 
     /** Checks a decision that has been stored. */
@@ -78,7 +84,9 @@ final class RolloutProperties {
                 scenario.rollout().step() == RolloutStep.ROLLED_BACK
                         && !Objects.equals(
                                 scenario.rollout().completedAt(),
-                                Objects.requireNonNull(read.status().rollout()).completedAt());
+                                Optional.ofNullable(read.status().rollout())
+                                        .map(RolloutStatus::completedAt)
+                                        .orElse(null));
         if (isRolledBack) {
             outcomeRules.rolledBack();
         }
@@ -100,6 +108,15 @@ final class RolloutProperties {
                         .map(action -> restart(read, (Action.Assign) action))
                         .toList();
         spreadRules.check(restarts);
+        EarlyBlockRules.check(scenario, decision.actions());
+        restarts.forEach(workingQuorum::restarting);
+        if (decision.actions().stream()
+                .anyMatch(action ->
+                        action instanceof Action.Assign
+                                || action instanceof Action.Register
+                                || action instanceof Action.Deregister)) {
+            workingQuorum.acting(!restarts.isEmpty() && scenario.operator.halts.allowAnyChange());
+        }
         outcomeRules.restarting(restarts);
         for (Restart restart : restarts) {
             restartRules.check(restart);

@@ -136,7 +136,10 @@ final class SpreadRules {
     private void theProvenVotersStayAQuorum(Restart restart, List<FakeNode> live) {
         // The operator may not know yet that a voter on a change has proved it.
         boolean isCorrection = ledger.runsChange(restart.node()) || isUnproven(restart.node());
-        boolean mayBeCured = network.live() == 0 && !restart.wasLive() && !restart.node().hostBroken;
+        FakeNode voter = restart.node();
+        boolean isBroken =
+                voter.isAiling || voter.hasCrashed || voter.mustRebuild() || voter.behaviour != Behaviour.GOOD;
+        boolean mayBeCured = (network.live() == 0 || isBroken) && !restart.wasLive() && !voter.hostBroken;
         if (!isCorrection && !mayBeCured) {
             assertThat(live.stream().filter(node -> !isUnproven(node)).map(node -> node.name))
                     .as("the proven live voters as %s gets %s", restart.name(), restart.to())
@@ -152,7 +155,9 @@ final class SpreadRules {
         String target = restart.action().revision();
         boolean couldTakeOneOfThem =
                 live.stream()
-                        .filter(node -> node.behaviour == Behaviour.NEVER_SIGNS)
+                        .filter(node ->
+                                node.behaviour == Behaviour.NEVER_SIGNS
+                                        && !(node.signsOnce && node.lastSigned > network.height() - 3))
                         .anyMatch(node ->
                                 scenario.revisions
                                         .of(target, node.pool)

@@ -3,6 +3,7 @@ package io.timecoin.operator.rollout.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.StoredObservation;
@@ -11,11 +12,12 @@ import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The life of a network, generated from a seed. In each episode its {@link Owner} changes it, and then intervenes while
- * {@link Mishaps} happen. The {@link RolloutProperties} hold throughout, and in the end a {@link Caretaker} gets the
- * network to its spec.
+ * {@link Mishaps} happen. {@link Perils} come in between. The {@link RolloutProperties} hold throughout, and in the end
+ * a {@link Caretaker} gets the network to its spec.
  */
 final class Story {
     private static final int EPISODES = 3;
@@ -32,23 +34,36 @@ final class Story {
     /** Whether nothing happens but what the owner does, so that no slot may be missed. */
     private final boolean isCalm;
 
-    private Story(long seed) {
+    /** Their dice are their own, so that a seed tells the same story without them. */
+    private final Optional<Perils> perils;
+
+    private Story(long seed, boolean hasPerils) {
         dice = new Dice(seed);
-        world =
-                new World(
-                        dice.split(),
-                        seed % LARGE_EVERY == LARGE_EVERY - 1 ? GeneratedSpec.large(dice) : GeneratedSpec.small(dice));
+        Dice ofPerils = new Dice(~seed);
+        Dice ofWorld = dice.split();
+        boolean isLarge = seed % LARGE_EVERY == LARGE_EVERY - 1;
+        TimeNetworkSpec spec = isLarge ? GeneratedSpec.large(dice) : GeneratedSpec.small(dice);
+        world = new World(ofWorld, hasPerils && ofPerils.oneIn(2) ? spec : ObservedRollout.early(spec, false));
         scenario = world.scenario;
         network = world.network;
         owner = new Owner(dice.split(), world);
         mishaps = new Mishaps(dice.split(), world);
         caretaker = new Caretaker(world, owner, mishaps);
         isCalm = dice.oneIn(5);
+        perils = hasPerils && !isLarge ? Optional.of(new Perils(ofPerils, world, owner, caretaker)) : Optional.empty();
     }
 
     /** Runs the story of a seed, and returns its transcript. A violated property has that in its message. */
     static String run(long seed) {
-        Story story = new Story(seed);
+        return run(new Story(seed, true), seed);
+    }
+
+    /** Runs it without {@link Perils} and early blocks. */
+    static String runPlain(long seed) {
+        return run(new Story(seed, false), seed);
+    }
+
+    private static String run(Story story, long seed) {
         try {
             story.tell();
         } catch (AssertionError | RuntimeException e) {
@@ -59,7 +74,9 @@ final class Story {
     }
 
     private void tell() {
-        if (dice.oneIn(4)) {
+        perils.ifPresent(Perils::prepare);
+        perils.ifPresent(Perils::episode);
+        if (dice.oneIn(4) && !world.hasStableFault()) {
             owner.edit("an earlier upgrade", owner::newImage);
             caretaker.followTheConditions();
         }
@@ -81,6 +98,7 @@ final class Story {
         owner.change();
         for (int left = dice.below(4); left > 0 && !world.hasStableFault(); left--) {
             letItRun();
+            perils.filter(_ -> !isCalm).ifPresent(Perils::interrupt);
             switch (dice.below(isCalm ? 3 : 6)) {
                 case 0, 1 -> owner.intervene();
                 case 2 -> owner.change();

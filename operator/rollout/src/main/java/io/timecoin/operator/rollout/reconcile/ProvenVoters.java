@@ -1,0 +1,200 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.operator.rollout.network.ExternalVoter;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.ObservedSeats;
+import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Derives from one observation which voters the quorum can rely on (rollouts.md, Waves):
+ *
+ * <blockquote>
+ * A voter is proven by what it is seen to do: it is live, approves payments, and its running process has signed a
+ * recent block. A voter that was restarted and gated may borrow the signature of a proven one with the same change. No
+ * restart, registration or deregistration happens unless the proven voters are a quorum afterwards.
+ * </blockquote>
+ *
+ * <p>The status can only take proof away, so a lost status costs a block and spreads nothing. The rule holds with or
+ * without a rollout, and for the voters of all owners. {@link UnprovenVoters} applies it to restarts. Everything else,
+ * such as a lost quorum, counts the voters that are really live.
+ */
+public final class ProvenVoters {
+    /** The end of a message about a wait for voters that do not do their job, which has no deadline. */
+    public static final String ADVICE = "; if that lasts, see their logs, and correct, restart or remove them";
+
+    private final ReconcileContext context;
+    private final Network network;
+    private final PoolChanges changes;
+    private final boolean needsApprovals;
+    private final Signatures signatures;
+
+    /** By name, the live own voters that are not proven. */
+    private final Map<String, Doubt> own = new LinkedHashMap<>();
+
+    /** By label, the live voters of other owners that are not proven. */
+    private final Map<String, Doubt> external = new LinkedHashMap<>();
+
+    ProvenVoters(ReconcileContext context, PoolChanges changes) {
+        this.context = context;
+        this.changes = changes;
+        network = context.network();
+        needsApprovals = !arePaymentsStopped(context);
+        signatures = new Signatures(context, changes, one -> network.isLive(one) && approves(one));
+        for (Masternode voter : network.masternodes(one -> network.isVoter(one) && network.isLive(one))) {
+            doubtOfConduct(voter)
+                    .or(() -> Optional.of(Doubt.UNGATED).filter(_ -> isOnTrial(voter)))
+                    .ifPresent(doubt -> own.put(voter.name(), doubt));
+        }
+        network.externalVoters().stream()
+                .filter(ExternalVoter::live)
+                .forEach(voter -> doubtOfConduct(voter).ifPresent(doubt -> external.put(voter.label(), doubt)));
+    }
+
+    /** Counts the proven voters of all owners. */
+    public int count() {
+        return network.live() - own.size() - external.size();
+    }
+
+    /** Whether this is a proven voter. */
+    public boolean contains(Masternode masternode) {
+        return network.isVoter(masternode) && network.isLive(masternode) && !own.containsKey(masternode.name());
+    }
+
+    /** Names the own voters that are live, but not proven. */
+    public List<String> doubted() {
+        return List.copyOf(own.keySet());
+    }
+
+    /** Whether a live voter of any owner is not proven. */
+    public boolean hasDoubts() {
+        return !own.isEmpty() || !external.isEmpty();
+    }
+
+    /** Whether a voter lacks nothing but its first signature. */
+    public boolean awaitsBlock() {
+        return own.containsValue(Doubt.UNSIGNED) || external.containsValue(Doubt.UNSIGNED);
+    }
+
+    /** Names the own voters that are live, and are seen not to do their job. */
+    public List<String> faulty() {
+        return own.keySet().stream()
+                .filter(name -> own.get(name) == Doubt.SILENT || own.get(name) == Doubt.APPROVES_NOTHING)
+                .toList();
+    }
+
+    /** Whether the proven voters are a quorum once this masternode has left. */
+    public boolean canSpare(Masternode leaver) {
+        return !network.isVoter(leaver)
+                || count() - (contains(leaver) ? 1 : 0)
+                        >= new Quorum(Math.max(1, network.quorum().members() - 1)).votes();
+    }
+
+    /**
+     * Whether the proven voters are a quorum once this masternode, and the standbys before it, have seats. A chain that
+     * can lose no voter must be able to grow, and a network without a voter has nothing to compare with.
+     *
+     * @param revision the ID of the revision that it starts on
+     */
+    public boolean canSeat(Masternode joiner, String revision) {
+        int members = network.quorum().members();
+        if (network.quorum().faultTolerance() == 0 || network.seatsHeld() == 0 || members >= ObservedSeats.MAX_SEATS) {
+            return true;
+        }
+        List<Masternode> standbys = network.awaitedSeats();
+        long trusted =
+                standbys.stream().filter(this::trustsStandby).count()
+                        + (trustsNewcomer(joiner.pool(), revision) ? 1 : 0);
+        return count() + trusted >= new Quorum(members + standbys.size() + 1).votes();
+    }
+
+    /**
+     * Describes them, such as {@code 3 of 4 voters are proven; gold-1 approves no payments}, and what to do about a
+     * fault.
+     */
+    public String describe() {
+        List<String> doubts =
+                Stream.concat(
+                                own.entrySet().stream().map(one -> one.getKey() + " " + one.getValue().description()),
+                                external.entrySet().stream()
+                                        .map(one -> one.getKey() + " of another owner " + one.getValue().description()))
+                        .toList();
+        String proven = "%d of %d voters are proven".formatted(count(), network.quorum().members());
+        return doubts.isEmpty()
+                ? proven
+                : proven + "; " + MessageText.abbreviate(doubts) + (faulty().isEmpty() ? "" : ADVICE);
+    }
+
+    Signatures signatures() {
+        return signatures;
+    }
+
+    /** Whether a voter does all that proves it, whatever the gates have yet to say. */
+    boolean doesItsJob(Masternode voter) {
+        return network.isLive(voter) && doubtOfConduct(voter).isEmpty();
+    }
+
+    /** Whether a standby will count as proven until it has had its first block as a voter. */
+    boolean trustsStandby(Masternode standby) {
+        return !isOnTrial(standby)
+                && standby.assigned().filter(revision -> trustsNewcomer(standby.pool(), revision)).isPresent();
+    }
+
+    /**
+     * Whether it has the change of the rollout in progress, or an earlier one, and must pass the gates. A rollback asks
+     * for no proof, and one that a restart on the stable revision cannot reach is judged by its conduct alone.
+     */
+    boolean isOnTrial(Masternode masternode) {
+        if (!context.standing(masternode).isOnTrial() || context.active().isEmpty() || context.isUndoing()) {
+            return false;
+        }
+        String target = context.target().id();
+        return masternode.isAssigned(target)
+                || (context.isOffStable(masternode) && !context.unrevertable(target).contains(masternode.name()));
+    }
+
+    /** A newcomer reads ConfigMaps and tags anew, so the next one waits until the last has signed. */
+    private boolean trustsNewcomer(String pool, String revision) {
+        List<Masternode> alike =
+                network.masternodes(
+                        one -> network.isVoter(one) && network.isLive(one) && changes.runsLike(one, pool, revision));
+        return alike.stream().anyMatch(this::contains)
+                && alike.stream().allMatch(one -> contains(one) || context.input().processes().hasSigned(one.name()));
+    }
+
+    private Optional<Doubt> doubtOfConduct(Masternode voter) {
+        return approves(voter) ? signatures.doubt(voter) : Optional.of(Doubt.APPROVES_NOTHING);
+    }
+
+    private Optional<Doubt> doubtOfConduct(ExternalVoter voter) {
+        return needsApprovals && network.approvals().hasStopped(voter.nodeId())
+                ? Optional.of(Doubt.APPROVES_NOTHING)
+                : signatures.doubt(voter);
+    }
+
+    /** Whether a voter approves payments, or none can be expected to. */
+    boolean approves(Masternode voter) {
+        return !needsApprovals || isSeenToApprove(network, voter);
+    }
+
+    private static boolean isSeenToApprove(Network network, Masternode voter) {
+        return network.statusOf(voter)
+                .filter(status -> status.payments().approves() && !network.approvals().isOverdue(status))
+                .isPresent();
+    }
+
+    /** Whether no voter approved payments before the change, or none does without it, as when all mempools are full. */
+    private static boolean arePaymentsStopped(ReconcileContext context) {
+        Network network = context.network();
+        List<Masternode> unchanged =
+                network.masternodes(one -> network.isVoter(one) && network.isLive(one) && !context.isTouched(one));
+        return context.proof().paymentsWereStopped()
+                || (!unchanged.isEmpty() && unchanged.stream().noneMatch(one -> isSeenToApprove(network, one)));
+    }
+}

@@ -1,0 +1,117 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.crds.v1alpha1.spec.BlockGateSpec;
+import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
+import io.timecoin.operator.rollout.network.ExternalVoter;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.Processes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Judges which voters sign blocks, by their own signatures or by borrowed ones (rollout-reference.md, The proof).
+ *
+ * <p>A healthy voter's vote can come too late for many blocks in a row, and a bad change can stop the signatures after
+ * the first. So an old signature counts for a voter that no change has touched, and for one with a change only while
+ * another with the same change has a recent one.
+ */
+final class Signatures {
+    /** A signature is recent until this many blocks have come without another. */
+    private static final int RECENT_BLOCKS = 3;
+
+    /**
+     * At short intervals, an old signature lasts this long, if that is more blocks than {@link Processes#LONGEST_GAP}.
+     */
+    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(2);
+
+    private final ReconcileContext context;
+    private final Network network;
+    private final Processes processes;
+    private final PoolChanges changes;
+    private final BlockGateSpec gate;
+    private final long longestGap;
+
+    /** The live voters with a change, whose own signature shows that it works. */
+    private final List<Masternode> signers;
+
+    /** Those of them that this rollout has restarted, and that have passed the gates. */
+    private final List<Masternode> lenders;
+
+    /**
+     * Judges the voters of a reconcile.
+     *
+     * @param works whether a voter is live and approves payments
+     */
+    Signatures(ReconcileContext context, PoolChanges changes, Predicate<Masternode> works) {
+        this.context = context;
+        this.changes = changes;
+        network = context.network();
+        processes = context.input().processes();
+        gate = context.input().spec().rollout().gates().blocks();
+        longestGap = Math.max(Processes.LONGEST_GAP, LONGEST_SILENCE.dividedBy(context.input().blockInterval()));
+        signers =
+                network.masternodes(
+                        one -> network.isVoter(one) && context.isTouched(one) && hasOwn(one) && works.test(one));
+        lenders = signers.stream().filter(one -> isRestarted(one) && !context.standing(one).isOnTrial()).toList();
+    }
+
+    /** Returns why a voter does not count as signing; empty if it does. */
+    Optional<Doubt> doubt(Masternode voter) {
+        String name = voter.name();
+        if (gate.when() == BlockGateTiming.FINAL || hasOwn(voter)) {
+            return Optional.empty();
+        }
+        if (gate.signedByUpgraded() && processes.hasSigned(name)) {
+            boolean isLate =
+                    processes.missedBlocks(name) < longestGap
+                            && (!context.isTouched(voter) || changes.cover(signers, voter));
+            return isLate ? Optional.empty() : Optional.of(Doubt.SILENT);
+        }
+        if (gate.signedByUpgraded() && processes.missedBlocks(name) >= RECENT_BLOCKS) {
+            return Optional.of(Doubt.SILENT);
+        }
+        return isRestarted(voter) && canBorrow(voter) ? Optional.empty() : Optional.of(Doubt.UNSIGNED);
+    }
+
+    /** Returns why another owner's voter does not count as signing. Any connection may be that of a new release. */
+    Optional<Doubt> doubt(ExternalVoter voter) {
+        String id = voter.nodeId();
+        if (gate.when() == BlockGateTiming.FINAL || !gate.signedByUpgraded()) {
+            return Optional.empty();
+        }
+        if (processes.missedBlocks(id) >= (processes.hasSigned(id) ? longestGap : RECENT_BLOCKS)) {
+            return Optional.of(Doubt.SILENT);
+        }
+        return processes.hasSigned(id) ? Optional.empty() : Optional.of(Doubt.UNSIGNED);
+    }
+
+    /**
+     * Whether the running process has a recent signature. With {@code signedByUpgraded: false}, any block since its
+     * start will do.
+     */
+    boolean hasOwn(Masternode voter) {
+        String name = voter.name();
+        return gate.signedByUpgraded()
+                ? processes.hasSigned(name) && processes.missedBlocks(name) < RECENT_BLOCKS
+                : !context.isTouched(voter) || processes.hasSeenBlock(name);
+    }
+
+    /** Whether proven voters have signed with all the changes of this masternode. */
+    boolean canBorrow(Masternode masternode) {
+        return gate.when() == BlockGateTiming.FINAL || changes.cover(lenders, masternode);
+    }
+
+    /** Whether any voter that this rollout has restarted is proven by its own signature. */
+    boolean hasLender() {
+        return !lenders.isEmpty();
+    }
+
+    private boolean isRestarted(Masternode voter) {
+        return context.standing(voter).isRestarted()
+                && context.active().isPresent()
+                && voter.isAssigned(context.target().id());
+    }
+}

@@ -1,0 +1,101 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.crds.v1alpha1.status.RebuildStatus;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where one masternode stands in a rollout: all that the rollout remembers about it. Whether a voter is proven is not
+ * remembered, but observed ({@link ProvenVoters}).
+ *
+ * @param seatedAt the height at which the chain seated it, if that happened during the rollout
+ * @param rebuild the rebuild of its data for which the deadline waits, or has waited
+ */
+public record Standing(Set<Mark> marks, Optional<Long> seatedAt, Optional<RebuildStatus> rebuild) {
+    /** The standing of a masternode that the rollout has had nothing to do with. */
+    static final Standing NONE = new Standing(Set.of(), Optional.empty(), Optional.empty());
+
+    /** A fact about a masternode. The status publishes each as a list of names. */
+    public enum Mark {
+        /** It is in the current wave. */
+        IN_WAVE,
+        /** The rollout waits for it. */
+        AWAITED,
+        /** It is down for a cause other than the change, so the gates leave it out. */
+        EXCUSED,
+        /** It is excused because its Pod or host is away, and keeps the stable revision until the last wave. */
+        AWAY,
+        /** It was down when the rollout began, and has not been live on the stable revision since. */
+        DOWN_ON_STABLE,
+        /** This rollout has restarted it, or is about to. */
+        RESTARTED,
+        /** It must pass the gates on the change, for the first time or again. */
+        ON_TRIAL,
+        /** It has caused the rollout's failure. */
+        AT_FAULT
+    }
+
+    public Standing {
+        marks = Set.copyOf(marks);
+    }
+
+    public boolean isInWave() {
+        return marks.contains(Mark.IN_WAVE);
+    }
+
+    public boolean isAwaited() {
+        return marks.contains(Mark.AWAITED);
+    }
+
+    public boolean isExcused() {
+        return marks.contains(Mark.EXCUSED);
+    }
+
+    public boolean isAway() {
+        return marks.contains(Mark.AWAY);
+    }
+
+    public boolean wasDownOnStable() {
+        return marks.contains(Mark.DOWN_ON_STABLE);
+    }
+
+    public boolean isRestarted() {
+        return marks.contains(Mark.RESTARTED);
+    }
+
+    public boolean isOnTrial() {
+        return marks.contains(Mark.ON_TRIAL);
+    }
+
+    public boolean isAtFault() {
+        return marks.contains(Mark.AT_FAULT);
+    }
+
+    /** Returns what still holds when another rollout begins. */
+    Standing forNextRollout() {
+        Set<Mark> lasting = EnumSet.of(Mark.ON_TRIAL, Mark.DOWN_ON_STABLE);
+        lasting.retainAll(marks);
+        return new Standing(lasting, seatedAt, Optional.empty());
+    }
+
+    Standing with(Mark mark) {
+        return new Standing(
+                Stream.concat(marks.stream(), Stream.of(mark)).collect(Collectors.toSet()), seatedAt, rebuild);
+    }
+
+    Standing without(Mark mark) {
+        return new Standing(
+                marks.stream().filter(other -> other != mark).collect(Collectors.toSet()), seatedAt, rebuild);
+    }
+
+    Standing withSeatedAt(long height) {
+        return new Standing(marks, Optional.of(height), rebuild);
+    }
+
+    Standing withRebuild(Optional<RebuildStatus> next) {
+        return new Standing(marks, seatedAt, next);
+    }
+}
