@@ -17,7 +17,11 @@ imagePullSecrets: []
 replicaCount: 2
 
 # The namespaces that the operator watches, and the only ones in which it has permissions. All if empty.
+# Several releases may share a cluster, if each is in a namespace of its own and watches other namespaces.
 watchNamespaces: []
+# Leaves the CRD and the ClusterRoles for users to another release. Helm finds that out by itself; set this for a
+# further release that is rendered without the cluster, as by helm template or Argo CD.
+skipSharedObjects: false
 
 # For each replica.
 resources:

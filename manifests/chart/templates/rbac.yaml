@@ -1,3 +1,7 @@
+{{- $suffix := include "time-operator.suffix" . }}
+{{- if and .Values.watchNamespaces (include "time-operator.isForeign" (list . (lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "time-operator"))) }}
+{{- fail "another operator watches all namespaces (ClusterRoleBinding time-operator); give it watchNamespaces first" }}
+{{- end }}
 # The same objects as manifests/operator/rbac.yaml; OperatorFilesTest compares them.
 apiVersion: v1
 kind: ServiceAccount
@@ -10,7 +14,7 @@ metadata:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: time-operator
+  name: time-operator{{ $suffix }}
   labels:
     app.kubernetes.io/name: time-operator
 rules:
@@ -96,7 +100,7 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: time-operator-cluster
+  name: time-operator-cluster{{ $suffix }}
   labels:
     app.kubernetes.io/name: time-operator
 rules:
@@ -109,6 +113,7 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [csidrivers]
     verbs: [get]
+{{- if not (include "time-operator.skipsShared" .) }}
 ---
 # Extends the built-in view, edit and admin roles to TimeNetworks.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -135,34 +140,36 @@ rules:
   - apiGroups: [time-coin.io]
     resources: [timenetworks]
     verbs: [get, list, watch, create, update, patch, delete]
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: time-operator-cluster
+  name: time-operator-cluster{{ $suffix }}
   labels:
     app.kubernetes.io/name: time-operator
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: time-operator-cluster
+  name: time-operator-cluster{{ $suffix }}
 subjects:
   - kind: ServiceAccount
     name: time-operator
     namespace: {{ .Release.Namespace }}
 {{- range .Values.watchNamespaces }}
 ---
+# The name is the same in every release, so Helm refuses a second operator for a namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: time-operator
+  name: time-operator-watch
   namespace: {{ quote . }}
   labels:
     app.kubernetes.io/name: time-operator
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: time-operator
+  name: time-operator{{ $suffix }}
 subjects:
   - kind: ServiceAccount
     name: time-operator

@@ -95,8 +95,8 @@ class OperatorFilesTest {
 
         assertThat(chart)
                 .containsKeys(
-                        "RoleBinding a/time-operator",
-                        "RoleBinding b/time-operator",
+                        "RoleBinding a/time-operator-watch",
+                        "RoleBinding b/time-operator-watch",
                         "Deployment coins/time-operator",
                         "PrometheusRule time-masternodes",
                         "PodMonitor time-operator",
@@ -106,6 +106,21 @@ class OperatorFilesTest {
                 .filteredOn(object -> object.at("/metadata/labels/release").asText().equals("p"))
                 .hasSize(2);
         assertThat(chart.values()).anyMatch(object -> object.findValuesAsText("value").contains("a,b"));
+    }
+
+    @Test
+    @Tag("slow")
+    void twoReleasesShareNoObjectAndEachBindsItsOwnRoles() throws IOException {
+        Map<String, JsonNode> first = objects(chart("a", "{watchNamespaces: [a]}"));
+        Map<String, JsonNode> second = objects(chart("b", "{watchNamespaces: [b], skipSharedObjects: true}"));
+
+        assertThat(first)
+                .containsKeys("CustomResourceDefinition timenetworks.time-coin.io", "ClusterRole timenetworks-view");
+        assertThat(second.keySet()).doesNotContainAnyElementsOf(first.keySet());
+        assertThat(second.values())
+                .filteredOn(object -> object.at("/roleRef/kind").asText().equals("ClusterRole"))
+                .hasSize(2)
+                .allMatch(binding -> second.containsKey("ClusterRole " + binding.at("/roleRef/name").asText()));
     }
 
     @Test
