@@ -75,6 +75,7 @@ abstract class RolloutScenarios {
     @Order(2)
     void anUpgradeUnderLoadSurvivesItsSupervisorAndIsRolledBackOnRequest() throws Exception {
         long before = nodes.getFirst().height();
+        JsonNode token = printedAccess().path("token");
         Path upgraded = sameFileWithImageAndHold("time-node:1.7.1");
 
         Load.during(
@@ -97,7 +98,7 @@ abstract class RolloutScenarios {
 
         rollBackBesideAPortScanner();
 
-        assertJsonOpensTheNetwork();
+        assertJsonOpensTheNetwork(token);
         assertTheStatusOfAnIdleSupervisorIsCurrent();
     }
 
@@ -122,14 +123,18 @@ abstract class RolloutScenarios {
         assertThat(requireNonNull(status().chain()).height()).isGreaterThan(observed);
     }
 
-    private void assertJsonOpensTheNetwork() throws Exception {
-        JsonNode access =
-                new JsonMapper()
-                        .readTree(
-                                timenet.shell("./timenet up manifests/networks/testnet.yaml -o json 2>/dev/null")
-                                        .succeeded()
-                                        .output());
+    private JsonNode printedAccess() throws IOException {
+        return new JsonMapper()
+                .readTree(
+                        timenet.shell("./timenet up manifests/networks/testnet.yaml -o json 2>/dev/null")
+                                .succeeded()
+                                .output());
+    }
 
+    private void assertJsonOpensTheNetwork(JsonNode earlierToken) throws Exception {
+        JsonNode access = printedAccess();
+
+        assertThat(access.path("token")).as("the token outlives restarts").isEqualTo(earlierToken);
         assertThat(access.path("masternodes")).hasSize(MASTERNODES);
         assertThat(access.path("consoleUrl").asText()).contains("#key=");
         NodeAccess node =

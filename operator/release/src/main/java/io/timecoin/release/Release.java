@@ -19,6 +19,6 @@ public final class Release {
     public static CommandLine commandLine(CliContext context) {
         return new CommandLine(new ReleaseCommand(context))
                 .setExpandAtFiles(false)
-                .setExecutionExceptionHandler(new FailureHandler(context.terminal()));
+                .setExecutionExceptionHandler(new FailureHandler(context));
     }
 }

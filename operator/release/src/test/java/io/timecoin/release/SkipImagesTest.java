@@ -178,7 +178,7 @@ class SkipImagesTest {
         List<String> arguments = new ArrayList<>(List.of(options));
         arguments.addAll(List.of("--platform=linux/arm64", "--java=" + java, "--output=" + dist));
         return new CommandLine(new ReleaseCommand(context, packager))
-                .setExecutionExceptionHandler(new FailureHandler(context.terminal()))
+                .setExecutionExceptionHandler(new FailureHandler(context))
                 .execute(arguments.toArray(String[]::new));
     }
 }

@@ -27,7 +27,7 @@ final class TestCluster implements AutoCloseable {
     private TestCluster(Cluster cluster, Runnable removal) {
         this.cluster = cluster;
         this.removal = removal;
-        Config config = cluster.config();
+        Config config = cluster.kubeconfig().config();
         // Over HTTP/2 all tests share one connection, and fail together if it has no stream left.
         config.setHttp2Disable(true);
         this.client = new KubernetesClientBuilder().withConfig(config).build();

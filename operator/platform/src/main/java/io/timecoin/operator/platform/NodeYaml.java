@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.timecoin.crds.v1alpha1.spec.JoinSpec;
 import io.timecoin.node.settings.Setting;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 
 /**
  * Renders a node's {@code node.yaml} on either platform. Keys appear in the order in which they are first set. On
@@ -48,6 +49,11 @@ public final class NodeYaml {
     public NodeYaml set(Setting setting, String value) {
         setting.putInto(settings, value);
         return this;
+    }
+
+    /** Returns a setting's value, if it has one. */
+    public Optional<String> get(Setting setting) {
+        return Optional.ofNullable(settings.at("/" + setting.key().replace('.', '/')).textValue());
     }
 
     /** Makes the node fetch the genesis from its peers and verify the trusted block. */

@@ -141,7 +141,7 @@ final class CheckedNetwork {
     /** No node has a say in this, so a refusal, as for a port in use, fails the set-up. */
     private void change(Consumer<ObjectNode> edit) throws IOException {
         try {
-            client.change(edited(client.desired(), edit));
+            client.change(known -> edited(known, edit));
         } catch (CommandException e) {
             throw new CommandException(ExitCode.NOT_FOUND, "the spec cannot be changed: " + e.getMessage(), e);
         }

@@ -1,10 +1,9 @@
 package io.timecoin.timenet.kubernetes;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.kubernetes.kubeconfig.Kubeconfig;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** A Kubernetes cluster that {@code --on} can select. */
@@ -19,19 +18,23 @@ public sealed interface Cluster permits CurrentCluster, KindCluster, SourceClust
     void start();
 
     /**
-     * Returns the client configuration, without the credentials of a login plugin.
+     * Returns the kubeconfig's context for this cluster.
      *
      * @throws CommandException if the cluster is not running
      */
-    Config config();
+    Kubeconfig kubeconfig();
 
-    /**
-     * Logs in, and returns a client that the caller must close.
-     *
-     * @throws CommandException if the cluster is not running, or a login plugin fails
-     */
-    default KubernetesClient connect(CliContext context) {
-        return new Kubeconfig(config(), Optional.empty()).connect(context);
+    /** Returns the namespace of that context, also before the cluster is created. */
+    String defaultNamespace();
+
+    /** Names the kubeconfig's user; empty if timenet has written the kubeconfig. */
+    default Optional<String> user() {
+        return Optional.empty();
+    }
+
+    /** Returns the options beside {@code --on} that select this cluster, which kubectl takes too. */
+    default List<String> selection() {
+        return List.of();
     }
 
     /** Returns the shell command that points kubectl at this cluster; empty if none is needed. */

@@ -26,9 +26,10 @@ final class ClusterAccess {
                 URI.create("%s://%s.%s.svc:%d".formatted(scheme, names.rpcService(), network.namespace(), port)),
                 token(network.objects()).orElse(null),
                 null,
-                "%skubectl port-forward --namespace %s service/%s %d"
+                "%skubectl%s port-forward --namespace %s service/%s %d"
                         .formatted(
                                 kubeconfig.isEmpty() ? "" : kubeconfig + "; ",
+                                network.clusterOptions(),
                                 network.namespace(),
                                 names.rpcService(),
                                 port),

@@ -6,14 +6,17 @@ import io.timecoin.api.text.Secrets;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import java.net.HttpURLConnection;
+import java.security.cert.CertificateException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Translates Kubernetes API errors and connection failures into actionable messages. */
 public final class ClusterFailures {
     /** The lowest HTTP status code; a lower code means that there was no response. */
     private static final int MIN_HTTP_STATUS = 100;
 
-    private static final int UNPROCESSABLE = 422;
+    static final int UNPROCESSABLE = 422;
 
     private ClusterFailures() {}
 
@@ -33,6 +36,12 @@ public final class ClusterFailures {
     }
 
     private static String message(KubernetesClientException failure) {
+        if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(CertificateException.class::isInstance)) {
+            return "the certificate of the cluster's API server, or one in the kubeconfig, is not accepted ("
+                    + describe(rootCause(failure))
+                    + "); check the kubeconfig's server, tls-server-name and certificate-authority";
+        }
         if (failure.getCode() < MIN_HTTP_STATUS) {
             return "the cluster's API server does not answer ("
                     + describe(rootCause(failure))

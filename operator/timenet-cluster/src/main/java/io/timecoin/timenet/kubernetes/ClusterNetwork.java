@@ -1,17 +1,23 @@
 package io.timecoin.timenet.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.Loggable;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.zjsonpatch.JsonDiff;
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.PrintedCommand;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.platform.ChainSettings;
@@ -24,6 +30,7 @@ import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.timenet.load.Funds;
+import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.Faults;
 import io.timecoin.timenet.platform.NetworkAccess;
 import io.timecoin.timenet.platform.NetworkClient;
@@ -32,14 +39,20 @@ import io.timecoin.timenet.report.ReportSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** The client of a network on Kubernetes, backed by its TimeNetwork resource. */
 record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient client, String namespace, String name)
         implements NetworkClient {
     /** How soon following a log ends after its output was closed or has failed. */
     private static final Duration OUTPUT_CHECK_INTERVAL = Duration.ofMillis(200);
+
+    /** An attempt fails only if another client changes the spec within its two requests. */
+    private static final int MAX_ATTEMPTS = 5;
 
     private NetworkReading read() {
         return objects()
@@ -102,6 +115,21 @@ record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient clie
     }
 
     @Override
+    public Optional<String> staleReason() {
+        return InstalledOperators.find(client, namespace).outage().map("the status is not updated, because "::concat);
+    }
+
+    @Override
+    public String displayState() {
+        return staleReason().map(_ -> "stale").orElseGet(NetworkClient.super::displayState);
+    }
+
+    @Override
+    public TimeNetworkStatus effectiveStatus() {
+        return staleReason().map(why -> StatusLines.unobserved(status(), why)).orElseGet(this::status);
+    }
+
+    @Override
     public long started() {
         return objects().pods().stream().filter(pod -> "Running".equals(pod.getStatus().getPhase())).count();
     }
@@ -127,7 +155,12 @@ record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient clie
 
     @Override
     public String arguments() {
-        return " -n %s --on %s --namespace %s".formatted(name, cluster.option(), namespace);
+        return " -n %s --on %s --namespace %s%s".formatted(name, cluster.option(), namespace, clusterOptions());
+    }
+
+    /** Returns the options that select the cluster for timenet and kubectl, each with a leading space. */
+    String clusterOptions() {
+        return cluster.selection().stream().map(word -> " " + PrintedCommand.quote(word)).collect(Collectors.joining());
     }
 
     @Override
@@ -157,21 +190,51 @@ record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient clie
         return false;
     }
 
-    /** Ignores the resource version, which changes whenever the operator writes the status. */
+    /** Edits again if another client has changed the spec in between. */
     @Override
-    public void change(TimeNetwork wanted) {
-        Optional<String> problem = read().problem();
-        if (problem.isPresent()) {
-            throw CommandException.failed(problem.get());
+    public TimeNetwork change(UnaryOperator<TimeNetwork> edit) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            NetworkReading reading = read();
+            if (reading.problem().isPresent()) {
+                throw CommandException.failed(reading.problem().get());
+            }
+            TimeNetwork known = reading.network();
+            try {
+                return client.resources(StoredNetwork.class)
+                        .inNamespace(namespace)
+                        .withName(name)
+                        .patch(PatchContext.of(PatchType.JSON), patch(known, edit.apply(known)).toString())
+                        .read()
+                        .network();
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != ClusterFailures.UNPROCESSABLE
+                        || generationOf(read().network()) == generationOf(known)) {
+                    throw e;
+                }
+            }
         }
-        client.resources(TimeNetwork.class)
-                .inNamespace(namespace)
-                .withName(name)
-                .edit(known -> {
-                    known.getMetadata().setResourceVersion(null);
-                    known.setSpec(wanted.getSpec());
-                    return known;
-                });
+        throw CommandException.failed(
+                "other clients keep changing the spec of %s, so it was not changed; repeat the command"
+                        .formatted(name));
+    }
+
+    /**
+     * Returns a JSON patch of the fields that differ, which applies only to the spec that was read. The resource
+     * version would not do as the condition: it changes with each status that the operator writes.
+     */
+    private static ArrayNode patch(TimeNetwork known, TimeNetwork wanted) {
+        ArrayNode patch = JsonNodeFactory.instance.arrayNode();
+        patch.addObject().put("op", "test").put("path", "/metadata/generation").put("value", generationOf(known));
+        JsonDiff.asJson(specOf(known), specOf(wanted)).forEach(patch::add);
+        return patch;
+    }
+
+    private static JsonNode specOf(TimeNetwork network) {
+        return JsonNodeFactory.instance.objectNode().set("spec", TimeNetworkCodec.toTree(network).path("spec"));
+    }
+
+    private static long generationOf(TimeNetwork network) {
+        return Objects.requireNonNullElse(network.getMetadata().getGeneration(), 0L);
     }
 
     @Override
@@ -243,6 +306,11 @@ record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient clie
 
     @Override
     public String shutDown(boolean data) {
-        return new NetworkDeletion(objects(), desired(), context.terminal()).remove(data);
+        return shutDown(data, NetworkDeletion.DEFAULT_LIMIT);
+    }
+
+    @Override
+    public String shutDown(boolean data, Duration limit) {
+        return new NetworkDeletion(objects(), desired(), context, limit).remove(data);
     }
 }

@@ -165,7 +165,9 @@ final class ClusterReportSource implements ReportSource {
             return own;
         }
         try {
-            return ClusterOperator.podsAmong(client.pods().inAnyNamespace());
+            return ClusterOperator.podsAmong(client.pods().inAnyNamespace()).stream()
+                    .filter(pod -> InstalledOperators.watches(pod, pod.getSpec(), objects.namespace()))
+                    .toList();
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
@@ -228,7 +230,7 @@ final class ClusterReportSource implements ReportSource {
             } catch (IOException e) {
                 throw new CommandException(
                         ExitCode.FAILED,
-                        "no page through a port forward (%s); the node may be starting, or the user of the kubeconfig lacks pods/portforward"
+                        "no page through a port forward (%s); the node may be starting, or the user of the kubeconfig lacks get and create on pods/portforward"
                                 .formatted(e.getMessage()),
                         e);
             }

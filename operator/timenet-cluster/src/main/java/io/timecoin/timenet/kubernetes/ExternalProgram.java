@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * @param environment variables to add to this process's environment
  */
 public record ExternalProgram(String program, String hint, Map<String, String> environment) {
+    /** The {@code kubectl} on the PATH. */
+    static final ExternalProgram KUBECTL = of("kubectl", "install kubectl and put it in PATH");
+
     /** The number of trailing output lines to show when the program fails. */
     private static final int LINES_SHOWN = 40;
 

@@ -53,6 +53,7 @@ public final class ForwardedConsole implements AutoCloseable {
                 Optional.ofNullable(secret)
                         .flatMap(found -> SecretEntries.find(found, Names.CONSOLE_KEY_ENTRY))
                         .orElseThrow(notYet);
+        ForwardPermission.require(client, pod);
         try {
             forward =
                     client.pods().resource(pod).portForward(Names.CONSOLE_PORT, InetAddress.getLoopbackAddress(), port);

@@ -44,7 +44,9 @@ final class ForwardedNodes implements RunningNodes {
 
     /** Opens a port forward to one masternode. */
     NodeAccess access(Pod pod, String masternode) {
-
+        if (forwards.isEmpty()) {
+            ForwardPermission.require(objects.client(), pod);
+        }
         LocalPortForward forward = forward(objects, pod);
         forwards.add(forward);
         return new NodeAccess(

@@ -1,9 +1,10 @@
 package io.timecoin.timenet.kubernetes;
 
-import io.fabric8.kubernetes.client.Config;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.kubernetes.kubeconfig.Kubeconfig;
+import io.timecoin.timenet.kubernetes.kubeconfig.Kubeconfigs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -52,7 +53,13 @@ public record KindCluster(CliContext context, String name, boolean zones) implem
     @Override
     public void start() {
         if (isRunning()) {
-            KIND.run("export", "kubeconfig", "--name", name, "--kubeconfig", kubeconfig().toString());
+            if (zones) {
+                context.terminal()
+                        .printErr(
+                                "%s exists, and keeps its nodes: --zones applies to a new one"
+                                        .formatted(description()));
+            }
+            KIND.run("export", "kubeconfig", "--name", name, "--kubeconfig", kubeconfigFile().toString());
             return;
         }
         context.terminal()
@@ -61,7 +68,7 @@ public record KindCluster(CliContext context, String name, boolean zones) implem
                                 .formatted(
                                         name,
                                         zones ? "a control plane and three workers, each in a zone" : "one node"));
-        Path layout = kubeconfig().resolveSibling(name + ".yaml");
+        Path layout = kubeconfigFile().resolveSibling(name + ".yaml");
         StateFiles.writeText(layout, zones ? THREE_ZONES : ONE_NODE);
         KIND.run(
                 "create",
@@ -71,7 +78,7 @@ public record KindCluster(CliContext context, String name, boolean zones) implem
                 "--config",
                 layout.toString(),
                 "--kubeconfig",
-                kubeconfig().toString(),
+                kubeconfigFile().toString(),
                 "--wait",
                 "3m");
         if (zones) {
@@ -86,26 +93,31 @@ public record KindCluster(CliContext context, String name, boolean zones) implem
 
     /** Deletes the cluster and everything on it, if it exists. */
     public void delete() {
-        KIND.run("delete", "cluster", "--name", name, "--kubeconfig", kubeconfig().toString());
+        KIND.run("delete", "cluster", "--name", name, "--kubeconfig", kubeconfigFile().toString());
     }
 
     /** A separate file leaves the user's kubeconfig untouched. */
-    private Path kubeconfig() {
+    private Path kubeconfigFile() {
         return context.directories().clusters().resolve(name + ".kubeconfig");
     }
 
     @Override
-    public Config config() {
-        if (!Files.exists(kubeconfig())) {
+    public Kubeconfig kubeconfig() {
+        if (!Files.exists(kubeconfigFile())) {
             throw CommandException.notFound(
                     "there is no kind cluster %s; timenet up --on kind creates it".formatted(name));
         }
-        return Kubeconfigs.read(kubeconfig());
+        return Kubeconfigs.read(kubeconfigFile());
+    }
+
+    @Override
+    public String defaultNamespace() {
+        return Files.exists(kubeconfigFile()) ? kubeconfig().namespace() : Kubeconfig.DEFAULT_NAMESPACE;
     }
 
     @Override
     public String kubectlHint() {
-        return "export KUBECONFIG=" + kubeconfig();
+        return "export KUBECONFIG=" + kubeconfigFile();
     }
 
     @Override
@@ -115,6 +127,6 @@ public record KindCluster(CliContext context, String name, boolean zones) implem
 
     @Override
     public String kubectl(String... arguments) {
-        return Kubeconfigs.KUBECTL.with("KUBECONFIG", kubeconfig().toString()).run(arguments);
+        return ExternalProgram.KUBECTL.with("KUBECONFIG", kubeconfigFile().toString()).run(arguments);
     }
 }

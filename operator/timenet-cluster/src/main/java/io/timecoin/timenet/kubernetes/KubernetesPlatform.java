@@ -26,18 +26,21 @@ import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The platform that runs networks in one namespace of a Kubernetes cluster. */
 public final class KubernetesPlatform implements Platform {
-    private static final String DEFAULT_NAMESPACE = "default";
-
     private final CliContext context;
     private final Cluster cluster;
-    private final Optional<String> namespace;
+    private final String namespace;
     private @Nullable KubernetesClient client;
+    private boolean isStarted;
 
     /**
      * Creates a platform that connects on first use.
@@ -47,23 +50,36 @@ public final class KubernetesPlatform implements Platform {
     public KubernetesPlatform(CliContext context, Cluster cluster, Optional<String> namespace) {
         this.context = context;
         this.cluster = cluster;
-        this.namespace = namespace;
+        this.namespace = namespace.orElseGet(cluster::defaultNamespace);
     }
 
     @Override
     public String description() {
-        return cluster.description() + ", namespace " + namespace();
+        return cluster.description() + ", namespace " + namespace;
     }
 
-    private String namespace() {
-        return namespace.or(() -> Optional.ofNullable(cluster.config().getNamespace())).orElse(DEFAULT_NAMESPACE);
+    @Override
+    public String identity() {
+        return description() + cluster.user().map(", user "::concat).orElse("");
+    }
+
+    public String namespace() {
+        return namespace;
+    }
+
+    @Override
+    public void start() {
+        if (!isStarted) {
+            cluster.start();
+            isStarted = true;
+        }
     }
 
     /** Returns the connection to the cluster, which this platform closes. */
     public KubernetesClient client() {
         KubernetesClient connected = client;
         if (connected == null) {
-            connected = cluster.connect(context);
+            connected = cluster.kubeconfig().connect(context);
             client = connected;
         }
         return connected;
@@ -74,7 +90,7 @@ public final class KubernetesPlatform implements Platform {
         if (!OperatorInstaller.isCrdInstalled(client())) {
             return List.of();
         }
-        return client().resources(StoredNetwork.class).inNamespace(namespace()).list().getItems().stream()
+        return client().resources(StoredNetwork.class).inNamespace(namespace).list().getItems().stream()
                 .map(network -> network.getMetadata().getName())
                 .sorted()
                 .<NetworkClient>map(this::named)
@@ -86,8 +102,8 @@ public final class KubernetesPlatform implements Platform {
      *
      * @param port 0 selects any free port
      */
-    public ForwardedConsole console(Optional<String> name, int port) {
-        return new ForwardedConsole(client(), network(name).desired(), port);
+    public ForwardedConsole console(NetworkClient network, int port) {
+        return new ForwardedConsole(client(), network.desired(), port);
     }
 
     public ClusterOperator operator() {
@@ -95,23 +111,34 @@ public final class KubernetesPlatform implements Platform {
     }
 
     private ClusterNetwork named(String name) {
-        return new ClusterNetwork(context, cluster, client(), namespace(), name);
+        return new ClusterNetwork(context, cluster, client(), namespace, name);
     }
 
     @Override
     public NetworkClient createOrUpdate(TimeNetwork applied, String source) {
-        cluster.start();
+        start();
         String name = applied.getMetadata().getName();
-        TimeNetwork wanted = wanted(resource(name), applied, source);
-        prepare(wanted.getSpec().image());
+        String image = wanted(resource(name), applied, source, _ -> {}).getSpec().image();
+        prepare(image);
         ensureNamespace();
+        // Loading an image takes minutes, in which another command may upgrade or pause the network.
+        Set<String> loaded = new HashSet<>(Set.of(image));
+        List<String> notices = new ArrayList<>();
+        TimeNetwork wanted = wanted(resource(name), applied, source, notices::add);
+        while (loaded.add(wanted.getSpec().image())) {
+            named(name).require(ImageReference.parse(wanted.getSpec().image()));
+            notices.clear();
+            wanted = wanted(resource(name), applied, source, notices::add);
+        }
+        notices.forEach(context.terminal()::printErr);
         apply(wanted, applied.getSpec().image());
         return named(name);
     }
 
     /** Returns what to apply. The image gets the {@code --registry} prefix, unless its name already has a slash. */
-    private TimeNetwork wanted(Optional<TimeNetwork> known, TimeNetwork applied, String source) {
-        TimeNetwork network = known.map(old -> change(old, applied, source)).orElse(applied);
+    private TimeNetwork wanted(
+            Optional<TimeNetwork> known, TimeNetwork applied, String source, Consumer<String> notices) {
+        TimeNetwork network = known.map(old -> change(old, applied, source, notices)).orElse(applied);
         String image = network.getSpec().image();
         return cluster.registry()
                 .filter(_ -> image.indexOf('/') < 0)
@@ -123,7 +150,7 @@ public final class KubernetesPlatform implements Platform {
     public ProposedChange propose(TimeNetwork applied, String source) {
         String name = applied.getMetadata().getName();
         Optional<TimeNetwork> known = resource(name);
-        TimeNetwork wanted = wanted(known, applied, source);
+        TimeNetwork wanted = wanted(known, applied, source, context.terminal()::printErr);
         ChangePlan plan =
                 known.map(_ -> named(name).forecast(wanted))
                         .orElseGet(() -> {
@@ -150,7 +177,7 @@ public final class KubernetesPlatform implements Platform {
 
     /** Starts the cluster if need be, and loads an archive unless every node has an image of this name. */
     public void load(ImageReference image, Path archive) {
-        cluster.start();
+        start();
         if (!ClusterImages.isOnEveryNode(client(), image)) {
             cluster.load(archive);
         }
@@ -162,18 +189,18 @@ public final class KubernetesPlatform implements Platform {
      * @throws CommandException if another cluster has none
      */
     public void requireAnyOperator() {
-        cluster.start();
+        start();
         OperatorInstaller installer = new OperatorInstaller(context, cluster, client());
-        if (installer.isAnyInstalled()) {
+        if (installer.isAnyInstalled(namespace)) {
             return;
         }
         if (!cluster.mayInstall()) {
             throw CommandException.notFound(
-                    cluster.description()
-                            + " has no TimeNetwork operator; timenet up --on current --install installs it");
+                    "%s has no TimeNetwork operator for the namespace %s; timenet up --on current --install installs it"
+                            .formatted(cluster.description(), namespace));
         }
         new ClusterImages(context, cluster, client()).require(OperatorSource.PLAIN);
-        installer.ensure();
+        installer.ensure(namespace);
     }
 
     /** Creates a network and nothing else: its namespace, its image and an operator must be there. */
@@ -206,15 +233,20 @@ public final class KubernetesPlatform implements Platform {
         ClusterImages images = new ClusterImages(context, cluster, client());
         images.require(OperatorSource.PLAIN);
         images.require(ImageReference.parse(image));
-        new OperatorInstaller(context, cluster, client()).ensure();
+        new OperatorInstaller(context, cluster, client()).ensure(namespace);
     }
 
     @Override
     public Optional<NetworkClient> resume(Optional<String> name) {
-        cluster.start();
+        start();
         Optional<NetworkClient> known = find(name);
         known.ifPresent(network -> prepare(ImageOverride.current(network.desired(), network.status())));
         return known;
+    }
+
+    @Override
+    public void requireNothingRetained(Optional<String> name) {
+        new RetainedData(client(), namespace, NetworkDeletion.savedManifests(context)).requireNone(name);
     }
 
     private Optional<TimeNetwork> resource(String name) {
@@ -226,21 +258,21 @@ public final class KubernetesPlatform implements Platform {
     }
 
     /** Validates on the client too, so that nothing is built or loaded for a change that would be rejected. */
-    private TimeNetwork change(TimeNetwork known, TimeNetwork file, String source) {
+    private TimeNetwork change(TimeNetwork known, TimeNetwork file, String source, Consumer<String> notices) {
         ManifestLoader manifests = new ManifestLoader();
         TimeNetwork applied = ManifestLoader.preserveRecovery(known, file);
         manifests.checkChange(known, applied, source);
         Optional<String> before = Labels.findAnnotation(known, Labels.APPLIED_IMAGE);
         String name = known.getMetadata().getName();
         Optional<String> kept = ImageOverride.of(before, known, named(name).status(), applied);
-        kept.ifPresent(image -> context.terminal().printErr(ImageOverride.notice(name, image)));
-        PauseNotice.of(known, applied).ifPresent(context.terminal()::printErr);
+        kept.ifPresent(image -> notices.accept(ImageOverride.notice(name, image)));
+        PauseNotice.of(known, applied).ifPresent(notices);
         return kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
     }
 
     private void ensureNamespace() {
-        if (cluster.mayInstall() && client().namespaces().withName(namespace()).get() == null) {
-            client().resource(new NamespaceBuilder().withNewMetadata().withName(namespace()).endMetadata().build())
+        if (cluster.mayInstall() && client().namespaces().withName(namespace).get() == null) {
+            client().resource(new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
                     .create();
         }
     }
@@ -249,7 +281,7 @@ public final class KubernetesPlatform implements Platform {
         wanted.setMetadata(
                 wanted.getMetadata()
                         .edit()
-                        .withNamespace(namespace())
+                        .withNamespace(namespace)
                         .addToAnnotations(Labels.APPLIED_IMAGE, imageInFile)
                         .build());
         // The response may still hold an unreadable field that another manager owns.

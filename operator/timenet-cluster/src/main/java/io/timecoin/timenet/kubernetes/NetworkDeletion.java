@@ -1,12 +1,16 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Poller;
-import io.timecoin.cli.Terminal;
+import io.timecoin.cli.PrintedCommand;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.Tier;
@@ -14,6 +18,12 @@ import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
+import io.timecoin.wallet.SafeFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,13 +31,17 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Deletes a network from a cluster. {@code storage.reclaim} decides what is kept; a shared chain keeps more. */
-record NetworkDeletion(NetworkObjects objects, TimeNetwork network, Terminal terminal) {
+/**
+ * Deletes a network from a cluster. {@code storage.reclaim} decides what is kept; a shared chain keeps more.
+ *
+ * @param limit how long to wait for the Pods, and then for the data
+ */
+record NetworkDeletion(NetworkObjects objects, TimeNetwork network, CliContext context, Duration limit) {
     /** A short grace period is safe, because nodes always have their essential state on disk. */
     private static final long STOP_SECONDS = 5;
 
     /** Allows for Pods on a slow or unresponsive host. */
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    static final Duration DEFAULT_LIMIT = Duration.ofMinutes(3);
 
     /**
      * Deletes the network and waits until its Pods are gone.
@@ -39,24 +53,59 @@ record NetworkDeletion(NetworkObjects objects, TimeNetwork network, Terminal ter
     String remove(boolean data) {
         if (!data) {
             requireAllRetained();
+            String saved = PrintedCommand.quote(saveManifest().toString());
+            context.terminal().printErr("the spec of %s is saved as %s".formatted(name(), saved));
+            stop();
+            return "%s is down; its volumes and keys are kept, and timenet up %s resumes it".formatted(name(), saved);
         }
+        stop();
         KubernetesClient client = objects.client();
-        client.resource(network).withPropagationPolicy(DeletionPropagation.BACKGROUND).delete();
-        await("Pods", this::deletePods);
-        if (!data) {
-            return name() + " is down; its volumes and keys are kept, and timenet up resumes it";
-        }
         objects.select(client.persistentVolumeClaims()).delete();
         Set<String> kept = SharedChain.of(network).isShared() ? keysWithCoins() : Set.of();
         secrets().filter(secret -> !kept.contains(nameOf(secret))).forEach(secret -> client.resource(secret).delete());
         objects.select(client.configMaps()).delete();
         await("volume claims and keys", () -> hasNoData(kept));
         if (!kept.isEmpty()) {
-            terminal.printErr(
-                    "keys that may own coins are kept in namespace %s, in the Secrets %s; time-cli wallet import FILE adds one to a wallet"
-                            .formatted(objects.namespace(), String.join(", ", kept)));
+            context.terminal()
+                    .printErr(
+                            "keys that may own coins are kept in namespace %s, in the Secrets %s; time-cli wallet import FILE adds one to a wallet"
+                                    .formatted(objects.namespace(), String.join(", ", kept)));
         }
         return name() + " is down and removed";
+    }
+
+    private void stop() {
+        objects.client().resource(network).withPropagationPolicy(DeletionPropagation.BACKGROUND).delete();
+        await("Pods", this::deletePods);
+    }
+
+    /** The user's own manifest lacks what commands have set since, such as the image and accepted recoveries. */
+    private Path saveManifest() {
+        TimeNetwork manifest = new TimeNetwork();
+        manifest.setSpec(network.getSpec());
+        manifest.setMetadata(
+                new ObjectMetaBuilder()
+                        .withName(name())
+                        .withNamespace(objects.namespace())
+                        .withLabels(network.getMetadata().getLabels())
+                        .withAnnotations(network.getMetadata().getAnnotations())
+                        .build());
+        // The ID keeps apart the networks of one name on several clusters.
+        Path file =
+                savedManifests(context)
+                        .resolve(
+                                "%s.%s.%s.yaml".formatted(objects.namespace(), name(), network.getMetadata().getUid()));
+        try {
+            Files.createDirectories(file.getParent());
+            SafeFile.write(file, TimeNetworkCodec.toYaml(manifest).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return file;
+    }
+
+    static Path savedManifests(CliContext context) {
+        return context.directories().clusters().resolve("down");
     }
 
     private String name() {
@@ -96,10 +145,11 @@ record NetworkDeletion(NetworkObjects objects, TimeNetwork network, Terminal ter
     }
 
     private void await(String what, BooleanSupplier gone) {
-        if (!Poller.until(LIMIT, gone)) {
-            throw CommandException.failed(
+        if (!Poller.until(limit, gone)) {
+            throw new CommandException(
+                    ExitCode.TIMED_OUT,
                     "%s of network %s are still there after %d s; kubectl -n %s get all,pvc,secret -l %s=%s shows them"
-                            .formatted(what, name(), LIMIT.toSeconds(), objects.namespace(), Labels.NETWORK, name()));
+                            .formatted(what, name(), limit.toSeconds(), objects.namespace(), Labels.NETWORK, name()));
         }
     }
 

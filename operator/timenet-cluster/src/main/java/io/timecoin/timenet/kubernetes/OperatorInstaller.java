@@ -5,23 +5,21 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.VersionInfo;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.operator.platform.kubernetes.Labels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Installs the operator, like {@code kubectl apply -k manifests/operator}, and waits for it to start. */
@@ -52,43 +50,60 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
     }
 
     /**
-     * Ensures that the operator runs, installing this checkout's if allowed.
+     * Ensures that an operator runs for a namespace. If allowed, it installs this checkout's, or updates an earlier
+     * one's. It leaves an operator of Helm or of one namespace alone, and adds none beside it: two would reconcile the
+     * same networks, and the second would take the first one's permissions.
      *
-     * @throws CommandException if it is missing and may not be installed, or does not start
+     * @throws CommandException if there is none and none may be installed, or it does not start
      */
-    void ensure() {
-        if (cluster.mayInstall()) {
-            requireVersion(client);
-            OperatorSource source = OperatorSource.of(cluster, client, deployment());
-            context.terminal()
-                    .printErr(
-                            "installing the operator on %s: %s, Deployment %s/%s"
-                                    .formatted(cluster.description(), SHARED, NAMESPACE, NAME));
-            apply(source);
-        } else if (isCrdInstalled(client) && !canReadDeployment()) {
-            return;
-        } else if (deployment().isEmpty() || !isCrdInstalled(client)) {
+    void ensure(String namespace) {
+        InstalledOperators operators = InstalledOperators.find(client, namespace);
+        Optional<Deployment> watching = operators.watching();
+        boolean mayUpdate =
+                operators.all().isEmpty() || (watching.isPresent() && watching.equals(operators.standard()));
+        if (cluster.mayInstall() && mayUpdate) {
+            install(operators.standard());
+            awaitStart(NAMESPACE, NAME);
+        } else if (!isCrdInstalled(client) || (operators.all().isEmpty() && operators.isComplete())) {
             throw CommandException.badInput(
                     "%s has no TimeNetwork operator; --install installs it and creates these cluster-wide objects: %s"
                             .formatted(cluster.description(), SHARED));
+        } else if (watching.isPresent()) {
+            use(watching.get());
+        } else if (operators.isComplete() || cluster.mayInstall()) {
+            throw CommandException.badInput("nothing was changed: " + operators.noneWatches());
         }
-        awaitStart();
+        // Otherwise the user is confined to a namespace, and an administrator manages the operator.
+    }
+
+    private void install(Optional<Deployment> earlier) {
+        requireVersion(client);
+        OperatorSource source = OperatorSource.of(cluster, client, earlier);
+        context.terminal()
+                .printErr(
+                        "installing the operator on %s: %s, Deployment %s/%s"
+                                .formatted(cluster.description(), SHARED, NAMESPACE, NAME));
+        apply(source);
+    }
+
+    private void use(Deployment operator) {
+        if (cluster.mayInstall()) {
+            context.terminal()
+                    .printErr(
+                            "the operator %s was installed by another tool, and stays as it is; upgrade it with that tool"
+                                    .formatted(InstalledOperators.nameOf(operator)));
+        }
+        if (!isStarted(operator)) {
+            awaitStart(operator.getMetadata().getNamespace(), operator.getMetadata().getName());
+        }
     }
 
     /**
-     * Whether an operator of any version is installed, in any namespace. On a shared cluster, only the CRD may be
-     * readable.
+     * Whether an operator of any version watches a namespace, or may: on a shared cluster, only the CRD is readable.
      */
-    boolean isAnyInstalled() {
-        return isCrdInstalled(client)
-                && (!cluster.mayInstall()
-                        || !client.apps()
-                                .deployments()
-                                .inAnyNamespace()
-                                .withLabel(Labels.APPLICATION, NAME)
-                                .list()
-                                .getItems()
-                                .isEmpty());
+    boolean isAnyInstalled(String namespace) {
+        InstalledOperators operators = InstalledOperators.find(client, namespace);
+        return isCrdInstalled(client) && (operators.watching().isPresent() || !operators.isComplete());
     }
 
     private void apply(OperatorSource source) {
@@ -112,31 +127,22 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
      */
     static void requireVersion(KubernetesClient client) {
         VersionInfo version = client.getKubernetesVersion();
-        int major = number(version.getMajor());
-        int minor = number(version.getMinor());
-        if (major < 1 || (major == 1 && minor < MIN_MINOR_VERSION)) {
+        if (!isAtLeast(version, MIN_MINOR_VERSION)) {
             throw CommandException.badInput(
                     "the cluster runs Kubernetes %s, and the operator needs 1.%d or newer: upgrade the cluster first"
                             .formatted(version.getGitVersion(), MIN_MINOR_VERSION));
         }
     }
 
+    /** Whether a cluster runs Kubernetes 1.{@code minor} or newer. */
+    static boolean isAtLeast(VersionInfo version, int minor) {
+        int major = number(version.getMajor());
+        return major > 1 || (major == 1 && number(version.getMinor()) >= minor);
+    }
+
     /** Some providers report versions such as {@code 30+}. */
     private static int number(String text) {
         return Integer.parseInt(text.replaceAll("[^0-9].*", ""));
-    }
-
-    /** A user confined to one namespace cannot read the operator's Deployment; an administrator manages it. */
-    private boolean canReadDeployment() {
-        try {
-            deployment();
-            return true;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw e;
-            }
-            return false;
-        }
     }
 
     private Path manifests() {
@@ -147,14 +153,16 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
                                 "the operator is installed from a checkout of the project; run its" + " ./timenet"));
     }
 
-    private Optional<Deployment> deployment() {
-        return Optional.ofNullable(client.apps().deployments().inNamespace(NAMESPACE).withName(NAME).get());
-    }
-
-    private void awaitStart() {
-        boolean decided = Poller.until(START_LIMIT, () -> isStarted() || missingImage().isPresent());
-        missingImage()
-                .filter(_ -> !isStarted())
+    private void awaitStart(String namespace, String name) {
+        BooleanSupplier isStarted =
+                () ->
+                        Optional.ofNullable(client.apps().deployments().inNamespace(namespace).withName(name).get())
+                                .filter(OperatorInstaller::isStarted)
+                                .isPresent();
+        boolean decided =
+                Poller.until(START_LIMIT, () -> isStarted.getAsBoolean() || missingImage(namespace).isPresent());
+        missingImage(namespace)
+                .filter(_ -> !isStarted.getAsBoolean())
                 .ifPresent(reason -> {
                     throw CommandException.failed(
                             "the operator does not start: "
@@ -164,12 +172,8 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
         if (!decided) {
             throw CommandException.failed(
                     "the operator did not start within %d s; kubectl -n %s describe pods, kubectl -n %s logs deployment/%s show why"
-                            .formatted(START_LIMIT.toSeconds(), NAMESPACE, NAMESPACE, NAME));
+                            .formatted(START_LIMIT.toSeconds(), namespace, namespace, name));
         }
-    }
-
-    private boolean isStarted() {
-        return deployment().filter(OperatorInstaller::isStarted).isPresent();
     }
 
     /** Whether a replica is ready and none is old: the count of ready replicas includes those of earlier templates. */
@@ -181,9 +185,8 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
                 && Objects.requireNonNullElse(status.getReadyReplicas(), 0) > 0;
     }
 
-    private Optional<String> missingImage() {
-        List<Pod> pods = client.pods().inNamespace(NAMESPACE).withLabel(Labels.APPLICATION, NAME).list().getItems();
-        return pods.stream()
+    private Optional<String> missingImage(String namespace) {
+        return ClusterOperator.podsAmong(client.pods().inNamespace(namespace)).stream()
                 .flatMap(OperatorInstaller::waiting)
                 .filter(waiting ->
                         List.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull").contains(waiting.getReason()))

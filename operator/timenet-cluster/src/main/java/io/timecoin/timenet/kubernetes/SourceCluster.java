@@ -1,8 +1,9 @@
 package io.timecoin.timenet.kubernetes;
 
-import io.fabric8.kubernetes.client.Config;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.kubernetes.kubeconfig.Kubeconfig;
+import io.timecoin.timenet.kubernetes.kubeconfig.Kubeconfigs;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -28,15 +29,20 @@ public record SourceCluster(CliContext context) implements Cluster {
     }
 
     @Override
-    public Config config() {
-        return Kubeconfigs.read(kubeconfig());
+    public Kubeconfig kubeconfig() {
+        return Kubeconfigs.read(kubeconfigFile());
+    }
+
+    @Override
+    public String defaultNamespace() {
+        return running().map(Kubeconfigs::read).map(Kubeconfig::namespace).orElse(Kubeconfig.DEFAULT_NAMESPACE);
     }
 
     public boolean isRunning() {
         return running().isPresent();
     }
 
-    private Path kubeconfig() {
+    private Path kubeconfigFile() {
         return running()
                 .orElseThrow(() ->
                         CommandException.notFound(
@@ -54,7 +60,7 @@ public record SourceCluster(CliContext context) implements Cluster {
 
     @Override
     public String kubectlHint() {
-        return "export KUBECONFIG=%s PATH=%s:$PATH".formatted(kubeconfig(), programs());
+        return "export KUBECONFIG=%s PATH=%s:$PATH".formatted(kubeconfigFile(), programs());
     }
 
     @Override
@@ -66,7 +72,7 @@ public record SourceCluster(CliContext context) implements Cluster {
     public String kubectl(String... arguments) {
         String kubectl = Path.of(programs()).resolve("kubectl").toString();
         return ExternalProgram.of(kubectl, "run e2e/cluster/up")
-                .with("KUBECONFIG", kubeconfig().toString())
+                .with("KUBECONFIG", kubeconfigFile().toString())
                 .run(arguments);
     }
 

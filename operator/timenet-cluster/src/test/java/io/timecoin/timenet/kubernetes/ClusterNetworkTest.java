@@ -19,12 +19,14 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The requests that commands send to a stub API server. */
 class ClusterNetworkTest {
@@ -39,7 +41,7 @@ class ClusterNetworkTest {
     private final KubernetesClient client;
     private final ClusterNetwork network;
 
-    ClusterNetworkTest() throws IOException {
+    ClusterNetworkTest(@TempDir Path folder) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
@@ -56,7 +58,8 @@ class ClusterNetworkTest {
                         .build();
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         CliContext context = CliContext.ofProcess().with(new Terminal(nowhere, nowhere, false));
-        network = new ClusterNetwork(context, new CurrentCluster(false, Optional.empty()), client, "ns", "testnet");
+        network =
+                new ClusterNetwork(context, StubKubeconfig.cluster(folder, Optional.empty()), client, "ns", "testnet");
     }
 
     @AfterEach

@@ -80,7 +80,11 @@ class OperatorInstallerTest {
         "other:1.0.0, , , "
     })
     void anImageThatTheClusterCannotPullIsToldBeforeAnythingIsMade(
-            String onNodes, @Nullable String registry, @Nullable String installed, @Nullable String expected)
+            String onNodes,
+            @Nullable String registry,
+            @Nullable String installed,
+            @Nullable String expected,
+            @TempDir Path folder)
             throws IOException {
         String nodes =
                 """
@@ -88,7 +92,7 @@ class OperatorInstallerTest {
                   {"metadata": {"name": "a"}, "spec": {}, "status": {"images": [{"names": ["%s"]}]}}]}
                 """
                         .formatted(onNodes.replace("VERSION", Version.NUMBER));
-        Cluster cluster = new CurrentCluster(true, Optional.ofNullable(registry));
+        Cluster cluster = StubKubeconfig.cluster(folder, Optional.ofNullable(registry));
         ask(
                 exchange -> send(exchange, 200, nodes),
                 client -> {

@@ -51,7 +51,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The client of a local network, backed by its state folder and its processes. */
@@ -100,6 +100,14 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     public TimeNetworkStatus effectiveStatus() {
         TimeNetworkStatus stored = NetworkClient.super.effectiveStatus();
         return staleStatus().map(stale -> StatusLines.unobserved(stored, stale.message())).orElse(stored);
+    }
+
+    /** A supervisor that has just started needs a moment to replace the status of its predecessor. */
+    @Override
+    public Optional<String> staleReason() {
+        Instant started = Instant.ofEpochMilli(folder.supervisorProcess().toFile().lastModified());
+        boolean isStarting = context.clock().instant().isBefore(started.plus(StaleStatus.MAX_AGE));
+        return staleStatus().filter(_ -> folder.isDiskFull() || !isStarting).map(StaleStatus::message);
     }
 
     /** Call this after {@link #status}, which wakes an idle supervisor. */
@@ -216,35 +224,31 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     }
 
     @Override
-    public void change(TimeNetwork wanted) throws IOException {
-        store(() -> wanted);
+    public void setPaused(boolean paused) throws IOException {
+        change(known -> new ManifestLoader().withPaused(known, paused));
     }
 
     @Override
-    public void setPaused(boolean paused) throws IOException {
-        store(() -> new ManifestLoader().withPaused(desired(), paused));
-    }
-
-    /** Computes the desired state under the lock, so that it can build on the stored one. */
-    private void store(Supplier<TimeNetwork> change) throws IOException {
+    public TimeNetwork change(UnaryOperator<TimeNetwork> edit) throws IOException {
         try (StateLock _ = folder.acquireCommandLock()) {
             if (!isSupervised()) {
                 throw CommandException.notFound("network " + name() + " is down; timenet up brings it up");
             }
             new SupervisorProcess(folder).ensure(context);
-            TimeNetwork wanted = change.get();
+            TimeNetwork wanted = edit.apply(desired());
             if (Masternodes.of(wanted.getSpec()).stream()
                     .anyMatch(masternode -> folder.node(masternode.name()).isRetired())) {
                 // A new masternode needs its key and ports before the supervisor sees it.
                 new NetworkFiles(context, folder).update(wanted, Optional.empty());
             }
             new DesiredState(context, folder).store(wanted);
+            return wanted;
         }
     }
 
     @Override
     public void annotate(String key, String value) throws IOException {
-        change(new ManifestLoader().withAnnotation(desired(), key, value));
+        change(known -> new ManifestLoader().withAnnotation(known, key, value));
     }
 
     @Override

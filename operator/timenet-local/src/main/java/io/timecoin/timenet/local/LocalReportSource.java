@@ -84,6 +84,7 @@ record LocalReportSource(LocalNetwork network) implements ReportSource {
         if (Files.exists(folder.console())) {
             sources.add(() -> read(folder.console()).findValuesAsText("key"));
         }
+        sources.add(() -> StateFiles.readText(folder.rpcToken()).stream().toList());
         nodes.forEach(node -> sources.add(() -> StateFiles.readText(node.cookie()).stream().toList()));
         for (Callable<List<String>> source : sources) {
             tasks.start(Contents.VALUES_TO_MASK, source).await().orElse(List.of()).forEach(contents::mask);

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record StaleStatus(Duration age, String advice) {
     /** Above the longest pause between two reconciles, which is that of 100 idle masternodes. */
-    private static final Duration MAX_AGE = Duration.ofMinutes(1);
+    static final Duration MAX_AGE = Duration.ofMinutes(1);
 
     /** A few polls. Users with reserved blocks can still write to a disk that counts as full. */
     static final Duration MAX_AGE_ON_FULL_DISK = Duration.ofSeconds(3);

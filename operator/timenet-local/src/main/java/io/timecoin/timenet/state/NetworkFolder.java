@@ -9,7 +9,6 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Timestamps;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -28,9 +27,6 @@ import java.util.Optional;
 public record NetworkFolder(Path path) {
     /** Most commands hold the lock briefly; an image build holds it longer. */
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
-
-    /** A full disk regains a few blocks now and then, which other writers take at once. */
-    private static final long MIN_FREE_BYTES = 1 << 20;
 
     public String name() {
         return path.getFileName().toString();
@@ -131,8 +127,7 @@ public record NetworkFolder(Path path) {
 
     /** Whether the folder's file system has run out of space; false if it reports no size. */
     public boolean isDiskFull() {
-        File folder = path.toFile();
-        return folder.getTotalSpace() > 0 && folder.getUsableSpace() < MIN_FREE_BYTES;
+        return Networks.isDiskFull(path);
     }
 
     /** Exists while the supervisor postpones its next reconcile. Deleting it starts that reconcile. */
@@ -197,6 +192,11 @@ public record NetworkFolder(Path path) {
     /** The funding key in PEM. */
     public Path fundingKey() {
         return path.resolve("funding.pem");
+    }
+
+    /** Holds a token for the JSON-RPC of every node, which outlives their restarts. */
+    public Path rpcToken() {
+        return path.resolve("rpc.token");
     }
 
     /** The lock that is held while the funding key's coins are spent. */

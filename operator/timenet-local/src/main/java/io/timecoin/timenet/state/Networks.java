@@ -4,12 +4,16 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.NetworkSelector;
 import io.timecoin.cli.context.StateFiles;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** Looks up local networks by name. */
 public record Networks(Path root) {
+    /** A full disk regains a few blocks now and then, which other writers take at once. */
+    private static final long MIN_FREE_BYTES = 1 << 20;
+
     public static Networks of(CliContext context) {
         return new Networks(context.directories().networks());
     }
@@ -31,6 +35,17 @@ public record Networks(Path root) {
     public NetworkFolder existing(Optional<String> name) {
         name.ifPresent(this::network);
         return network(selector().choose(name));
+    }
+
+    /** Whether the file system of the networks has run out of space. */
+    public boolean isDiskFull() {
+        return isDiskFull(root);
+    }
+
+    /** False if the file system reports no size. */
+    static boolean isDiskFull(Path path) {
+        File folder = path.toFile();
+        return folder.getTotalSpace() > 0 && folder.getUsableSpace() < MIN_FREE_BYTES;
     }
 
     /** Returns the selector among these networks. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -52,14 +53,34 @@ public record NetworkHints(Optional<String> network, List<String> cluster) {
      */
     private static final Pattern NO_ADVICE = Pattern.compile("((their|other|masternode's) owners?\\b[^;\\n]*| by )\\z");
 
+    /** A command of kubectl that talks to a cluster, unless it names that already. */
+    private static final Pattern KUBECTL =
+            Pattern.compile("(?<![\\w-])kubectl(?= (-n|get|describe|apply|patch|annotate|delete|logs|port-forward) )");
+
+    private static final Set<String> OF_KUBECTL_TOO = Set.of("--kubeconfig", "--context");
+
     /** Returns the message with the missing options added to its commands. */
     public String complete(String message) {
         // A status cannot know the name, and has this placeholder in a command that deletes.
         String named = network.map(name -> message.replace("-n NAME", "-n " + name)).orElse(message);
-        return PrintedCommand.addOptions(
-                named,
-                command ->
-                        NO_ADVICE.matcher(named.substring(0, command.start())).find() ? List.of() : missingIn(command));
+        String completed =
+                PrintedCommand.addOptions(
+                        named,
+                        command ->
+                                NO_ADVICE.matcher(named.substring(0, command.start())).find()
+                                        ? List.of()
+                                        : missingIn(command));
+        return KUBECTL.matcher(completed).replaceAll(Matcher.quoteReplacement(kubectl()));
+    }
+
+    private String kubectl() {
+        StringBuilder command = new StringBuilder("kubectl");
+        for (int i = 0; i < cluster.size(); i += 2) {
+            if (OF_KUBECTL_TOO.contains(cluster.get(i))) {
+                command.append(' ').append(cluster.get(i)).append(' ').append(PrintedCommand.quote(cluster.get(i + 1)));
+            }
+        }
+        return command.toString();
     }
 
     private List<String> missingIn(PrintedCommand command) {
@@ -69,7 +90,7 @@ public record NetworkHints(Optional<String> network, List<String> cluster) {
             network.ifPresent(name -> selection.addAll(0, List.of("-n", name)));
             for (int i = 0; i < selection.size(); i += 2) {
                 if (!has(command, selection.get(i))) {
-                    options.addAll(selection.subList(i, i + 2));
+                    options.addAll(List.of(selection.get(i), PrintedCommand.quote(selection.get(i + 1))));
                 }
             }
         }

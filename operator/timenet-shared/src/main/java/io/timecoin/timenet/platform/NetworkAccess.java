@@ -25,6 +25,6 @@ public record NetworkAccess(
         @Nullable String portForward,
         List<Endpoint> masternodes) {
 
-    /** One node. Its token is its cookie, which changes when it restarts. */
+    /** One node. Its token is the network's, or else its cookie, which changes when it restarts. */
     public record Endpoint(String name, URI rpcUrl, String token) {}
 }

@@ -15,10 +15,12 @@ import io.timecoin.timenet.output.ResourceText;
 import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.report.ReportSource;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /** The client through which commands read and change one network, on any platform. */
 public interface NetworkClient {
@@ -44,6 +46,16 @@ public interface NetworkClient {
 
     /** Returns why no supervisor or operator manages the network; empty while one does. */
     Optional<String> unmanagedReason();
+
+    /** Returns why the supervisor or operator does not update the status, such as a full disk; empty if it does. */
+    default Optional<String> staleReason() {
+        return Optional.empty();
+    }
+
+    /** Says why a change has no status yet, as far as that is known. */
+    default String whyUnobserved() {
+        return unmanagedReason().or(this::staleReason).orElse("check that the operator or supervisor runs");
+    }
 
     /** Returns the network's state as one word for display. */
     default String displayState() {
@@ -104,8 +116,14 @@ public interface NetworkClient {
     /** Whether an image is known to be missing on the network's platform. */
     boolean lacks(ImageReference image);
 
-    /** Stores a new desired state, which the caller has validated. */
-    void change(TimeNetwork wanted) throws IOException;
+    /**
+     * Edits the spec as it is stored at that moment, so that whatever another client has changed is kept.
+     *
+     * @param edit returns a validated copy with the caller's own fields changed. It may run several times, and must not
+     *     wait, because other commands wait for it
+     * @return what was stored; a cluster silently drops the fields that its CRD lacks
+     */
+    TimeNetwork change(UnaryOperator<TimeNetwork> edit) throws IOException;
 
     /** Sets {@code spec.rollout.paused}, and keeps whatever another client has changed meanwhile. */
     void setPaused(boolean paused) throws IOException;
@@ -145,4 +163,11 @@ public interface NetworkClient {
      * @return a message that describes the result
      */
     String shutDown(boolean data) throws InterruptedException;
+
+    /**
+     * Like {@link #shutDown(boolean)}, with a limit for the wait. Local nodes need none: they are killed in the end.
+     */
+    default String shutDown(boolean data, Duration limit) throws InterruptedException {
+        return shutDown(data);
+    }
 }

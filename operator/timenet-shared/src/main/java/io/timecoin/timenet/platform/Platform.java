@@ -12,6 +12,14 @@ public interface Platform extends AutoCloseable {
     /** Returns a name for messages, such as {@code this machine}. */
     String description();
 
+    /** Like {@link #description}, with the user as whom commands act there. */
+    default String identity() {
+        return description();
+    }
+
+    /** Starts a cluster that timenet manages, unless it runs. */
+    default void start() {}
+
     /** Lists the networks, sorted by name. */
     List<NetworkClient> networks();
 
@@ -38,6 +46,13 @@ public interface Platform extends AutoCloseable {
      * @return empty if there is no such network
      */
     Optional<NetworkClient> resume(Optional<String> name) throws IOException;
+
+    /**
+     * Refuses the example manifest if it would take the place of a deleted network whose keys or volumes are kept.
+     *
+     * @throws CommandException if there is such a network of this name, or without a name any
+     */
+    default void requireNothingRetained(Optional<String> name) {}
 
     /** Ends the processes that a deleted network of this name has left. Does nothing for a network that exists. */
     default void killLeftovers(Optional<String> name) {}

@@ -7,22 +7,18 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.console.Console;
-import io.timecoin.node.settings.Setting;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.NodeClient;
-import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.timenet.local.ConsoleView;
 import io.timecoin.timenet.local.ForegroundNetwork;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.local.process.NodeProcesses;
 import io.timecoin.timenet.local.process.ProcessStep;
-import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,14 +64,9 @@ final class Testnet {
         ForegroundNetwork prepared =
                 ForegroundNetwork.prepare(
                         context, settings.network(), new PortBlock(TestnetLayout.NODE_PORT_BASE), settings.source());
-        NetworkFolder folder = prepared.network().folder();
-        Path token = folder.path().resolve("rpc.token");
+        Path token = prepared.network().folder().rpcToken();
         StateFiles.delete(token);
         StateFiles.createSecret(token, settings.credentials().token());
-        for (NodeFolder node : folder.nodes()) {
-            NodeYaml yaml = NodeYaml.parse(Files.readString(node.configuration()));
-            StateFiles.writeText(node.configuration(), yaml.set(Setting.RPC_TOKEN_FILE, token.toString()).render());
-        }
         return prepared;
     }
 

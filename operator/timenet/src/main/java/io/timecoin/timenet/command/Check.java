@@ -16,6 +16,7 @@ import io.timecoin.timenet.check.environment.ClusterEnvironment;
 import io.timecoin.timenet.check.environment.ImageRequest;
 import io.timecoin.timenet.check.environment.LocalEnvironment;
 import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.kubernetes.KubernetesPlatform;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
@@ -132,8 +133,11 @@ final class Check implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         context.terminal()
                 .onInterrupt("the check stops; the command ends once it has deleted any network that it created");
+        on.check();
         CheckRun.Plan plan = plan();
-        try (Platform platform = on.open(context)) {
+        try (Target target = Target.of(context, on, Optional.of(plan.network()))) {
+            Platform platform = target.platform();
+            target.announce(plan.network());
             CheckEnvironment environment =
                     platform instanceof KubernetesPlatform cluster
                             ? new ClusterEnvironment(context, cluster, plan.network())
@@ -146,7 +150,7 @@ final class Check implements Callable<Integer> {
         boolean isLocal = on.kind() == PlatformOption.Kind.LOCAL;
         require(fromArchive.isEmpty() || from.isPresent(), "--from-archive goes with --from only");
         require(seed.isEmpty() || soak.isPresent(), "--seed goes with --soak only");
-        require(portBase.isEmpty() || isLocal, "--port-base goes with --on local only");
+        on.requireKind(PlatformOption.Kind.LOCAL, "--port-base", portBase.isPresent());
         require(pullSecrets.isEmpty() || !isLocal, "--pull-secret goes with a cluster only");
         require(junit.filter(Files::isDirectory).isEmpty(), "--junit names a directory, not a file");
         SecureRandom random = new SecureRandom();

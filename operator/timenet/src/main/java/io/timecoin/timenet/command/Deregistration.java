@@ -59,8 +59,7 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
     private void begin(Progress progress) throws IOException {
         requireManaged();
         terminal.onInterrupt("nothing was removed, and " + CONTINUES);
-        setDeregistered(true);
-        if (!network.desired().getSpec().deregistered()) {
+        if (!setDeregistered(true).getSpec().deregistered()) {
             throw refusal("the cluster's operator does not know spec.deregistered; upgrade it");
         }
         progress.printLine(network.name() + " shares its chain: deregistering its masternodes first");
@@ -105,7 +104,10 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
                         "not done after %d s: %s. Nothing was removed, and %s"
-                                .formatted(Duration.between(start, deadline).toSeconds(), state, CONTINUES));
+                                .formatted(
+                                        Duration.between(start, deadline).toSeconds(),
+                                        network.staleReason().orElse(state),
+                                        CONTINUES));
             }
             progress.show(
                     terminal.canRedraw()
@@ -126,8 +128,8 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
         }
     }
 
-    private void setDeregistered(boolean deregistered) throws IOException {
-        network.change(new ManifestLoader().withDeregistered(network.desired(), deregistered));
+    private TimeNetwork setDeregistered(boolean deregistered) throws IOException {
+        return network.change(known -> new ManifestLoader().withDeregistered(known, deregistered));
     }
 
     private CommandException refusal(String reason) {

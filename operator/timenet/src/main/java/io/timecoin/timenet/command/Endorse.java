@@ -4,14 +4,16 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,29 +38,28 @@ final class Endorse extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws IOException {
+    protected int run(Target target) throws IOException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
         List<String> ids = EndorsementChange.parse(nodeIds);
-        NetworkClient client = platform.network(network.name());
+        NetworkClient client = target.networkToChange();
+        TimeNetworkStatus status = client.status();
+        Function<TimeNetwork, EndorsementChange> changeOf =
+                known ->
+                        withdraw
+                                ? EndorsementChange.withdraw(known.getSpec(), status, ids)
+                                : EndorsementChange.endorse(known.getSpec(), status, ids);
         TimeNetwork desired = client.desired();
-        EndorsementChange change =
-                withdraw
-                        ? EndorsementChange.withdraw(desired.getSpec(), client.status(), ids)
-                        : EndorsementChange.endorse(desired.getSpec(), client.status(), ids);
+        EndorsementChange change = changeOf.apply(desired);
         if (!change.endorsed().equals(desired.getSpec().endorse())) {
             context.terminal().onInterrupt("spec.endorse may have the change; it is safe to repeat the command");
-            store(client, new ManifestLoader().withEndorsed(desired, change.endorsed()));
+            TimeNetwork stored =
+                    client.change(known -> new ManifestLoader().withEndorsed(known, changeOf.apply(known).endorsed()));
+            if (!withdraw && stored.getSpec().endorse().isEmpty()) {
+                throw CommandException.failed(
+                        "the cluster did not store spec.endorse; upgrade the operator and its CRD first");
+            }
         }
         change.report().forEach(context.terminal()::printText);
         return ExitCode.OK.number();
-    }
-
-    /** Reads the spec back, because the API server silently drops fields that its CRD lacks. */
-    private static void store(NetworkClient client, TimeNetwork wanted) throws IOException {
-        client.change(wanted);
-        if (client.desired().getSpec().endorse().isEmpty() && !wanted.getSpec().endorse().isEmpty()) {
-            throw CommandException.failed(
-                    "the cluster did not store spec.endorse; upgrade the operator and its CRD first");
-        }
     }
 }

@@ -4,8 +4,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Terminal;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.kubernetes.ClusterFailures;
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.wallet.WalletException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,7 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
 /** Maps expected exceptions to an error message and exit code. Others are bugs and keep their stack trace. */
-public record FailureHandler(Terminal terminal) implements IExecutionExceptionHandler {
+public record FailureHandler(CliContext context) implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult arguments)
             throws Exception {
@@ -32,7 +33,13 @@ public record FailureHandler(Terminal terminal) implements IExecutionExceptionHa
                     case IOException disk -> explain(disk);
                     default -> throw failure;
                 };
-        terminal.printErr("timenet: " + expected.getMessage());
+        context.terminal().printErr("timenet: " + expected.getMessage());
+        Networks local = Networks.of(context);
+        // A full disk ends nodes and supervisors, which then cannot record why.
+        if (expected.exitCode() != ExitCode.BAD_INPUT && local.isDiskFull()) {
+            context.terminal()
+                    .printErr("timenet: the disk of %s is full; free some space first".formatted(local.root()));
+        }
         return expected.exitCode().number();
     }
 

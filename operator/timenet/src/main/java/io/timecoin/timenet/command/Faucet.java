@@ -8,11 +8,10 @@ import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timenet.command.option.NetworkCommand;
-import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
 import java.time.Duration;
@@ -39,20 +38,20 @@ final class Faucet extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws RpcException, InterruptedException {
+    protected int run(Target target) throws RpcException, InterruptedException {
         context.terminal().onInterrupt("nothing was sent");
         boolean isSwapped = isAddress(amount) && !isAddress(receiver);
         long units = InputParser.amount(isSwapped ? receiver : amount);
-        NetworkClient paying = platform.network(network.name());
+        NetworkClient paying = target.networkToChange();
         try (Funds funds = paying.funds();
                 Funds.Hold _ = funds.lock();
                 RpcClient client = funds.client()) {
             GenesisFunds treasury = GenesisFunds.of(funds.key(), client);
             Address to = receiver(isSwapped ? amount : receiver, treasury);
             PendingSpend spend = prepare(treasury, to, units, paying);
-            context.terminal()
-                    .onInterrupt("the payment may have been sent, and may still become final; " + howToCheck(spend));
-            return reportOutcome(treasury.send(spend, FINALITY_TIMEOUT, () -> printId(spend)), spend);
+            String advice = howToCheck(target, spend);
+            context.terminal().onInterrupt("the payment may have been sent, and may still become final; " + advice);
+            return reportOutcome(treasury.send(spend, FINALITY_TIMEOUT, () -> printId(spend)), advice);
         }
     }
 
@@ -68,9 +67,9 @@ final class Faucet extends NetworkCommand {
         return InputParser.token(text).matches("TIME\\w{25,}");
     }
 
-    private String howToCheck(PendingSpend spend) {
+    private static String howToCheck(Target target, PendingSpend spend) {
         return "before you repeat the command, check it with time-cli finality "
-                + (on.kind() == PlatformOption.Kind.LOCAL ? "" : "--rpc-url URL ")
+                + (target.isLocal() ? "" : "--rpc-url URL ")
                 + spend.txid().toHex();
     }
 
@@ -87,12 +86,10 @@ final class Faucet extends NetworkCommand {
         }
     }
 
-    private int reportOutcome(Optional<GenesisFunds.Finality> outcome, PendingSpend spend) {
+    private int reportOutcome(Optional<GenesisFunds.Finality> outcome, String advice) {
         if (outcome.isEmpty()) {
             context.terminal()
-                    .printErr(
-                            "sent, but not final after %d s; %s"
-                                    .formatted(FINALITY_TIMEOUT.toSeconds(), howToCheck(spend)));
+                    .printErr("sent, but not final after %d s; %s".formatted(FINALITY_TIMEOUT.toSeconds(), advice));
             return ExitCode.TIMED_OUT.number();
         }
         GenesisFunds.Finality finality = outcome.get();

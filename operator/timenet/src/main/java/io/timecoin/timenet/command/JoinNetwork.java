@@ -73,10 +73,10 @@ final class JoinNetwork implements Callable<Integer> {
     @Option(
             names = "--advertise",
             paramLabel = "HOST",
-            description = "The public host name or address of this machine, if it is behind NAT.")
+            description = "Local only: the public host name or address of this machine, if it is behind NAT.")
     private Optional<String> advertised = Optional.empty();
 
-    @Option(names = "--port-base", paramLabel = "PORT", description = "As for timenet up.")
+    @Option(names = "--port-base", paramLabel = "PORT", description = "Local only: as for timenet up.")
     private Optional<Integer> portBase = Optional.empty();
 
     @Option(
@@ -103,6 +103,7 @@ final class JoinNetwork implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
+        checkOptions();
         JoinLine chain = chain();
         Path path = file.orElseGet(() -> Path.of(name + ".yaml"));
         context.terminal().completeHints(hints()::complete);
@@ -112,9 +113,6 @@ final class JoinNetwork implements Callable<Integer> {
                     "%s exists already: edit it, then apply it with %s; or delete it to join afresh"
                             .formatted(path, apply));
         }
-        if (masternodes < 0) {
-            throw CommandException.badInput("--masternodes: 0 or more, not " + masternodes);
-        }
         context.terminal()
                 .onInterrupt(
                         "no network was created; if %s was written, delete it and repeat the command".formatted(path));
@@ -122,6 +120,16 @@ final class JoinNetwork implements Callable<Integer> {
         context.terminal().printErr(path + " was written; apply later edits with " + apply);
         List<String> up = up(path, chain);
         return TimenetCommand.commandLine(context, up).execute(up.toArray(String[]::new));
+    }
+
+    /** Refuses what {@code timenet up} would, before the manifest is written. */
+    private void checkOptions() {
+        // Opening the platform loads the kubeconfig's context, and contacts nothing.
+        on.open(context).close();
+        on.requireKind(PlatformOption.Kind.LOCAL, "--advertise", advertised.isPresent());
+        on.requireKind(PlatformOption.Kind.LOCAL, "--port-base", portBase.isPresent());
+        CommandException.require(masternodes >= 0, "--masternodes: 0 or more, not " + masternodes);
+        CommandException.require(tier.isEmpty() || masternodes > 0, "--tier goes with --masternodes only");
     }
 
     /** The manifest names the network. */

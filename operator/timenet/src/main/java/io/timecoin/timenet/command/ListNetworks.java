@@ -6,10 +6,11 @@ import io.timecoin.cli.Table;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,8 +48,8 @@ final class ListNetworks implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Platform platform = on.open(context)) {
-            List<Listed> all = platform.networks().stream().map(Listed::of).toList();
+        try (Target target = Target.of(context, on, Optional.empty())) {
+            List<Listed> all = target.platform().networks().stream().map(Listed::of).toList();
             switch (format) {
                 case TEXT ->
                         new Table(

@@ -8,13 +8,12 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
-import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.command.option.RemoteOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.LoadPlan;
 import io.timecoin.timenet.load.LoadReport;
 import io.timecoin.timenet.load.LoadRun;
-import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -67,7 +66,7 @@ final class Load extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws Exception {
+    protected int run(Target target) throws Exception {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
         require(rate >= 1 && rate <= 100_000, "--rate must be from 1 to 100000");
         require(seconds >= 1 && seconds <= 86_400, "--seconds must be from 1 to 86400");
@@ -76,11 +75,9 @@ final class Load extends NetworkCommand {
         LoadPlan plan = new LoadPlan(rate, seconds, doubleSpends, Duration.ofSeconds(grace));
         Optional<Funds> elsewhere = remote.funds();
         if (elsewhere.isPresent()) {
-            require(
-                    network.name().isEmpty() && on.kind() == PlatformOption.Kind.LOCAL,
-                    "--rpc-url chooses the network; leave out -n and --on");
+            target.requireOnly("--rpc-url");
         }
-        try (Funds funds = elsewhere.orElseGet(() -> platform.network(network.name()).funds());
+        try (Funds funds = elsewhere.orElseGet(() -> target.networkToChange().funds());
                 LoadRun run = new LoadRun(plan, funds, context.terminal())) {
             if (untilEof) {
                 Thread.ofPlatform().daemon().name("until-eof").start(() -> stopAtEof(run));

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** A recovery target whose masternodes belong to a TimeNetwork. The spec records the recovery. */
 record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limit) implements RecoveryTarget {
@@ -46,10 +47,13 @@ record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limi
 
     @Override
     public void upgrade(String image, Map<NodeId, String> lost) throws IOException, InterruptedException {
-        TimeNetwork wanted = new ManifestLoader().withImage(without(lost), image);
+        HealthSummary health = new HealthSummary(network.status());
+        UnaryOperator<TimeNetwork> edit = known -> new ManifestLoader().withImage(without(known, health, lost), image);
+        // Refuses an invalid change before an image is built for it.
+        TimeNetwork _ = edit.apply(network.desired());
         network.require(ImageReference.parse(image));
         Set<String> earlierEvents = Set.copyOf(network.events());
-        change(wanted);
+        change(edit);
         if (network.status().failedRevision() != null || !image.equals(network.status().image())) {
             new NetworkWait(context, network, WaitCondition.image(image), earlierEvents)
                     .awaitStep(limit, RecoveryRun.NOT_BEGUN);
@@ -59,25 +63,25 @@ record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limi
     /** Waits until the platform has observed the change, which completes an upgrade of the halted chain. */
     @Override
     public void accept(RecoveryId id, Map<NodeId, String> lost) throws IOException {
-        change(new ManifestLoader().withAccepted(without(lost), id.toString()));
-        Long generation = network.desired().getMetadata().getGeneration();
-        if (!Poller.until(OBSERVED_WITHIN, () -> Objects.equals(network.status().observedGeneration(), generation))) {
-            context.terminal()
-                    .printErr("nothing has acted on spec.recovery yet: check that the operator or supervisor runs");
+        HealthSummary health = new HealthSummary(network.status());
+        change(known -> new ManifestLoader().withAccepted(without(known, health, lost), id.toString()));
+        long generation = Objects.requireNonNullElse(network.desired().getMetadata().getGeneration(), 0L);
+        if (!Poller.until(
+                OBSERVED_WITHIN,
+                () -> Objects.requireNonNullElse(network.status().observedGeneration(), 0L) >= generation)) {
+            context.terminal().printErr("nothing has acted on spec.recovery yet: " + network.whyUnobserved());
         }
     }
 
-    private void change(TimeNetwork wanted) throws IOException {
-        network.change(wanted);
-        if (!Objects.equals(network.desired().getSpec().recovery(), wanted.getSpec().recovery())) {
+    private void change(UnaryOperator<TimeNetwork> edit) throws IOException {
+        TimeNetwork stored = network.change(edit);
+        if (!Objects.equals(stored.getSpec().recovery(), edit.apply(stored).getSpec().recovery())) {
             throw CommandException.failed(
                     "the cluster's CRD has no spec.recovery: upgrade the operator and its CRD, then repeat the command");
         }
     }
 
-    private TimeNetwork without(Map<NodeId, String> lost) {
-        TimeNetwork desired = network.desired();
-        HealthSummary health = new HealthSummary(network.status());
+    private static TimeNetwork without(TimeNetwork desired, HealthSummary health, Map<NodeId, String> lost) {
         return new ManifestLoader()
                 .withLost(
                         desired,

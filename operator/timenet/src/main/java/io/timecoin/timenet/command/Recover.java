@@ -7,9 +7,9 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.RemoteOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.recovery.RecoveryOptions;
 import io.timecoin.timenet.recovery.RecoveryRun;
 import io.timecoin.timenet.recovery.RecoveryTarget;
@@ -89,21 +89,25 @@ final class Recover extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws IOException, InterruptedException {
+    protected int run(Target target) throws IOException, InterruptedException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
-        if (withdraw && (dryRun || !lost.isEmpty() || image.isPresent() || file.isPresent())) {
-            throw CommandException.badInput("--withdraw takes no --lost, --dry-run, --image or --file");
+        if (withdraw && (dryRun || acceptLoss || !lost.isEmpty() || image.isPresent() || file.isPresent())) {
+            throw CommandException.badInput(
+                    "--withdraw takes no --lost, --dry-run, --image, --file or --accept-data-loss");
         }
         if (urls.size() != cookies.size()) {
             throw CommandException.badInput("give one --rpc-cookie for each --rpc-url");
         }
-        RecoveryTarget target =
+        if (!urls.isEmpty()) {
+            target.requireOnly("--rpc-url");
+        }
+        RecoveryTarget nodes =
                 urls.isEmpty()
-                        ? managed(platform)
+                        ? managed(target)
                         : new UnmanagedNodes(IntStream.range(0, urls.size()).mapToObj(this::access).toList());
         RecoveryOptions options =
                 new RecoveryOptions(lost, image, file, dryRun, acceptLoss, confirmed, timeout.limit().time());
-        RecoveryRun recovery = new RecoveryRun(context.terminal(), context.clock(), target, options);
+        RecoveryRun recovery = new RecoveryRun(context.terminal(), context.clock(), nodes, options);
         if (withdraw) {
             recovery.withdraw();
         } else {
@@ -112,14 +116,10 @@ final class Recover extends NetworkCommand {
         return ExitCode.OK.number();
     }
 
-    private ManagedRecovery managed(Platform platform) throws IOException {
-        NetworkClient client = platform.network(network.name());
+    private ManagedRecovery managed(Target target) throws IOException {
+        NetworkClient client = dryRun ? target.network() : target.networkToChange();
         if (!dryRun && !withdraw && !confirmed) {
-            network.confirmDefault(
-                    context.terminal(),
-                    platform.selector(),
-                    "recover",
-                    "Is " + client.name() + " the network to recover?");
+            target.confirmDefault("recover", "Is " + client.name() + " the network to recover?");
         }
         return new ManagedRecovery(context, client, timeout.limit());
     }

@@ -6,13 +6,13 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.console.Console;
 import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.kubernetes.ForwardedConsole;
 import io.timecoin.timenet.kubernetes.KubernetesPlatform;
 import io.timecoin.timenet.local.ConsoleView;
 import io.timecoin.timenet.local.ServedConsole;
-import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.state.NetworkFolder;
-import io.timecoin.timenet.state.Networks;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -42,18 +42,18 @@ final class ShowConsole extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws IOException, InterruptedException {
-        named.name().ifPresent(network::select);
-        if (platform instanceof KubernetesPlatform cluster) {
-            forward(cluster);
+    protected int run(Target target) throws IOException, InterruptedException {
+        target.takeArgument(named.name());
+        if (target.platform() instanceof KubernetesPlatform cluster) {
+            forward(cluster, target.network());
         } else {
-            showLocal();
+            showLocal(target.localNetwork().folder());
         }
         return ExitCode.OK.number();
     }
 
-    private void forward(KubernetesPlatform cluster) throws IOException, InterruptedException {
-        try (ForwardedConsole console = cluster.console(network.name(), port.orElse(0))) {
+    private void forward(KubernetesPlatform cluster, NetworkClient network) throws IOException, InterruptedException {
+        try (ForwardedConsole console = cluster.console(network, port.orElse(0))) {
             context.terminal().print(console.address().toString());
             awaitInterrupt();
         }
@@ -66,8 +66,7 @@ final class ShowConsole extends NetworkCommand {
         }
     }
 
-    private void showLocal() throws InterruptedException {
-        NetworkFolder shown = Networks.of(context).existing(network.name());
+    private void showLocal(NetworkFolder shown) throws InterruptedException {
         if (port.isPresent()) {
             serve(shown, port.get());
             return;

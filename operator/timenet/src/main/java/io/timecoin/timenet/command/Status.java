@@ -8,9 +8,9 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.output.NetworkScreen;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,9 +39,9 @@ final class Status extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws InterruptedException {
-        network.takeArgument(named.name());
-        NetworkClient shown = platform.network(network.name());
+    protected int run(Target target) throws InterruptedException {
+        target.takeArgument(named.name());
+        NetworkClient shown = target.network();
         if (watch && format == Format.TEXT && context.terminal().canRedraw()) {
             watch(shown);
         }

@@ -173,6 +173,6 @@ public final class TimenetCommand {
         return program.setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler(new UsageErrors(context.terminal(), tree, HABITS))
-                .setExecutionExceptionHandler(new FailureHandler(context.terminal()));
+                .setExecutionExceptionHandler(new FailureHandler(context));
     }
 }

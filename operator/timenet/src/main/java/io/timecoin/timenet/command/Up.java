@@ -13,22 +13,22 @@ import io.timecoin.operator.rollout.network.CatchUp;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.command.plan.PlanPrinter;
 import io.timecoin.timenet.command.watch.NetworkWait;
 import io.timecoin.timenet.command.watch.ResultPrinter;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
-import io.timecoin.timenet.kubernetes.CurrentCluster;
 import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.platform.ProposedChange;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -107,19 +107,23 @@ final class Up implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        network.completeHints(context, on);
-        checkOptions();
-        CurrentCluster cluster = new CurrentCluster(install, registry);
-        try (Platform platform = on.open(context, portBase, advertised, zones, cluster)) {
-            return dryRun ? new PlanPrinter(context, format).show(platform, file, network.name()) : apply(platform);
+        PlatformOption.SetUp setUp = new PlatformOption.SetUp(portBase, advertised, zones, install, registry);
+        try (Target target = Target.of(context, on, network.name(), setUp)) {
+            return dryRun ? new PlanPrinter(context, format).show("timenet up", () -> propose(target)) : apply(target);
         }
     }
 
-    private int apply(Platform platform) throws IOException, InterruptedException {
+    private ProposedChange propose(Target target) {
+        checkOptions();
+        return PlanPrinter.propose(context, target, file);
+    }
+
+    private int apply(Target target) throws IOException, InterruptedException {
+        checkOptions();
         WaitLimit limit = timeout.limit();
         Instant start = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
         context.terminal().onInterrupt("the change may not be stored yet; it is safe to repeat " + commandLine());
-        Optional<NetworkClient> resumed = file.isGiven() ? Optional.empty() : platform.resume(network.name());
+        Optional<NetworkClient> resumed = file.isGiven() ? Optional.empty() : resume(target);
         if (resumed.isPresent()) {
             NetworkClient running = resumed.get();
             context.terminal()
@@ -128,10 +132,22 @@ final class Up implements Callable<Integer> {
                                     .formatted(running.name()));
             return awaitNetwork(running, WaitCondition.running(running.status()), start, limit);
         }
-        TimeNetwork wanted = file.read(context, network.name());
-        network.select(wanted.getMetadata().getName());
-        NetworkClient running = platform.createOrUpdate(wanted, file.source(context));
+        TimeNetwork wanted = target.takeManifest(file);
+        target.announce(wanted.getMetadata().getName());
+        NetworkClient running = target.platform().createOrUpdate(wanted, file.source(context));
         return awaitNetwork(running, WaitCondition.spec(running.desired().getSpec()), start, limit);
+    }
+
+    /** Returns empty if there is no network to resume. */
+    private static Optional<NetworkClient> resume(Target target) throws IOException {
+        Platform platform = target.platform();
+        platform.start();
+        Optional<String> known = platform.find(target.name()).map(NetworkClient::name);
+        if (known.isEmpty()) {
+            return Optional.empty();
+        }
+        target.announce(known.get());
+        return platform.resume(known);
     }
 
     private String commandLine() {
@@ -173,11 +189,11 @@ final class Up implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        requirePlatform(PlatformOption.Kind.LOCAL, "--port-base", portBase.isPresent());
-        requirePlatform(PlatformOption.Kind.LOCAL, "--advertise", advertised.isPresent());
-        requirePlatform(PlatformOption.Kind.KIND, "--zones", zones);
-        requirePlatform(PlatformOption.Kind.CURRENT, "--install", install);
-        requirePlatform(PlatformOption.Kind.CURRENT, "--registry", registry.isPresent());
+        on.requireKind(PlatformOption.Kind.LOCAL, "--port-base", portBase.isPresent());
+        on.requireKind(PlatformOption.Kind.LOCAL, "--advertise", advertised.isPresent());
+        on.requireKind(PlatformOption.Kind.KIND, "--zones", zones);
+        on.requireKind(PlatformOption.Kind.CURRENT, "--install", install);
+        on.requireKind(PlatformOption.Kind.CURRENT, "--registry", registry.isPresent());
         registry.ifPresent(Up::checkRegistry);
     }
 
@@ -186,13 +202,6 @@ final class Up implements Callable<Integer> {
             throw CommandException.badInput(
                     "--registry \"%s\" is not a valid registry: give its host and path, such as registry.example/time"
                             .formatted(registry));
-        }
-    }
-
-    private void requirePlatform(PlatformOption.Kind place, String option, boolean given) {
-        if (given && on.kind() != place) {
-            throw CommandException.badInput(
-                    "%s goes with --on %s only".formatted(option, place.name().toLowerCase(Locale.ROOT)));
         }
     }
 }

@@ -8,6 +8,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.output.NetworkReport;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
@@ -49,13 +50,13 @@ final class WriteReport extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws IOException, InterruptedException {
+    protected int run(Target target) throws IOException, InterruptedException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
-        NetworkClient subject = platform.network(network.name());
+        NetworkClient subject = target.network();
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        Path target = file.orElseGet(() -> defaultFile(subject.name(), now));
-        context.terminal().onInterrupt("the network is unchanged; %s is complete if it exists".formatted(target));
-        print(write(context, platform, subject, target), target);
+        Path zip = file.orElseGet(() -> defaultFile(subject.name(), now));
+        context.terminal().onInterrupt("the network is unchanged; %s is complete if it exists".formatted(zip));
+        print(write(context, target.platform(), subject, zip), zip);
         return ExitCode.OK.number();
     }
 

@@ -64,6 +64,7 @@ class DefaultNetworkTest {
 
         assertThat(output().lines())
                 .containsExactly(
+                        "target: network testnet on this machine",
                         "There are several networks on this machine: joined, testnet.",
                         "Delete testnet with its chain and keys? [y/N] timenet: nothing was changed;"
                                 + " name the network: timenet down -n NAME ...");

@@ -19,6 +19,8 @@ import io.timecoin.node.chain.TestGenesis;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.stub.JsonRpcStub;
 import io.timecoin.stub.StubServer;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
@@ -101,10 +103,12 @@ class FaucetTest {
 
     /** Runs the command, and returns why it failed. */
     private Throwable pay(String... arguments) throws IOException {
-        Faucet faucet = new Faucet(CliContext.ofProcess().with(terminal));
+        CliContext context = CliContext.ofProcess().with(terminal);
+        Faucet faucet = new Faucet(context);
         new CommandLine(faucet).parseArgs(arguments);
         try (StubServer node = new StubServer(this::serve)) {
-            return catchThrowable(() -> faucet.run(platform(node)));
+            return catchThrowable(
+                    () -> faucet.run(new Target(context, new PlatformOption(), Optional.empty(), _ -> platform(node))));
         }
     }
 
@@ -166,7 +170,7 @@ class FaucetTest {
                                     case "desired" -> TimeNetworkCodec.parse(manifest);
                                     default -> throw new AssertionError(method);
                                 });
-        return proxy(Platform.class, (_, _, _) -> network);
+        return proxy(Platform.class, (_, method, _) -> method.getName().equals("identity") ? "a stub" : network);
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {

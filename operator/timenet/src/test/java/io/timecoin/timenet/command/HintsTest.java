@@ -187,7 +187,8 @@ class HintsTest {
 
         home.run("down -n joined");
 
-        assertThat(home.output()).isEqualTo("joined is down; timenet up brings it up again\n");
+        assertThat(home.output())
+                .isEqualTo("target: network joined on this machine\njoined is down; timenet up brings it up again\n");
     }
 
     @Test

@@ -10,13 +10,19 @@ import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
 /** Writes each node's configuration file, and the shared lists of peers, endorsements and recoveries. */
 public final class NodeFiles {
+    private static final int TOKEN_BYTES = 32;
+
     private NodeFiles() {}
 
     /** Writes the network's settings into a node's configuration file, and keeps those that the user added. */
@@ -32,9 +38,32 @@ public final class NodeFiles {
                         Map.entry(Setting.PEERS_FILE, network.peers().toString()));
         NodeYaml settings = read(node.configuration()).set(Setting.NAME, node.name());
         new SpecSettings(spec).writeTo(settings, onThisMachine);
+        offerToken(network, settings);
         StateFiles.readText(network.advertised()).ifPresent(host -> advertise(settings, host.strip(), p2pPort));
         if (settings.isChanged()) {
             StateFiles.writeText(node.configuration(), settings.render());
+        }
+    }
+
+    /** Keeps a token file of the user's. The network's own is named again, because its folder may have moved. */
+    private static void offerToken(NetworkFolder network, NodeYaml settings) {
+        Path token = network.rpcToken();
+        Path inAnyHome = Path.of(network.name()).resolve(token.getFileName());
+        if (settings.get(Setting.RPC_TOKEN_FILE).map(Path::of).orElse(token).endsWith(inAnyHome)) {
+            createToken(token);
+            settings.set(Setting.RPC_TOKEN_FILE, token.toString());
+        }
+    }
+
+    private static void createToken(Path file) {
+        if (!Files.exists(file)) {
+            byte[] secret = new byte[TOKEN_BYTES];
+            new SecureRandom().nextBytes(secret);
+            try {
+                StateFiles.createSecret(file, HexFormat.of().formatHex(secret));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

@@ -52,6 +52,24 @@ class NodeProvisionerTest {
                         silver.key().toString());
     }
 
+    @Test
+    void theNodesShareOnePrivateTokenThatStaysAndAUsersOwnIsKept() throws IOException {
+        NetworkFolder network = network();
+        prepare(network);
+        String token = Files.readString(network.rpcToken());
+        Path gold = network.node("gold-0").configuration();
+        Files.writeString(gold, Files.readString(gold).replace(network.rpcToken().toString(), "/etc/own.token"));
+
+        prepare(network);
+
+        assertThat(network.rpcToken()).hasContent(token);
+        assertThat(token).matches("[0-9a-f]{64}\\s*");
+        assertThat(Files.getPosixFilePermissions(network.rpcToken()))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(network.node("silver-0").configuration()).content().contains(network.rpcToken().toString());
+        assertThat(gold).content().contains("/etc/own.token").doesNotContain(network.rpcToken().toString());
+    }
+
     /** Uses a network that joined a chain and advertises an address. */
     @Test
     void aNodeThatJoinsAsksForTheGenesisWhichTheFirstGivesToAll() throws IOException {

@@ -23,8 +23,10 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Implements {@code timenet image build}, which builds local and container images from the checkout. */
 @Command(
@@ -77,6 +79,8 @@ public final class ImageBuildCommand implements Callable<Integer> {
                             + ".")
     private String base = "";
 
+    @Spec private CommandSpec spec = CommandSpec.create();
+
     public ImageBuildCommand(CliContext context) {
         this.context = context;
     }
@@ -97,7 +101,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
 
     /** Builds an image for the requested destinations, or for its default ones. */
     private void build(ImageReference name) throws IOException {
-        boolean containerOnly = ContainerBuild.isOperator(name) || ContainerBuild.isTestnet(name);
+        boolean containerOnly = isContainerOnly(name);
         boolean archiveRequested = archive || output.isPresent();
         boolean useDefaults = !archiveRequested && !push;
         if (useDefaults && !containerOnly) {
@@ -112,12 +116,25 @@ public final class ImageBuildCommand implements Callable<Integer> {
         }
     }
 
+    private static boolean isContainerOnly(ImageReference name) {
+        return ContainerBuild.isOperator(name) || ContainerBuild.isTestnet(name);
+    }
+
     private void checkOptions() {
         for (String name : settings.keySet()) {
             if (!VARIABLE.matcher(name).matches()) {
                 throw CommandException.badInput(
                         "\"%s\" is not a valid variable name: use a letter, then A-Z, 0-9 and _".formatted(name));
             }
+        }
+        boolean isLocalOnly =
+                !push
+                        && !archive
+                        && output.isEmpty()
+                        && !names.isEmpty()
+                        && references().stream().noneMatch(ImageBuildCommand::isContainerOnly);
+        if (isLocalOnly && spec.commandLine().getParseResult().hasMatchedOption("--base")) {
+            throw CommandException.badInput("--base goes with --push or --archive only: a local image has no base");
         }
         if (output.isPresent() && names.size() != 1) {
             throw CommandException.badInput("--output requires exactly one IMAGE");

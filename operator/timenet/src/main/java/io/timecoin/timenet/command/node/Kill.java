@@ -3,6 +3,8 @@ package io.timecoin.timenet.command.node;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.Target;
+import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.local.process.NodeProcesses;
 import io.timecoin.timenet.state.NodeFolder;
 import picocli.CommandLine.Command;
@@ -16,8 +18,8 @@ public final class Kill extends LocalNodeCommand {
     }
 
     @Override
-    int run() {
-        NodeFolder folder = network().masternode(node);
+    int run(Target target, LocalNetwork selected) {
+        NodeFolder folder = selected.masternode(node);
         context.terminal().onInterrupt(node + " may have been killed; the supervisor then starts it again");
         if (!NodeProcesses.kill(folder)) {
             throw CommandException.notFound(node + " is not running");

@@ -4,8 +4,8 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.local.LocalNetwork;
-import io.timecoin.timenet.state.Networks;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** The base of the commands that act on one masternode of a local network. */
 abstract class LocalNodeCommand implements Callable<Integer> {
     final CliContext context;
-    @Mixin final NetworkOption network = new NetworkOption();
+    @Mixin private final NetworkOption network = new NetworkOption();
 
     @Parameters(index = "0", paramLabel = "NODE", description = "Name of the masternode, such as gold-0.")
     String node = "";
@@ -25,16 +25,20 @@ abstract class LocalNodeCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException, InterruptedException {
-        network.completeHints(context, new PlatformOption());
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
-        return run();
+        try (Target target = Target.of(context, new PlatformOption(), network.name())) {
+            LocalNetwork selected = target.localNetwork();
+            if (changesNetwork()) {
+                target.announce(selected.name());
+            }
+            return run(target, selected);
+        }
     }
 
     /** Runs the command and returns its exit code. */
-    abstract int run() throws IOException, InterruptedException;
+    abstract int run(Target target, LocalNetwork selected) throws IOException, InterruptedException;
 
-    /** Returns the selected network, which must exist. */
-    LocalNetwork network() {
-        return new LocalNetwork(context, Networks.of(context).existing(network.name()));
+    boolean changesNetwork() {
+        return true;
     }
 }

@@ -4,7 +4,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.NetworkCommand;
-import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.command.option.Target;
 import java.io.IOException;
 import java.util.OptionalInt;
 import picocli.CommandLine.Command;
@@ -35,12 +35,11 @@ public final class Logs extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws IOException, InterruptedException {
+    protected int run(Target target) throws IOException, InterruptedException {
         if (tail < ALL_LINES) {
             throw CommandException.badInput("--tail: 0 or more, or -1 for all lines, not " + tail);
         }
-        platform.network(network.name())
-                .showLog(node, follow, tail == ALL_LINES ? OptionalInt.empty() : OptionalInt.of(tail));
+        target.network().showLog(node, follow, tail == ALL_LINES ? OptionalInt.empty() : OptionalInt.of(tail));
         return ExitCode.OK.number();
     }
 }

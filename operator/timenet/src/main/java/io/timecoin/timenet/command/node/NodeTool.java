@@ -2,10 +2,10 @@ package io.timecoin.timenet.command.node;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.local.process.NodeProcesses;
-import io.timecoin.timenet.state.Networks;
 import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,19 +43,14 @@ public final class NodeTool extends LocalNodeCommand {
     }
 
     @Override
-    int run() throws IOException, InterruptedException {
-        LocalNetwork selected = network();
+    int run(Target target, LocalNetwork selected) throws IOException, InterruptedException {
         NodeFolder masternode = selected.masternode(node);
         if (isOneOf(NEED_STOPPED) && masternode.running().isPresent()) {
             throw CommandException.notFound(
                     "%s is running and uses its data; run timenet stop %s first".formatted(node, node));
         }
         if (isOneOf(REPLACING)) {
-            network.confirmDefault(
-                    context.terminal(),
-                    Networks.of(context).selector(),
-                    "node",
-                    "Replace the data of " + node + " in " + selected.name() + "?");
+            target.confirmDefault("node", "Replace the data of " + node + " in " + selected.name() + "?");
         }
         context.terminal()
                 .onInterrupt(
@@ -65,6 +60,11 @@ public final class NodeTool extends LocalNodeCommand {
                                         : ""));
         return new NodeProcesses(selected.folder(), ImageStore.of(context), context.java())
                 .runTool(masternode, command);
+    }
+
+    @Override
+    boolean changesNetwork() {
+        return isOneOf(REPLACING) || isOneOf(List.of(List.of("rebuild")));
     }
 
     private boolean isOneOf(List<List<String>> commands) {

@@ -2,6 +2,7 @@ package io.timecoin.timenet.command.node;
 
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.local.LocalNetwork;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,7 @@ public final class Start extends LocalNodeCommand {
     }
 
     @Override
-    int run() {
-        LocalNetwork selected = network();
+    int run(Target target, LocalNetwork selected) {
         List<String> names = Stream.concat(Stream.of(node), further.stream()).toList();
         // A mistyped name starts none of them.
         names.forEach(selected::masternode);

@@ -3,6 +3,7 @@ package io.timecoin.timenet.command.node;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.local.process.NodeProcesses;
 import io.timecoin.timenet.state.NodeFolder;
@@ -24,8 +25,7 @@ public final class Stop extends LocalNodeCommand {
     }
 
     @Override
-    int run() {
-        LocalNetwork selected = network();
+    int run(Target target, LocalNetwork selected) {
         List<String> names = Stream.concat(Stream.of(node), further.stream()).distinct().toList();
         // A mistyped name stops none of them.
         List<NodeFolder> folders = names.stream().map(selected::masternode).toList();

@@ -4,7 +4,7 @@ import io.timecoin.cli.Format;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
-import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.command.option.Target;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +38,7 @@ public final class Plan extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) {
-        return new PlanPrinter(context, format).show(platform, file, network.name());
+    protected int run(Target target) {
+        return new PlanPrinter(context, format).show("timenet up", () -> PlanPrinter.propose(context, target, file));
     }
 }

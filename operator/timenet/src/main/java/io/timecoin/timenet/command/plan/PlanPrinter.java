@@ -7,8 +7,8 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.timenet.command.option.ManifestArgument;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,11 +17,6 @@ import java.util.function.Supplier;
 public record PlanPrinter(CliContext context, Format format) {
     /** The exit code of a plan with changes, following the convention of other planning tools. */
     static final int CHANGES = 2;
-
-    /** Prints the plan and returns the exit code. */
-    public int show(Platform platform, ManifestArgument file, Optional<String> name) {
-        return show("timenet up", () -> propose(platform, file, name));
-    }
 
     /**
      * Prints the plan of a change, or why it is refused, and returns the exit code.
@@ -43,10 +38,12 @@ public record PlanPrinter(CliContext context, Format format) {
         return change.hasChanges() ? CHANGES : ExitCode.OK.number();
     }
 
-    private ProposedChange propose(Platform platform, ManifestArgument file, Optional<String> name) {
-        Optional<NetworkClient> known = file.isGiven() ? Optional.empty() : platform.find(name);
+    /** Returns what {@code timenet up} would do. */
+    public static ProposedChange propose(CliContext context, Target target, ManifestArgument file) {
+        Optional<NetworkClient> known = file.isGiven() ? Optional.empty() : target.platform().find(target.name());
         if (known.isEmpty()) {
-            return platform.propose(file.read(context, name), file.source(context));
+            TimeNetwork manifest = target.takeManifest(file);
+            return target.platform().propose(manifest, file.source(context));
         }
         TimeNetwork desired = known.get().desired();
         return ProposedChange.of(Optional.of(desired), desired, known.get().forecast(desired));

@@ -2,7 +2,7 @@ package io.timecoin.timenet.command.rollout;
 
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.NetworkArgument;
-import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.command.option.Target;
 import java.io.IOException;
 import picocli.CommandLine.Mixin;
 
@@ -15,8 +15,8 @@ abstract class NamedRolloutCommand extends RolloutCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws IOException, InterruptedException {
-        network.takeArgument(named.name());
-        return super.run(platform);
+    protected int run(Target target) throws IOException, InterruptedException {
+        target.takeArgument(named.name());
+        return super.run(target);
     }
 }

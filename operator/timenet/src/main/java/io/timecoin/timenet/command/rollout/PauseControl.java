@@ -81,8 +81,8 @@ record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
         if (!isObserved) {
             throw new CommandException(
                     ExitCode.TIMED_OUT,
-                    "spec.rollout.paused is stored, but nothing has acted on it within %d s: check that the operator or supervisor runs"
-                            .formatted(limit.time().toSeconds()));
+                    "spec.rollout.paused is stored, but nothing has acted on it within %d s: %s"
+                            .formatted(limit.time().toSeconds(), network.whyUnobserved()));
         }
     }
 

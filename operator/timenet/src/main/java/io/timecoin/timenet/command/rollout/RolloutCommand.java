@@ -8,11 +8,11 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.command.watch.NetworkWait;
 import io.timecoin.timenet.command.watch.Outcome;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
@@ -39,15 +39,20 @@ abstract class RolloutCommand extends NetworkCommand {
         return "Complete";
     }
 
+    /** Whether the command only waits. */
+    boolean isReadOnly() {
+        return false;
+    }
+
     /** Returns the exit code for a rollout that is held. */
     int exitCodeOfHold() {
         return ExitCode.OK.number();
     }
 
     @Override
-    protected int run(Platform platform) throws IOException, InterruptedException {
+    protected int run(Target target) throws IOException, InterruptedException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
-        NetworkClient running = platform.network(network.name());
+        NetworkClient running = isReadOnly() ? target.network() : target.networkToChange();
         CliContext progress = NetworkWait.progressContext(context, format);
         Outcome outcome;
         try {
@@ -62,7 +67,9 @@ abstract class RolloutCommand extends NetworkCommand {
 
     /** A network that is gone has no status to read. */
     private static TimeNetworkStatus statusAfter(CommandException failure, NetworkClient running) {
-        return failure.exitCode() == ExitCode.NOT_FOUND ? TimeNetworkStatus.builder().build() : running.status();
+        return failure.exitCode() == ExitCode.NOT_FOUND
+                ? TimeNetworkStatus.builder().build()
+                : running.effectiveStatus();
     }
 
     private void printJson(Supplier<RolloutResult> result) {

@@ -1,6 +1,7 @@
 package io.timecoin.timenet.command.rollout;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -28,17 +29,16 @@ import java.util.Set;
  * throws as {@link NetworkWait#await} does.
  */
 record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit) {
-    /** Applies a spec that has another image. */
-    Outcome changeImage(TimeNetwork wanted) throws IOException, InterruptedException {
+    /** Sets {@code spec.image}. */
+    Outcome changeImage(String image) throws IOException, InterruptedException {
         TimeNetworkStatus before = network.status();
-        String image = wanted.getSpec().image();
         Optional<String> refusal = KnownRules.refusal(before, image);
         if (refusal.isPresent()) {
             throw CommandException.failed(refusal.get());
         }
         Set<String> earlierEvents = Set.copyOf(network.events());
         noteRequest();
-        network.change(wanted);
+        network.change(known -> new ManifestLoader().withImage(known, image));
         context.terminal().printErr(StatusLines.atHeight(before, image + " requested"));
         return new NetworkWait(context, network, WaitCondition.image(image), earlierEvents)
                 .await(limit, () -> printResult(before));
@@ -61,6 +61,7 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
     /** Returns to the stable revision, or with no change pending to the previous image. */
     Outcome rollBack() throws IOException, InterruptedException {
         TimeNetworkStatus before = network.status();
+        String from = network.desired().getSpec().image();
         RollbackDecision.Accepted rollback = Rollbacks.decide(network, before);
         Set<String> earlierEvents = Set.copyOf(network.events());
         noteRequest();
@@ -68,7 +69,7 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
             network.annotate(AbortAnnotation.ANNOTATION, rollback.abort().get());
         }
         if (rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE) {
-            network.change(new ManifestLoader().withImage(network.desired(), rollback.image()));
+            network.change(known -> rolledBack(known, from, rollback.image()));
         }
         context.terminal().printErr(StatusLines.atHeight(before, "requested to " + rollback.describe()));
         WaitCondition condition =
@@ -93,6 +94,16 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
             // A network that is down has not failed a rollout.
             throw network.unmanagedReason().map(CommandException::notFound).orElse(failure);
         }
+    }
+
+    /** Refuses to replace an image that the decision to roll back has not seen. */
+    private static TimeNetwork rolledBack(TimeNetwork known, String from, String to) {
+        String image = known.getSpec().image();
+        if (!image.equals(from) && !image.equals(to)) {
+            throw new CommandException(
+                    ExitCode.SUPERSEDED, "another change superseded this one: spec.image is now " + image);
+        }
+        return new ManifestLoader().withImage(known, to);
     }
 
     /** Call this before the first write. */

@@ -7,8 +7,8 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.operator.rollout.text.PauseText;
 import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,9 +29,9 @@ public final class ShowHistory extends NetworkCommand {
     }
 
     @Override
-    protected int run(Platform platform) {
-        network.takeArgument(named.name());
-        NetworkClient shown = platform.network(network.name());
+    protected int run(Target target) {
+        target.takeArgument(named.name());
+        NetworkClient shown = target.network();
         RolloutHistory history =
                 RolloutHistory.of(shown.name(), shown.isPaused(), shown.status(), context.clock().instant());
         switch (format) {

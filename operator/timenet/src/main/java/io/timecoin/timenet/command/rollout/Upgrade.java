@@ -6,11 +6,11 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.command.plan.PlanPrinter;
 import io.timecoin.timenet.command.watch.Outcome;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
-import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.io.IOException;
 import java.util.Optional;
@@ -39,18 +39,18 @@ public final class Upgrade extends RolloutCommand {
     }
 
     @Override
-    protected int run(Platform platform) throws IOException, InterruptedException {
+    protected int run(Target target) throws IOException, InterruptedException {
         if (dryRun) {
-            return new PlanPrinter(context, format).show("timenet upgrade", () -> propose(platform));
+            return new PlanPrinter(context, format).show("timenet upgrade", () -> propose(target));
         }
         requireOneImage();
-        return super.run(platform);
+        return super.run(target);
     }
 
-    private ProposedChange propose(Platform platform) {
+    private ProposedChange propose(Target target) {
         requireOneImage();
         String image = option.or(() -> argument).orElseThrow();
-        NetworkClient running = platform.network(network.name());
+        NetworkClient running = target.network();
         TimeNetwork known = running.desired();
         TimeNetwork wanted = new ManifestLoader().withImage(known, image);
         running.requireObtainable(ImageReference.parse(image));
@@ -72,16 +72,20 @@ public final class Upgrade extends RolloutCommand {
     Outcome await(RolloutControl control) throws IOException, InterruptedException {
         String image = option.or(() -> argument).orElseThrow();
         NetworkClient running = control.network();
-        TimeNetwork wanted = new ManifestLoader().withImage(running.desired(), image);
+        // Refuses an invalid name before an image is built for it.
+        TimeNetwork _ = new ManifestLoader().withImage(running.desired(), image);
         running.require(ImageReference.parse(image));
         TimeNetworkStatus status = running.status();
         boolean isWanted = running.desired().getSpec().image().equals(image);
-        if (isWanted && image.equals(status.image()) && status.failedRevision() == null) {
+        if (isWanted
+                && image.equals(status.image())
+                && status.failedRevision() == null
+                && running.unmanagedReason().or(running::staleReason).isEmpty()) {
             control.context()
                     .terminal()
                     .print("network %s runs %s already: nothing to do".formatted(running.name(), image));
             return new Outcome.Done();
         }
-        return control.changeImage(wanted);
+        return control.changeImage(image);
     }
 }

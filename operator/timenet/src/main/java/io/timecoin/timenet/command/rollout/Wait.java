@@ -6,10 +6,10 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.command.watch.Outcome;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.kubernetes.ClusterFailures;
-import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -48,9 +48,9 @@ public final class Wait extends NamedRolloutCommand {
 
     /** An error of the API server says nothing about the rollout, which a pipeline would revert on exit code 1. */
     @Override
-    protected int run(Platform platform) throws IOException, InterruptedException {
+    protected int run(Target target) throws IOException, InterruptedException {
         try {
-            return super.run(platform);
+            return super.run(target);
         } catch (KubernetesClientException e) {
             String message = String.valueOf(ClusterFailures.explain(e).getMessage());
             throw new CommandException(ExitCode.NOT_FOUND, message, e);
@@ -61,6 +61,11 @@ public final class Wait extends NamedRolloutCommand {
     Outcome await(RolloutControl control) throws InterruptedException {
         image.ifPresent(name -> CommandException.validate("--image: ", () -> ImageReference.parse(name)));
         return control.follow(image.map(WaitCondition::image).orElseGet(WaitCondition::latestSpec));
+    }
+
+    @Override
+    boolean isReadOnly() {
+        return true;
     }
 
     @Override

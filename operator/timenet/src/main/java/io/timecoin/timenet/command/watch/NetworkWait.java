@@ -38,6 +38,9 @@ public final class NetworkWait {
     /** How long to wait for a rollout's final event, which the operator may have failed to write. */
     private static final Duration FINAL_EVENT_TIMEOUT = Duration.ofSeconds(10);
 
+    /** On Kubernetes, asking whether the status is stale takes up to three more requests. */
+    private static final Duration STALE_CHECK_INTERVAL = Duration.ofSeconds(3);
+
     private final CliContext context;
     private final NetworkClient network;
     private final WaitCondition condition;
@@ -52,6 +55,11 @@ public final class NetworkWait {
 
     private boolean usableNoticeShown;
 
+    /** Why the status is not updated, as of the last check. */
+    private Optional<String> stale = Optional.empty();
+
+    private Instant staleCheckedAt;
+
     /**
      * Creates a wait whose timeout starts now.
      *
@@ -62,6 +70,7 @@ public final class NetworkWait {
         this.network = network;
         this.condition = condition;
         this.since = context.clock().instant();
+        this.staleCheckedAt = since;
         this.progress = new Progress(context.terminal());
         this.eventsShown = new HashSet<>(earlierEvents);
     }
@@ -155,6 +164,10 @@ public final class NetworkWait {
             if (desired.isMarkedForDeletion()) {
                 throw CommandException.notFound("network %s is being deleted".formatted(network.name()));
             }
+            if (context.clock().instant().isAfter(staleCheckedAt.plus(STALE_CHECK_INTERVAL))) {
+                checkStale();
+            }
+            current &= stale.isEmpty();
             if (current) {
                 catchUp.poll(status, context.clock().instant()).ifPresent(progress::printLine);
             }
@@ -163,7 +176,8 @@ public final class NetworkWait {
                 outcome =
                         incidents
                                 .poll(desired, status, context.clock().instant())
-                                .or(() -> condition.reached(desired, status, network.stoppedNodes().isEmpty()));
+                                .or(() -> condition.reached(desired, status, network.stoppedNodes().isEmpty()))
+                                .filter(_ -> !checkStale());
             }
             if (outcome.isPresent()) {
                 showLastEvents(status);
@@ -175,13 +189,13 @@ public final class NetworkWait {
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
                         "not done after %d s; %s. Waiting for %s"
-                                .formatted(seconds, notice, StatusLines.waitingFor(status)));
+                                .formatted(seconds, notice, waitingFor(desired, status, current)));
             }
             Optional<String> unmanaged = network.unmanagedReason();
             if (unmanaged.isPresent()) {
                 return new Outcome.Failed(unmanaged.get());
             }
-            if (current) {
+            if (current && stale.isEmpty() && !isOfEarlierSpec(desired, status)) {
                 showUsable(desired, status);
                 progress.show(
                         StatusLines.progress(
@@ -193,6 +207,33 @@ public final class NetworkWait {
             }
             Thread.sleep(pollInterval(Duration.between(since, context.clock().instant()), status.members().size()));
         }
+    }
+
+    /** Returns whether the status is stale, and says why once. */
+    private boolean checkStale() {
+        Optional<String> reason = network.staleReason();
+        if (stale.isEmpty()) {
+            reason.ifPresent(progress::printLine);
+        }
+        stale = reason;
+        staleCheckedAt = context.clock().instant();
+        return reason.isPresent();
+    }
+
+    /** Quotes the status only if it describes this spec, and the present. */
+    private String waitingFor(TimeNetwork desired, TimeNetworkStatus status, boolean isCurrent) {
+        if (isCurrent
+                && status.observedGeneration() != null
+                && !isOfEarlierSpec(desired, status)
+                && network.staleReason().isEmpty()) {
+            return StatusLines.waitingFor(status);
+        }
+        return "a new status: " + network.whyUnobserved();
+    }
+
+    private static boolean isOfEarlierSpec(TimeNetwork desired, TimeNetworkStatus status) {
+        return status.observedGeneration() != null
+                && !status.observedGeneration().equals(desired.getMetadata().getGeneration());
     }
 
     /**

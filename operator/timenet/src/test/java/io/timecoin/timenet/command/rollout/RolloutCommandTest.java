@@ -22,6 +22,8 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.status.Kstatus;
 import io.timecoin.operator.rollout.text.PauseText;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.TestNetworks;
@@ -211,7 +213,7 @@ class RolloutCommandTest {
                             throw new KubernetesClientException("refused", status, new Status());
                         });
 
-        assertThatThrownBy(() -> new Wait(context).run(failing))
+        assertThatThrownBy(() -> new Wait(context).run(target(failing)))
                 .isInstanceOfSatisfying(CommandException.class, e -> assertThat(e.exitCode().number()).isEqualTo(3));
     }
 
@@ -324,15 +326,19 @@ class RolloutCommandTest {
         return run(new Wait(context), List.of(), states);
     }
 
-    private static int run(RolloutCommand command, List<String> options, TimeNetwork... states) throws Exception {
+    private int run(RolloutCommand command, List<String> options, TimeNetwork... states) throws Exception {
         return run(command, options, new ScriptedNetwork(Stream.of(states).map(Optional::of).toList()));
     }
 
-    private static int run(RolloutCommand command, List<String> options, ScriptedNetwork network) throws Exception {
+    private Target target(Platform platform) {
+        return new Target(context, new PlatformOption(), Optional.empty(), _ -> platform);
+    }
+
+    private int run(RolloutCommand command, List<String> options, ScriptedNetwork network) throws Exception {
         new CommandLine(command)
                 .parseArgs(Stream.concat(Stream.of("-o", "JSON"), options.stream()).toArray(String[]::new));
         try {
-            return command.run(network.platform());
+            return command.run(target(network.platform()));
         } catch (CommandException failure) {
             return failure.exitCode().number();
         }

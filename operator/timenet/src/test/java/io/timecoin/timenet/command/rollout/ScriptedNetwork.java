@@ -26,7 +26,7 @@ final class ScriptedNetwork implements InvocationHandler {
     /** Returns a platform that can only find this network. */
     Platform platform() {
         NetworkClient network = proxy(NetworkClient.class, this);
-        return proxy(Platform.class, (_, _, _) -> network);
+        return proxy(Platform.class, (_, method, _) -> method.getName().equals("identity") ? "a stub" : network);
     }
 
     @Override
@@ -54,7 +54,8 @@ final class ScriptedNetwork implements InvocationHandler {
                 polls = 2;
                 yield null;
             }
-            case "require", "requireObtainable", "change", "annotate" -> null;
+            case "change" -> state();
+            case "require", "requireObtainable", "annotate" -> null;
             default -> throw new UnsupportedOperationException(method.getName());
         };
     }

@@ -1,4 +1,4 @@
-package io.timecoin.timenet.kubernetes;
+package io.timecoin.timenet.kubernetes.kubeconfig;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +20,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
 import io.timecoin.stub.SelfSigned;
 import io.timecoin.timenet.Timenet;
+import io.timecoin.timenet.kubernetes.ClusterFailures;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -173,8 +174,8 @@ class CredentialPluginTest {
         Path plugin = writeKubeconfig("");
         Path token = Files.writeString(home.resolve("token"), "users: [{name: me, user: {token: own}}]");
 
-        assertThat(PluginKubeconfigs.read(List.of(token, plugin))).isEmpty();
-        assertThat(PluginKubeconfigs.read(List.of(plugin, token))).isPresent();
+        assertThat(read(token, plugin).plugin()).isEmpty();
+        assertThat(read(plugin, token).plugin()).isPresent();
     }
 
     /** kubectl 1.32 wrote both files, with {@code null} for each empty list. */
@@ -185,7 +186,7 @@ class CredentialPluginTest {
         writePlugin("answer '\"token\": \"new\"' | sed s,/v1,/v1beta1,");
         Files.move(folder.resolve("plugin"), Files.createDirectory(folder.resolve("bin")).resolve("plugin"));
 
-        Kubeconfig loaded = PluginKubeconfigs.read(List.of(written.resolve("only-context"), config)).orElseThrow();
+        Kubeconfig loaded = read(written.resolve("only-context"), config);
 
         assertThat(loaded.plugin().orElseThrow().run(context().terminal()).token()).hasValue("new");
     }
@@ -269,7 +270,11 @@ class CredentialPluginTest {
     }
 
     private Kubeconfig load(String execFields) throws IOException {
-        return PluginKubeconfigs.read(List.of(writeKubeconfig(execFields))).orElseThrow();
+        return read(writeKubeconfig(execFields));
+    }
+
+    private static Kubeconfig read(Path... files) {
+        return Kubeconfigs.load(List.of(files), Optional.empty(), Map.of());
     }
 
     private void request(String execFields, int times) throws IOException {

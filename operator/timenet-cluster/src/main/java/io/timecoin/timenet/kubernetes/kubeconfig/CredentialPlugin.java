@@ -1,9 +1,11 @@
-package io.timecoin.timenet.kubernetes;
+package io.timecoin.timenet.kubernetes.kubeconfig;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.timecoin.api.text.Secrets;
 import io.timecoin.cli.CommandException;
@@ -21,6 +23,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs the {@code exec} plugin of a kubeconfig user, as kubectl does (Kubernetes reference, client-go credential
@@ -34,6 +37,40 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
     private static final int MAX_ANSWER_BYTES = 1 << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The extension of a cluster that holds its settings for the plugin. */
+    private static final String EXTENSION = "client.authentication.k8s.io/exec";
+
+    /** Returns the plugin of a context's user. A user with credentials of its own needs none, for kubectl either. */
+    static Optional<CredentialPlugin> of(KubeContext context) {
+        AuthInfo user = context.user();
+        boolean hasCredentials =
+                Stream.of(
+                                user.getToken(),
+                                user.getTokenFile(),
+                                user.getPassword(),
+                                user.getClientKey(),
+                                user.getClientKeyData())
+                        .anyMatch(value -> Kubeconfigs.given(value).isPresent());
+        return Optional.ofNullable(user.getExec())
+                .filter(exec -> exec.getCommand() != null && !hasCredentials)
+                .map(exec -> new CredentialPlugin(exec, context.userFolder(), clusterInfo(context)));
+    }
+
+    private static JsonNode clusterInfo(KubeContext context) {
+        Cluster cluster = context.cluster();
+        ObjectNode info =
+                JSON.createObjectNode()
+                        .put("server", cluster.getServer())
+                        .put("tls-server-name", cluster.getTlsServerName())
+                        .put("insecure-skip-tls-verify", cluster.getInsecureSkipTlsVerify())
+                        .put("certificate-authority-data", context.authority().orElse(null))
+                        .put("proxy-url", cluster.getProxyUrl());
+        Kubeconfigs.listed(cluster.getExtensions()).stream()
+                .filter(extension -> EXTENSION.equals(extension.getName()))
+                .forEach(extension -> info.set("config", JSON.valueToTree(extension.getExtension())));
+        return info.removeNulls();
+    }
 
     /** A client certificate and its key, in PEM. */
     record ClientCertificate(String chain, String key) {

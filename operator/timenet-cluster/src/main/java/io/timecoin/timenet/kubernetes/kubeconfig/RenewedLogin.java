@@ -1,31 +1,31 @@
-package io.timecoin.timenet.kubernetes;
+package io.timecoin.timenet.kubernetes.kubeconfig;
 
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.timecoin.cli.CommandException;
-import io.timecoin.timenet.kubernetes.CredentialPlugin.Credential;
+import io.timecoin.timenet.kubernetes.kubeconfig.CredentialPlugin.Credential;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Sends a plugin's token with each request. It runs the plugin again only when the token has expired or is refused. */
-final class PluginLogin implements Interceptor {
+/** Sends the token of a plugin or a token file with each request, and renews it when it has expired or is refused. */
+final class RenewedLogin implements Interceptor {
     private static final String HEADER = "Authorization";
 
-    private final Supplier<Credential> plugin;
+    private final Supplier<Credential> source;
     private final Clock clock;
     private Credential credential;
 
     /** Why the last renewal before a request failed. The next request tries again. */
     private Optional<CommandException> failure = Optional.empty();
 
-    PluginLogin(Credential first, Supplier<Credential> plugin, Clock clock) {
+    RenewedLogin(Credential first, Supplier<Credential> source, Clock clock) {
         this.credential = first;
-        this.plugin = plugin;
+        this.source = source;
         this.clock = clock;
     }
 
@@ -34,18 +34,18 @@ final class PluginLogin implements Interceptor {
     public synchronized void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
         if (credential.token().isPresent() && !clock.instant().isBefore(credential.expiresAt())) {
             try {
-                credential = plugin.get();
+                credential = source.get();
                 failure = Optional.empty();
             } catch (CommandException e) {
                 // The client would lose this in a retry, and never end the request. The server
-                // refuses the old token, and afterFailure reports the plugin's failure.
+                // refuses the old token, and afterFailure reports this failure.
                 failure = Optional.of(e);
             }
         }
         header().ifPresent(value -> builder.setHeader(HEADER, value));
     }
 
-    /** Retries a refused request once. Of several that had the same token, only the first runs the plugin. */
+    /** Retries a refused request once. Of several that had the same token, only the first renews it. */
     @Override
     public synchronized CompletableFuture<Boolean> afterFailure(
             BasicBuilder builder, HttpResponse<?> response, RequestTags tags) {
@@ -56,7 +56,7 @@ final class PluginLogin implements Interceptor {
             if (failure.isPresent()) {
                 throw failure.get();
             }
-            credential = plugin.get();
+            credential = source.get();
         }
         header().ifPresent(value -> builder.setHeader(HEADER, value));
         return CompletableFuture.completedFuture(true);
