@@ -1,9 +1,12 @@
 package io.timecoin.e2e;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.crds.v1alpha1.status.EarlyBlockStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.gates.FirstBlock;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -20,7 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a long block interval, an upgrade waits for one block in its first wave, and for none in the others. */
+/**
+ * With a long block interval, an upgrade waits for one block in its first wave, and for none in the others. By default
+ * it asks for its blocks early.
+ */
 class FirstBlockIT {
     /**
      * Waves pass on heartbeats, and have 40 s before the last minute of a slot, in which a restarted voter lets no
@@ -46,7 +52,10 @@ class FirstBlockIT {
 
     @Test
     void noSecondVoterGetsTheChangeBeforeABlockAndTheOthersNeedNone() throws IOException {
-        timenet.up(manifest()).succeeded();
+        timenet.up(manifest(BLOCK_INTERVAL, "{minAdvance: 1, early: false}")).succeeded();
+        // A new chain starts at any point of a slot, and the upgrade is to begin just after a block.
+        long started = height();
+        Eventually.await("a block on schedule", () -> height() > started);
 
         try (StartedCommand _ = timenet.start("upgrade", "--image", IMAGE)) {
             RolloutStatus waiting = await("the wait for the first block", FirstBlock::isAwaited);
@@ -64,12 +73,35 @@ class FirstBlockIT {
         }
     }
 
-    /** One block ends the first start, so the upgrade begins just after a block. */
-    private Path manifest() throws IOException {
+    /** Waiting for the slots would leave the next block at most one interval away. */
+    @Test
+    void byDefaultBothBlocksComeEarlyAndTheRollbackStaysPossible() throws IOException {
+        timenet.up(manifest(Duration.ofMinutes(10), "{}")).succeeded();
+        long before = height();
+
+        timenet.run("upgrade", "--image", IMAGE).succeeded();
+
+        TimeNetworkStatus status = new NetworkFolder(timenet.stateFolder()).status();
+        NodeStatus.Chain chain = byStart().getFirst().chain();
+        Instant head = chain.headTime().orElseThrow();
+        assertThat(byStart()).extracting(NodeStatus::version).containsOnly(VERSION);
+        assertThat(chain.height()).isGreaterThanOrEqualTo(before + 2);
+        assertThat(chain.missedSlots()).isZero();
+        assertThat(head).isBetween(Instant.now(), Instant.now().plus(Duration.ofMinutes(20)));
+        assertThat(requireNonNull(status.chain()).earlyBlock())
+                .isEqualTo(new EarlyBlockStatus(chain.height(), head.plus(Duration.ofMinutes(10))));
+        assertThat(requireNonNull(status.rollout()).finalizedAt()).isNull();
+    }
+
+    private long height() {
+        return byStart().stream().mapToLong(node -> node.chain().height()).max().orElseThrow();
+    }
+
+    private Path manifest(Duration interval, String blocksGate) throws IOException {
         String yaml =
                 Files.readString(timenet.testnet())
-                        .replace("blockInterval: 2s", "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s")
-                        .replace("    gates:\n", "    gates:\n      blocks: {minAdvance: 1}\n");
+                        .replace("blockInterval: 2s", "blockInterval: " + interval.toSeconds() + "s")
+                        .replace("    gates:\n", "    gates:\n      blocks: " + blocksGate + "\n");
         return Files.writeString(timenet.file("network.yaml"), yaml);
     }
 
