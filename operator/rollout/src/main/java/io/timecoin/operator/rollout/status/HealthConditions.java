@@ -15,6 +15,7 @@ import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
@@ -134,9 +135,13 @@ record HealthConditions(ReconcileContext context, Network network) {
                     "blocks are advancing, but these live masternodes sign none: " + MessageText.abbreviate(silent);
             return yes(type, ConditionReason.MEMBERS_SILENT, who);
         }
+        String gap =
+                EarlyBlocks.gapUntil(context)
+                        .map(slot -> "; the newest came early, and the next is due at " + slot)
+                        .orElse("");
         return CatchUp.of(context.input().chain().status())
                 .map(progress -> yes(type, ConditionReason.CATCHING_UP, describe(progress)))
-                .orElse(yes(type, ConditionReason.AS_EXPECTED, "blocks are advancing"));
+                .orElse(yes(type, ConditionReason.AS_EXPECTED, "blocks are advancing" + gap));
     }
 
     /** Only a test chain that no other owner votes on can be thrown away. */
@@ -153,6 +158,7 @@ record HealthConditions(ReconcileContext context, Network network) {
         return context.input()
                 .chain()
                 .aheadOfClockUntil(context.input().blockInterval(), context.input().now())
+                .filter(_ -> EarlyBlocks.gapUntil(context).isEmpty())
                 .map(slot ->
                         "the chain is ahead of the clock, so no block comes before %s; check the clocks of the hosts, and wait"
                                 .formatted(slot.plus(context.input().blockInterval())));

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the gates and the deadline make of blocks that come before their slots. All times are virtual. */
 class AheadOfScheduleTest {
     @ParameterizedTest
-    @ValueSource(ints = {590, 300, 40})
+    @ValueSource(ints = {595, 450, 300, 150, 40})
     void aDefaultUpgradeTakesTwoMinutesAndEveryVoterSignsOnIt(int secondsBeforeSlot) {
         ObservedRollout rollout = beforeSlot(secondsBeforeSlot);
         Instant start = rollout.network.now();
@@ -23,6 +23,7 @@ class AheadOfScheduleTest {
 
         assertThat(Duration.between(start, rollout.network.now())).isLessThan(Duration.ofMinutes(2));
         assertThat(rollout.network.nodes()).allMatch(node -> node.lastSigned > node.heightAtStart);
+        assertThat(rollout.network.nextSlot()).isBeforeOrEqualTo(rollout.network.now().plus(Duration.ofMinutes(30)));
     }
 
     @Test
@@ -70,7 +71,24 @@ class AheadOfScheduleTest {
         assertThat(rollout.network.missedSlots()).isZero();
     }
 
-    private static ObservedRollout beforeSlot(int seconds) {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void aFirstStartWithTwoBlocksDueNeedsNoFurtherOneForALateVoter(int secondsLate) {
+        Scenario scenario = Scenario.fresh(voters(4, "10m"));
+        scenario.network.nodes().forEach(node -> node.isPod = true);
+        scenario.network.advance(scenario.network.interval().multipliedBy(2));
+        Instant start = scenario.network.now();
+        scenario.network.breakHost("gold-3", secondsLate > 0);
+        scenario.run(Duration.ofSeconds(secondsLate));
+        scenario.network.breakHost("gold-3", false);
+
+        scenario.runUntil(RolloutStep.COMPLETE);
+
+        assertThat(Duration.between(start, scenario.network.now())).isLessThan(Duration.ofMinutes(2));
+        assertThat(scenario.network.height()).isEqualTo(2);
+    }
+
+    static ObservedRollout beforeSlot(int seconds) {
         ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
         long height = rollout.network.height();
         rollout.until(() -> rollout.network.height() > height);

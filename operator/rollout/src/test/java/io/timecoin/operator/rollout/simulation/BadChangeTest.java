@@ -34,27 +34,25 @@ class BadChangeTest {
     private static final Duration ON_TIME = Duration.ofSeconds(1);
 
     static Stream<Arguments> everyBadImage() {
-        return Stream.of("2s", "10m")
-                .flatMap(interval ->
-                        IntStream.of(4, 7)
-                                .boxed()
+        return Stream.of(everyBadImageOn("2s", false), everyBadImageOn("10m", false), everyBadImageOn("10m", true))
+                .flatMap(cases -> cases);
+    }
+
+    private static Stream<Arguments> everyBadImageOn(String interval, boolean isEarly) {
+        return Stream.of(Behaviour.values())
+                .filter(kind -> kind != Behaviour.GOOD)
+                .flatMap(kind ->
+                        Stream.of(4, 7)
                                 .flatMap(size ->
                                         IntStream.rangeClosed(0, size / 3)
-                                                .boxed()
-                                                .flatMap(away ->
-                                                        Stream.of(Behaviour.values())
-                                                                .filter(kind -> kind != Behaviour.GOOD)
-                                                                .map(kind ->
-                                                                        Arguments.of(
-                                                                                interval, size,
-                                                                                away, kind)))));
+                                                .mapToObj(away -> Arguments.of(interval, isEarly, size, away, kind))));
     }
 
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("everyBadImage")
-    void everyBadImageIsContained(String interval, int size, int away, Behaviour kind) {
-        ObservedRollout rollout = new ObservedRollout(voters(size, interval));
+    void everyBadImageIsContained(String interval, boolean isEarly, int size, int away, Behaviour kind) {
+        ObservedRollout rollout = new ObservedRollout(ObservedRollout.early(voters(size, interval), isEarly));
 
         rollout.whileAway(
                 IntStream.rangeClosed(1, away).mapToObj(i -> "gold-" + i).toList(), () -> rollout.upgrade(kind));

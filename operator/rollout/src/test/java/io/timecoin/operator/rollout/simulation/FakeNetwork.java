@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.status.DiskSpace;
@@ -43,6 +44,7 @@ public final class FakeNetwork {
     private final Duration interval;
     private final Instant genesis;
     private boolean admits;
+    private boolean isMainnet;
     private boolean cameEarly;
     private boolean asks;
     private long withoutQuorum;
@@ -233,6 +235,11 @@ public final class FakeNetwork {
      */
     void spoilStarts(Set<String> pools, Behaviour behaviour) {
         images.spoilStarts(pools, behaviour);
+    }
+
+    /** Sets the network that sound nodes report. */
+    void belongTo(ChainNetwork network) {
+        isMainnet = network == ChainNetwork.MAINNET;
     }
 
     /** Sets the masternodes' clocks ahead by this amount. */
@@ -615,7 +622,7 @@ public final class FakeNetwork {
     }
 
     private Masternode masternode(FakeNode node) {
-        return new FakeObserver(nodes.values(), members, seats, quorum().votes(), genesis, interval, now)
+        return new FakeObserver(nodes.values(), members, seats, quorum().votes(), genesis, interval, now, isMainnet)
                 .masternode(node);
     }
 }

@@ -27,7 +27,8 @@ record FakeObserver(
         int quorum,
         Instant genesis,
         Duration interval,
-        Instant now) {
+        Instant now,
+        boolean isMainnet) {
     private static final int BLOCKS_PER_HEARTBEAT = 5;
     private static final long MIN_HEARTBEAT_MILLIS = 5_000;
     private static final long MAX_HEARTBEAT_MILLIS = 60_000;
@@ -75,7 +76,7 @@ record FakeObserver(
         List<NodeStatus.Peer> peers = peers(node);
         return new NodeStatus(
                         node.behaviour == Behaviour.WRONG_VERSION ? "0.9.9" : node.version,
-                        foreign ? "Mainnet" : "Testnet",
+                        foreign != isMainnet ? "Mainnet" : "Testnet",
                         1,
                         node.nodeId,
                         node.ownName(),

@@ -54,6 +54,7 @@ public final class Scenario {
         this.spec = spec;
         revision = Revision.of(spec).id();
         network = new FakeNetwork(START, spec.chain().blockInterval().duration());
+        network.belongTo(spec.chain().network());
         prepare(spec, pool -> pool.tier() != Tier.NONE);
         network.names().forEach(network::admit);
         prepare(spec, pool -> pool.tier() == Tier.NONE);
