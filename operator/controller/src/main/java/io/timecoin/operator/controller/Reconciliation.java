@@ -210,6 +210,7 @@ final class Reconciliation {
             KeyBackup.requireRecipient(network.getSpec());
         }
         NetworkMembers members = identities.ensure();
+        history().permitScheduledLaunch(operator.clock().instant());
         Optional<String> stable = Optional.ofNullable(status.stored().stable()).map(StableRevision::revision);
         supporting().apply(members, provenance, rpc.service(stable.flatMap(revisions::find)));
         revisions.repair(status.stored());

@@ -24,6 +24,25 @@ public final class ChainSettings {
         return genesis.map(known -> withGenesisSettings(known, network)).orElse(network);
     }
 
+    /**
+     * Says how to correct a spec that names another first rule set than the genesis, or that disagrees with it on
+     * {@code Endorsed}. The CRD cannot refuse those edits, because the genesis decides what an omitted field means.
+     */
+    public static Optional<String> contradiction(ChainSpec chain, Genesis genesis) {
+        if (FirstRuleSet.differs(chain, genesis)) {
+            return Optional.of(FirstRuleSet.refusal(genesis));
+        }
+        boolean isEndorsed = genesis.admission() == AdmissionRule.ENDORSED;
+        if (chain.join() == null
+                && chain.admission() != null
+                && (chain.admission() == Admission.ENDORSED) != isEndorsed) {
+            return Optional.of(
+                    "spec.chain.admission is %s, but the genesis has %s, which cannot change: leave the field out"
+                            .formatted(admission(GenesisFile.admission(chain)), admission(genesis.admission())));
+        }
+        return Optional.empty();
+    }
+
     private static TimeNetwork withGenesisSettings(Genesis genesis, TimeNetwork network) {
         ChainSpec chain = network.getSpec().chain();
         // An owner who has written Closed wants no masternode to join or leave, whatever the genesis would allow.

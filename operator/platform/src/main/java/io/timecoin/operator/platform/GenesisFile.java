@@ -72,7 +72,7 @@ public final class GenesisFile {
                                 allocation.address(), Amounts.units(new BigDecimal(allocation.amount()))));
     }
 
-    private static AdmissionRule admission(ChainSpec chain) {
+    static AdmissionRule admission(ChainSpec chain) {
         return switch (chain.admissionOrDefault()) {
             case CLOSED -> AdmissionRule.CLOSED;
             case COLLATERAL -> AdmissionRule.COLLATERAL;

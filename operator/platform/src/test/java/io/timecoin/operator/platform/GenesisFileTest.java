@@ -167,6 +167,28 @@ Collateral | Closed   | CLOSED
         assertThat(admission(YAML.replace("2s}", "2s, admission: Free}"))).isEqualTo(AdmissionRule.FREE);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Endorsed, 'admission: Closed', 'admission is Closed, but the genesis has Endorsed'",
+        "Closed, 'admission: Endorsed', 'admission is Endorsed, but the genesis has Closed'",
+        "Closed, 'firstRuleSet: 1', 'set it to 3'",
+        "Endorsed, 'admission: Endorsed',",
+        "Endorsed, 'firstRuleSet: 3',",
+        "Collateral, 'admission: Closed',"
+    })
+    void anEditThatContradictsTheGenesisIsNamed(String created, String edit, String message) {
+        Genesis genesis = genesis(YAML.replace("2s}", "2s, admission: " + created + "}"));
+        TimeNetwork edited = TimeNetworkCodec.parse(YAML.replace("2s}", "2s, " + edit + "}"));
+
+        Optional<String> found = ChainSettings.contradiction(edited.getSpec().chain(), genesis);
+
+        if (message == null) {
+            assertThat(found).isEmpty();
+        } else {
+            assertThat(found.orElseThrow()).contains(message);
+        }
+    }
+
     private static AdmissionRule admission(String yaml) {
         return genesis(yaml).admission();
     }

@@ -1,6 +1,7 @@
 package io.timecoin.operator.controller.identity;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -11,6 +12,7 @@ import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.status.ConditionReason;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,29 @@ public record ClusterHistory(TimeNetwork network, ClusterView cluster, Applier a
                 .addToAnnotations(Labels.MAY_START_CHAIN, uid)
                 .endMetadata()
                 .build();
+    }
+
+    /**
+     * Permits the launch of a network that an operator before 1.7.0 has created. Its owner expects it to start by
+     * itself at a {@code genesisTime} that is still ahead.
+     */
+    public void permitScheduledLaunch(Instant now) {
+        Instant launch = network.getSpec().chain().genesisTime();
+        if (launch == null || !launch.isAfter(now) || network.getSpec().restore() != null) {
+            return;
+        }
+        String uid = network.getMetadata().getUid();
+        cluster.find(ConfigMap.class, cluster.names().genesis())
+                .filter(genesis -> Labels.findAnnotation(genesis, Labels.AUTHOR).isEmpty())
+                .filter(genesis -> !created(genesis).isBefore(created(network)))
+                .ifPresent(genesis ->
+                        applier.patchMetadata(
+                                genesis,
+                                Map.of("annotations", Map.of(Labels.AUTHOR, uid, Labels.MAY_START_CHAIN, uid))));
+    }
+
+    private static Instant created(HasMetadata object) {
+        return Instant.parse(object.getMetadata().getCreationTimestamp());
     }
 
     /** Whether the chain has blocks, or may have. */
@@ -86,8 +111,14 @@ public record ClusterHistory(TimeNetwork network, ClusterView cluster, Applier a
     }
 
     private String advice() {
-        return "restore a backup with spec.restore (docs/disaster-recovery.md), or name a node that has the chain in spec.peers. To start this chain from nothing instead, run: kubectl annotate --overwrite --namespace %s configmap %s %s=%s"
+        // A restore needs volumes that no masternode has used.
+        String restore =
+                cluster.all(StatefulSet.class).isEmpty()
+                        ? "restore a backup with spec.restore"
+                        : "save the keys, and create the network again with spec.restore";
+        return "%s (docs/disaster-recovery.md), or name a node that has the chain in spec.peers. To start this chain from nothing instead, run: kubectl annotate --overwrite --namespace %s configmap %s %s=%s"
                 .formatted(
+                        restore,
                         network.getMetadata().getNamespace(),
                         cluster.names().genesis(),
                         Labels.MAY_START_CHAIN,

@@ -9,6 +9,8 @@ import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.spec.JoinSpec;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
@@ -20,6 +22,7 @@ import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.controller.resources.Ownership;
+import io.timecoin.operator.platform.ChainSettings;
 import io.timecoin.operator.platform.FirstRuleSet;
 import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.KeyedMasternode;
@@ -114,7 +117,7 @@ public final class Identities {
     public boolean isGenesisToBeRewritten() throws IncidentException {
         Optional<ConfigMap> own =
                 isCorrectingRuleSet()
-                        ? applier.read(ConfigMap.class, names.genesis()).filter(this::isAuthorOf)
+                        ? applier.read(ConfigMap.class, names.genesis()).filter(this::isUnaccepted)
                         : Optional.empty();
         return own.isPresent() && FirstRuleSet.differs(network.getSpec().chain(), parse(own.get()));
     }
@@ -125,8 +128,15 @@ public final class Identities {
                 && FirstRuleSet.isRefused(network.getStatus());
     }
 
-    private boolean isAuthorOf(ConfigMap genesis) {
-        return Labels.findAnnotation(genesis, Labels.AUTHOR).filter(network.getMetadata().getUid()::equals).isPresent();
+    /** Whether this network wrote the genesis, and no node is known to have run on it. */
+    private boolean isUnaccepted(ConfigMap genesis) {
+        Optional<String> uid = Optional.of(network.getMetadata().getUid());
+        return Labels.findAnnotation(genesis, Labels.AUTHOR).equals(uid)
+                && Labels.findAnnotation(genesis, Labels.MAY_START_CHAIN).equals(uid)
+                && Optional.ofNullable(network.getStatus())
+                        .map(TimeNetworkStatus::chain)
+                        .map(ChainStatus::headHash)
+                        .isEmpty();
     }
 
     /**
@@ -136,12 +146,13 @@ public final class Identities {
      * @return whether the genesis is written
      */
     public boolean rewriteGenesis() throws IncidentException {
+        ConfigMap rewritten = newGenesis();
         cluster.all(StatefulSet.class).forEach(applier::delete);
         if (!cluster.all(StatefulSet.class).isEmpty() || !cluster.all(Pod.class).isEmpty()) {
             return false;
         }
         applier.read(ConfigMap.class, names.genesis()).ifPresent(applier::delete);
-        create();
+        applier.createOnce(rewritten);
         return true;
     }
 
@@ -265,15 +276,20 @@ public final class Identities {
     }
 
     private Genesis create() throws IncidentException {
-        if (hasChain() && !isCorrectingRuleSet()) {
+        boolean isRewriteInterrupted = isCorrectingRuleSet() && cluster.all(StatefulSet.class).isEmpty();
+        if (hasChain() && !isRewriteInterrupted) {
             throw new IncidentException(
                     ConditionReason.GENESIS_MISSING,
                     "ConfigMap %s is gone while masternodes or volumes hold its chain: restore it from a backup, or delete the TimeNetwork and its volumes and create it again"
                             .formatted(names.genesis()));
         }
+        return read(applier.createOnce(newGenesis()));
+    }
+
+    private ConfigMap newGenesis() throws IncidentException {
         List<KeyedMasternode> masternodes = keys.ensureAll();
         String text = render(masternodes, funding.allocations(), clock.instant());
-        return read(applier.createOnce(ClusterHistory.ofNewChain(network, ConfigMaps.genesis(network, text))));
+        return ClusterHistory.ofNewChain(network, ConfigMaps.genesis(network, text));
     }
 
     private String render(List<KeyedMasternode> masternodes, List<Genesis.Allocation> coins, Instant created)
@@ -309,8 +325,11 @@ public final class Identities {
                                     chain.network(),
                                     chain.blockInterval()));
         }
-        if (FirstRuleSet.differs(chain, genesis)) {
-            throw new IncidentException(ConditionReason.GENESIS_DIFFERS, FirstRuleSet.refusal(genesis));
+        Optional<String> contradiction = ChainSettings.contradiction(chain, genesis);
+        // The owner may correct the rule set before the status has seen the image refuse it.
+        boolean mayBeCorrection = FirstRuleSet.differs(chain, genesis) && isUnaccepted(stored);
+        if (contradiction.isPresent() && !mayBeCorrection) {
+            throw new IncidentException(ConditionReason.GENESIS_DIFFERS, contradiction.get());
         }
         return genesis;
     }

@@ -6,8 +6,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +44,21 @@ public enum Provenance {
         if (genesis.isEmpty() && !hasJoined && !hasPast(network, cluster)) {
             return NOT_CREATED;
         }
-        return keys.stream().anyMatch(Provenance::isMarked) ? STRICT : EARLIER;
+        // A genesis from a backup's folder has no annotation, and imported keys come after it.
+        boolean isOwnNewChain =
+                keys.isEmpty()
+                        && network.getSpec().chain().join() == null
+                        && genesis.filter(Provenance::namesRuleSet).isPresent();
+        return isOwnNewChain || keys.stream().anyMatch(Provenance::isMarked) ? STRICT : EARLIER;
+    }
+
+    /** No earlier operator can read such a genesis. */
+    private static boolean namesRuleSet(ConfigMap genesis) {
+        try {
+            return Genesis.parse(genesis.getData().getOrDefault(ConfigMaps.GENESIS_FILE, "")).rules() != RuleSet.FIRST;
+        } catch (IllegalArgumentException reportedByIdentities) {
+            return false;
+        }
     }
 
     /** Whether the defaults of 1.7.0 apply. */

@@ -45,6 +45,7 @@ final class ScriptedNodes implements AutoCloseable {
     private Optional<ScriptedChain> chain = Optional.empty();
     private boolean isMainnet;
     private boolean paymentsHeld;
+    private Optional<String> lastWords = Optional.empty();
     private final AtomicInteger errors = new AtomicInteger();
     private final AtomicLong asked = new AtomicLong();
     private final List<String> finalized = new ArrayList<>();
@@ -150,6 +151,15 @@ final class ScriptedNodes implements AutoCloseable {
 
     InetSocketAddress address(String name) {
         return Optional.ofNullable(servers.get(name)).orElseThrow().getAddress();
+    }
+
+    /** Sets what a crashing node logs last. */
+    synchronized void crashWith(String line) {
+        lastWords = Optional.of(line);
+    }
+
+    synchronized Optional<String> lastWords() {
+        return lastWords;
     }
 
     /** Makes this many of the next node polls fail. */

@@ -273,6 +273,16 @@ final class StatefulSetController implements AutoCloseable {
                         .withReady(masternode.ready())
                         .withRestartCount(
                                 Math.min(MOST_RESTARTS, masternode.instance().map(one -> one.restarts()).orElse(0)));
+        nodes.lastWords()
+                .filter(_ -> status.getRestartCount() > 0)
+                .ifPresent(line ->
+                        status.editLastState()
+                                .withNewTerminated()
+                                .withExitCode(2)
+                                .withReason("Error")
+                                .withMessage(line)
+                                .endTerminated()
+                                .endLastState());
         return switch (masternode.container()) {
             case ContainerState.Running() ->
                     status.withState(

@@ -12,8 +12,14 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.StubApi;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.platform.GenesisFile;
+import io.timecoin.operator.platform.KeyedMasternode;
+import io.timecoin.operator.platform.MasternodeKey;
+import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +55,42 @@ class ProvenanceTest {
 
             assertThat(Provenance.of(applier.network(), cluster, applier)).isEqualTo(expected);
             assertThat(api.writes("")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, EARLIER", "3, STRICT"})
+    void aGenesisFromABackupsFolderShowsByItsRuleSetWhoWroteIt(int ruleSet, Provenance expected) throws IOException {
+        TimeNetwork author =
+                TimeNetworkCodec.parse(
+                        """
+                        apiVersion: time-coin.io/v1alpha1
+                        kind: TimeNetwork
+                        metadata: {name: testnet}
+                        spec:
+                          image: time-node:1.7.0
+                          chain: {network: Testnet, firstRuleSet: %d}
+                          masternodes: [{name: gold, tier: Gold, replicas: 4}]
+                        """
+                                .formatted(ruleSet));
+        List<KeyedMasternode> keys =
+                Masternodes.of(author.getSpec()).stream()
+                        .map(one -> new KeyedMasternode(one, MasternodeKey.generate().publicKey()))
+                        .toList();
+        String genesis = GenesisFile.render(author, keys, Instant.parse("2027-01-01T00:00:00Z"), List.of());
+        try (StubApi api = new StubApi()) {
+            Applier applier = applier(api, "restored");
+            api.add(
+                    ConfigMap.class,
+                    "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: testnet-genesis}, data: {genesis.json: '%s'}}"
+                            .formatted(genesis.replace("\n", "")));
+
+            assertThat(
+                            Provenance.of(
+                                    applier.network(),
+                                    new ClusterView(applier.network(), _ -> Stream.empty()),
+                                    applier))
+                    .isEqualTo(expected);
         }
     }
 

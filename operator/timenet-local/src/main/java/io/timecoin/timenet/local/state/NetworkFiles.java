@@ -6,7 +6,9 @@ import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.operator.platform.ChainSettings;
 import io.timecoin.operator.platform.FirstRuleSet;
 import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -102,17 +104,20 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
     /**
      * Whether the manifest corrects the rule set of a genesis that the image refuses.
      *
-     * @throws CommandException if it names another rule set than a genesis that must stay
+     * @throws CommandException if it contradicts a genesis that must stay
      */
     public boolean isGenesisToBeRewritten(TimeNetwork wanted) {
-        Optional<Genesis> other =
-                StateFiles.readText(network.genesis())
-                        .map(Genesis::parse)
-                        .filter(genesis -> FirstRuleSet.differs(wanted.getSpec().chain(), genesis));
-        if (other.isPresent() && !FirstRuleSet.isRefused(network.status())) {
-            throw CommandException.badInput(FirstRuleSet.refusal(other.get()));
+        ChainSpec chain = wanted.getSpec().chain();
+        Optional<Genesis> genesis = StateFiles.readText(network.genesis()).map(Genesis::parse);
+        if (genesis.filter(known -> FirstRuleSet.differs(chain, known)).isPresent()
+                && FirstRuleSet.isRefused(network.status())) {
+            return true;
         }
-        return other.isPresent();
+        Optional<String> contradiction = genesis.flatMap(known -> ChainSettings.contradiction(chain, known));
+        if (contradiction.isPresent()) {
+            throw CommandException.badInput(contradiction.get());
+        }
+        return false;
     }
 
     /** Writes the genesis again for the same keys, and forgets the start that failed. The network must be down. */
