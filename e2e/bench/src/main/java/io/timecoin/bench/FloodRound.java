@@ -32,7 +32,7 @@ record FloodRound(CliContext context, Image image, Path folder, Samples samples)
             commits(network);
             for (int i = 0; i < PERIODS; i++) {
                 calm.addAll(commits(network));
-                try (GarbageFlood flood = GarbageFlood.start(network.firstPort())) {
+                try (GarbageFlood flood = GarbageFlood.start(network.port(0))) {
                     flooded.addAll(commits(network));
                     samples.add(NodeBenchMetrics.FLOOD, flood.megabytesPerSecond());
                 }

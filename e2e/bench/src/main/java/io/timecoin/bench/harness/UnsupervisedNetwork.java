@@ -182,9 +182,9 @@ public final class UnsupervisedNetwork implements AutoCloseable {
         return new NodeAccess(ports.rpcUri(slot), StateFiles.readText(nodes.cookie(name(slot))).map(String::strip));
     }
 
-    /** The P2P port of the first node. */
-    public int firstPort() {
-        return ports.p2p(0);
+    /** The P2P port of a node. */
+    public int port(int slot) {
+        return ports.p2p(slot);
     }
 
     /** Reads the nodes' logs as they are now. */

@@ -104,7 +104,15 @@ public final class StoreOwners {
      * first.
      */
     public void rewind(List<VirtualNode> reached, List<VirtualNode> fullNodes) {
-        VirtualDisk backup = any(rewindable);
+        rewind(reached, fullNodes, any(rewindable));
+    }
+
+    /** The same for all nodes, with the newest backup. Right after a rewind, that is the one which it used. */
+    public void repeatRewind(List<VirtualNode> fullNodes) {
+        rewind(network.nodes(), fullNodes, rewindable.getLast());
+    }
+
+    private void rewind(List<VirtualNode> reached, List<VirtualNode> fullNodes, VirtualDisk backup) {
         reached.forEach(VirtualNode::crash);
         if (network.now().isBefore(rewoundAt.plus(BETWEEN_REWINDS))) {
             network.time().sleep(BETWEEN_REWINDS);

@@ -33,6 +33,9 @@ public enum Situation {
     LATE_RIVAL,
     /** Ordinary payments become final in time after every move of a hostile payer. */
     PAYMENTS_UNDER_ATTACK,
+    /** A faulty voter has tried to exhaust the heap or the CPU of others. */
+    FLOOD,
+
     /** A node refuses a payment, because final ones fill the next blocks. */
     BACKLOG,
     /** A full mempool drops a payment for another. */
@@ -57,6 +60,9 @@ public enum Situation {
     REWIND,
     /** A backup serves a second rewind. */
     REPEATED_REWIND,
+    /** A voter reports the first of two such rewinds during the second. */
+    REWINDS_OUT_OF_ORDER,
+
     /** A voter that a rewind has reached starts only after the others have continued. */
     LATE_REWIND,
     /** A full node that kept running has noticed a rewind. */

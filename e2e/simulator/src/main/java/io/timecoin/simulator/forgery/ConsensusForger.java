@@ -217,6 +217,9 @@ final class ConsensusForger {
                         .filter(given -> given.height() == honest.height() && given.round() == honest.round())
                         .filter(_ -> honest.phase() == VoteStep.PREVOTE)
                         .map(Misled::block);
+        // If it arrives after the decision, nothing but its digest keeps it out of the certificate.
+        boolean misstates = honest.phase() == VoteStep.PRECOMMIT && honest.block().isPresent() && forgeries.oneIn(8);
+        Hash utxo = misstates ? chainId : honest.utxo();
         Function<Signer, Message> vote =
                 signer ->
                         ConsensusWire.toWire(
@@ -225,7 +228,7 @@ final class ConsensusForger {
                                         honest.round(),
                                         honest.phase(),
                                         other.or(honest::block),
-                                        honest.utxo(),
+                                        utxo,
                                         signer));
         List<Message> sent = new ArrayList<>(List.of(vote.apply(node.signer())));
         if (forgeries.oneIn(4)) {

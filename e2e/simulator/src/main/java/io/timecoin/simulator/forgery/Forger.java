@@ -5,6 +5,8 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.FinalityMessage;
+import io.timecoin.node.wire.MasternodeMessage;
+import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.StopMessage;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
@@ -120,6 +122,8 @@ public final class Forger {
                 || message instanceof ExtensionMessage
                 || message instanceof FinalityMessage
                 || message instanceof StopMessage
+                || message instanceof MemberNotice
+                || message instanceof MasternodeMessage.HeartbeatBroadcast
                 || message instanceof TransactionBroadcast;
     }
 }

@@ -1,10 +1,16 @@
 package io.timecoin.simulator.generator;
 
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.sync.Checkpoint;
+import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.check.Situation;
+import io.timecoin.simulator.forgery.Flood;
+import io.timecoin.simulator.forgery.Flooder;
 import io.timecoin.simulator.forgery.Withholder;
 import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNetwork;
@@ -30,6 +36,14 @@ public final class Episodes {
 
     /** How long a node with a dropped branch is the only peer of one that syncs. */
     private static final Duration ONLY_PEER_FOR = Duration.ofSeconds(2);
+
+    /** Long enough for a new node to sync a short chain. */
+    private static final Duration TRUSTS_FOR = Duration.ofSeconds(5);
+
+    /** Several times what a node takes to act on a message. */
+    private static final Duration REACTS_WITHIN = Duration.ofSeconds(1);
+
+    private static final Duration FLOODING = Duration.ofSeconds(10);
 
     private final Simulation simulation;
     private final VirtualNetwork network;
@@ -126,6 +140,72 @@ public final class Episodes {
         network.startAll();
     }
 
+    /**
+     * The chain is rewound twice to one backup. During the second rewind a voter reports the first, whose certificates
+     * are all valid. Its peer must not take that for the present one.
+     */
+    public void reportRewindsOutOfOrder(List<VirtualNode> fullNodes) {
+        settle();
+        if (network.members().size() <= Membership.LEAST) {
+            return;
+        }
+        owners.backUp();
+        owners.rewind(network.nodes(), fullNodes);
+        VirtualDisk archive = roles.archive().disk();
+        long kept = archive.head().height();
+        MemberSet voters = archive.membership().set();
+        settle();
+        await(() -> archive.head().height() > kept + 1, "the first rewind has a second block");
+        CertifiedBlock head = roles.archive().block(archive.head().height()).orElseThrow();
+        ChainStatus first =
+                new ChainStatus(
+                        head.height(),
+                        head.block().hash(),
+                        Optional.of(ConsensusWire.toWire(head.certificate())),
+                        Optional.empty(),
+                        Optional.of(archive.membership().branch()),
+                        Optional.empty());
+
+        owners.repeatRewind(fullNodes);
+        List<VirtualNode> honest =
+                shuffled(
+                        network.nodes().stream()
+                                .filter(node -> !node.isByzantine() && voters.contains(node.publicKey())));
+        if (voters.quorum() > 2 && honest.size() >= 2) {
+            reportLate(first, honest.get(0), honest.get(1));
+        }
+        settle();
+    }
+
+    private void reportLate(ChainStatus earlier, VirtualNode from, VirtualNode to) {
+        network.start(from);
+        network.start(to);
+        await(() -> !from.status().peers().isEmpty() && !to.status().peers().isEmpty(), "two rewound voters connect");
+        network.run(REACTS_WITHIN);
+        long kept = to.height();
+        network.send(from, to, earlier);
+        simulation.require(
+                !network.runUntil(() -> to.status().sync().target() > kept, REACTS_WITHIN),
+                to + " follows the report of an earlier rewind");
+        simulation.reached(Situation.REWINDS_OUT_OF_ORDER);
+        // The lie ends with its connection.
+        from.crash();
+    }
+
+    /** The faulty voter floods two others, and blocks continue. */
+    public void flood(Flooder flooder) {
+        settle();
+        if (!network.nodes().contains(roles.liar())) {
+            return;
+        }
+        List<Flood> floods = List.of(Flood.values());
+        Flood flood = floods.get(random.nextInt(floods.size()));
+        flooder.flood(flood, shuffled(progress.honestVoters()).stream().limit(2).toList(), FLOODING);
+        long next = network.height() + 1;
+        await(() -> network.reached(next), "blocks continue after the flood " + flood);
+        simulation.reached(Situation.FLOOD);
+    }
+
     /** Starts the rewound nodes, and one of them late if the honest others are a quorum. */
     private void startRewound(List<VirtualNode> rewound) {
         MemberSet voters = roles.archive().disk().membership().set();
@@ -162,6 +242,21 @@ public final class Episodes {
         await(() -> restored.status().readiness().conflicts(), "a node with a rehearsal's blocks notices");
         network.remove(restored);
         simulation.reached(Situation.REHEARSAL);
+        trustBlockOf(backup);
+    }
+
+    /**
+     * A new node trusts a block of another branch. The real chain must neither pass that height nor count as its own.
+     */
+    private void trustBlockOf(VirtualDisk otherBranch) {
+        Checkpoint trusted = new Checkpoint(otherBranch.head().height(), otherBranch.head().hash());
+        VirtualNode node = setup.add("trusts a rehearsal");
+        simulation.exclude(node);
+        node.config().configure(node.config().sync().withTrusted(Optional.of(trusted)));
+        network.start(node);
+        boolean ignores = network.runUntil(() -> node.height() >= trusted.height(), TRUSTS_FOR);
+        simulation.require(!ignores && !node.status().synced(), node + " ignores its trusted block");
+        network.remove(node);
     }
 
     private VirtualDisk rehearse() {

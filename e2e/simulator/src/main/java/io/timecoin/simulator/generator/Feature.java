@@ -65,7 +65,10 @@ public enum Feature {
     /** Resync, restore and snapshot import, of one node or of several at once. */
     REPAIRS(40),
     REWIND(20),
-    /** A full node or a voter shows what was signed on the branch that a rewind has dropped. */
+    /**
+     * A full node or a voter shows what was signed on the branch that a rewind has dropped, and reports an earlier
+     * rewind during a later one.
+     */
     REPLAYS(70),
     /** A rewind does not reach a full node, and reaches a voter late. */
     FORGOTTEN_NODE(10),
@@ -80,11 +83,13 @@ public enum Feature {
     /** Ten minutes, an hour or a day without a payment. */
     QUIET_STRETCHES(25),
     /** See {@link EarlyRequests}. */
-    EARLY_BLOCKS(20);
+    EARLY_BLOCKS(20),
+    /** The faulty voter sends one of the {@code Flood}s. */
+    FLOODS(12);
 
     /** The features in which one voter is faulty. */
     private static final Set<Feature> FAULTY_VOTER =
-            Set.of(LIAR, FORGER, WRONG_FIELDS, WITHHELD_BLOCK, LONE_CERTIFICATES);
+            Set.of(LIAR, FORGER, WRONG_FIELDS, WITHHELD_BLOCK, LONE_CERTIFICATES, FLOODS);
 
     /** From this size, the four voters of a full node are no more than a third. */
     private static final int MANY_VOTERS = 12;

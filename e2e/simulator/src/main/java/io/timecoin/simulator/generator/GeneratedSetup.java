@@ -35,6 +35,7 @@ public final class GeneratedSetup {
     public GeneratedSetup(VirtualNetwork network, Random random, Set<Feature> features) {
         this.network = network;
         this.random = random;
+        network.conditions().useCodec();
         this.speed = any(SPEEDS);
         this.capacity = features.contains(Feature.OVERLOAD) ? shrunkCapacity() : Capacity.DEFAULT;
         this.rules =

@@ -143,6 +143,12 @@ public final class Owners {
         stores.rewind(reached, fullNodes);
     }
 
+    /** Rewinds all nodes to the backup of the last rewind, and leaves them stopped. */
+    void repeatRewind(List<VirtualNode> fullNodes) {
+        diskSnapshot = Optional.empty();
+        stores.repeatRewind(fullNodes);
+    }
+
     /**
      * Some voters are lost as they are, in the middle of whatever faults there are. The rest recover, and the lost
      * return as followers.

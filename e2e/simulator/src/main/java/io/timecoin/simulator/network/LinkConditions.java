@@ -28,6 +28,7 @@ public final class LinkConditions {
     private List<Set<Endpoint>> islands = List.of();
     private Set<Endpoint> disconnected = Set.of();
     private Optional<Loss> loss = Optional.empty();
+    private boolean usesCodec;
 
     LinkConditions(Random random) {
         this.random = random;
@@ -52,6 +53,18 @@ public final class LinkConditions {
     /** Returns the outbound limit in bits per second, if any. */
     OptionalLong uplink() {
         return uplink;
+    }
+
+    /**
+     * Makes links encode and parse what they carry, as real ones do. Otherwise they pass the objects on, which is
+     * faster.
+     */
+    public void useCodec() {
+        usesCodec = true;
+    }
+
+    boolean usesCodec() {
+        return usesCodec;
     }
 
     Duration nextLatency() {

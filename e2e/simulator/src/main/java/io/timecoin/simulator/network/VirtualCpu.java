@@ -32,6 +32,7 @@ public final class VirtualCpu {
 
     private Duration used = Duration.ZERO;
     private Duration charged = Duration.ZERO;
+    private long signatureChecks;
     private double speed = Double.POSITIVE_INFINITY;
 
     /** Sets the speed as a share of one core. */
@@ -49,7 +50,13 @@ public final class VirtualCpu {
         return used;
     }
 
+    /** Returns the signature checks across all of the node's restarts. */
+    public long signatureChecks() {
+        return signatureChecks;
+    }
+
     void onSignatureCheck() {
+        signatureChecks++;
         used = used.plus(SIGNATURE_CHECK);
     }
 

@@ -66,6 +66,7 @@ public final class VirtualLinks {
     private final LinkConditions conditions;
     private final Random random;
     private final Uplinks uplinks;
+    private final LinkCodec codec = new LinkCodec();
 
     /** The ends that their hosts have neither closed nor lost. */
     private final Map<ConnectionId, VirtualSocket> sockets = new LinkedHashMap<>();
@@ -157,7 +158,12 @@ public final class VirtualLinks {
         if (socket == null || !socket.host.equals(from) || conditions.drops(from, socket.other.host, message)) {
             return;
         }
-        Segment data = new Segment.Data(message, socket.encoding);
+        Optional<Message> carried =
+                conditions.usesCodec() ? codec.carry(from, message, socket.encoding) : Optional.of(message);
+        if (carried.isEmpty()) {
+            return;
+        }
+        Segment data = new Segment.Data(carried.get(), socket.encoding);
         boolean isStillQueued =
                 socket.stalled > 0
                         && message.repeatsUntilDecided()

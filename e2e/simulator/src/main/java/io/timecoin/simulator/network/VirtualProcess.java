@@ -53,7 +53,7 @@ final class VirtualProcess implements StateMachine {
         this.timeline = new TickTimeline(node, network.time());
         this.startNanos = timeline.nanoTime();
         // Virtual links have no flow control.
-        this.inbox = new Inbox(timeline, () -> {}, () -> {});
+        this.inbox = new Inbox(timeline);
         this.loop = new EventLoop(this, this::store, this::act, inbox, timeline, node.config().tickLimits());
     }
 

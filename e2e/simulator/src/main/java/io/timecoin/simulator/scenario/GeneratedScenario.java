@@ -18,6 +18,7 @@ import io.timecoin.simulator.actor.Victim;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.forgery.DroppedBranch;
 import io.timecoin.simulator.forgery.FieldForger;
+import io.timecoin.simulator.forgery.Flooder;
 import io.timecoin.simulator.forgery.Forger;
 import io.timecoin.simulator.forgery.FormerKeys;
 import io.timecoin.simulator.forgery.Withholder;
@@ -72,7 +73,13 @@ final class GeneratedScenario {
 
     /** Features that take long, and happen once in a run. */
     private static final Set<Feature> ONCE =
-            Set.of(Feature.RECOVERY, Feature.QUIET_STRETCHES, Feature.FORGOTTEN_NODE, Feature.REHEARSAL);
+            Set.of(
+                    Feature.RECOVERY,
+                    Feature.QUIET_STRETCHES,
+                    Feature.FORGOTTEN_NODE,
+                    Feature.REHEARSAL,
+                    Feature.REPLAYS,
+                    Feature.FLOODS);
 
     /**
      * Sizes of a hostile payer's payments. The largest make a run ten times as long, so only the smallest networks get
@@ -137,6 +144,7 @@ final class GeneratedScenario {
 
     private Optional<FieldForger> fieldForger = Optional.empty();
     private Optional<Withholder> withholder = Optional.empty();
+    private Optional<Flooder> flooder = Optional.empty();
 
     private GeneratedScenario(Simulation simulation) {
         this.simulation = simulation;
@@ -306,6 +314,9 @@ final class GeneratedScenario {
         if (has(Feature.WITHHELD_BLOCK)) {
             withholder = Optional.of(Withholder.corrupt(liar));
         }
+        if (has(Feature.FLOODS)) {
+            flooder = Optional.of(Flooder.corrupt(simulation, network, liar, new Random(random.nextLong())));
+        }
         if (!liar.isByzantine()) {
             // It lies only in the approvals that DoubleSpends sends for it.
             liar.corrupt((message, _) -> List.of(message), _ -> {});
@@ -355,18 +366,12 @@ final class GeneratedScenario {
             case REHEARSAL -> episodes.restoreRehearsal();
             case WITHHELD_BLOCK -> withholder.ifPresent(episodes::withholdBlock);
             case WRONG_FIELDS -> fieldForger.ifPresent(FieldForger::changeLies);
+            case REPLAYS -> episodes.reportRewindsOutOfOrder(fullNodes);
+            case FLOODS -> flooder.ifPresent(episodes::flood);
             case RECOVERY -> owners.recover();
             case QUIET_STRETCHES -> keepQuiet();
             case EARLY_BLOCKS -> early.runAhead(node, fullNodes);
-            case LIAR,
-                    FORGER,
-                    EARLIER_RELEASE,
-                    MEMBERSHIP_CHANGES,
-                    TURNOVER,
-                    FULL_NODE,
-                    REPLAYS,
-                    FROZEN_SEATS,
-                    RULE_SET_3 -> {}
+            case LIAR, FORGER, EARLIER_RELEASE, MEMBERSHIP_CHANGES, TURNOVER, FULL_NODE, FROZEN_SEATS, RULE_SET_3 -> {}
         }
     }
 

@@ -6,10 +6,15 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
+import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.node.wire.Message;
+import io.timecoin.simulator.actor.OpenChain;
 import io.timecoin.simulator.actor.SurvivorGroup;
 import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
@@ -44,6 +49,72 @@ class BackfilledCertificatesTest {
         recover();
 
         assertRefusesTheForgery(addNodeFromSnapshot(), RecoveryId.ROUND);
+    }
+
+    @Test
+    void aStoreThatLacksAChangeOfTheVotersTakesNoCertificateOfARecovery() {
+        OpenChain chain = OpenChain.running(new Simulation(1, List.of()), 4);
+        VirtualNetwork open = chain.network();
+        chain.seat(chain.standby("fifth"));
+        chain.runBlocks(5);
+        VirtualNode liar = chain.add("liar");
+        open.start(liar);
+        chain.runBlocks(2);
+        VirtualNode late = chain.add("late");
+        late.exemptFromLiveness();
+        late.disk().importSnapshot(open.node(0).disk());
+        late.disk().loseChanges();
+        long base = late.disk().lowest();
+        liar.corrupt((message, _) -> List.of(withoutSignatures(message, base)));
+        open.conditions().drop((from, to, message) -> to == late && from != liar && message instanceof CertifiedBlocks);
+
+        open.start(late);
+        open.run(SOON);
+
+        assertThat(late.disk().lowest()).isEqualTo(base);
+    }
+
+    private static Message withoutSignatures(Message message, long below) {
+        if (!(message instanceof CertifiedBlocks(List<CertifiedBlockData> blocks))
+                || blocks.getLast().block().height() >= below) {
+            return message;
+        }
+        return new CertifiedBlocks(
+                blocks.stream()
+                        .map(CertifiedBlockData::block)
+                        .map(block ->
+                                new CertifiedBlockData(block, ConsensusWire.toWire(unsigned(block, RecoveryId.ROUND))))
+                        .toList());
+    }
+
+    private static CommitCertificate unsigned(Block block, int round) {
+        return new CommitCertificate(block.height(), round, block.hash(), Hash.ZERO, List.of());
+    }
+
+    @ParameterizedTest(name = "with signatures: {0}")
+    @ValueSource(booleans = {false, true})
+    void aStoredForgeryIsFetchedAgainForANodeThatSyncs(boolean hasSignatures) {
+        network.startAll();
+        network.await(SOON, () -> network.reached(6), "six blocks");
+        VirtualNode source = voters.getFirst();
+        source.crash();
+        CertifiedBlock third = source.disk().load().blocks().block(3).orElseThrow();
+        CommitCertificate real = third.certificate();
+        CommitCertificate forged =
+                hasSignatures
+                        ? new CommitCertificate(3, real.round() + 1, real.block(), real.utxo(), real.signatures())
+                        : unsigned(third.block(), RecoveryId.ROUND);
+        source.disk().write(List.of(new Write.ReplaceCertificate(forged)));
+        network.start(source);
+        VirtualNode late = network.add("late");
+        late.exemptFromLiveness();
+        network.conditions()
+                .drop((from, to, message) -> to == late && from != source && message instanceof ChainStatus);
+
+        late.start(List.of(source.asPeer()));
+
+        network.await(SOON, () -> late.height() >= 6, "the new node syncs from that store");
+        assertThat(source.block(3).orElseThrow().certificate().round()).isEqualTo(real.round());
     }
 
     private void recover() {

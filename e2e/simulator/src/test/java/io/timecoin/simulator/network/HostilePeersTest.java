@@ -9,8 +9,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.Vectors;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.SignedBytes;
+import io.timecoin.node.certificate.commit.Vote;
+import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
@@ -23,6 +28,7 @@ import io.timecoin.node.wire.BlockMessage.BlockRangeResponse;
 import io.timecoin.node.wire.BlockMessage.BlocksResponse;
 import io.timecoin.node.wire.BlockMessage.GetBlockRange;
 import io.timecoin.node.wire.BlockMessage.GetBlocks;
+import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
@@ -38,11 +44,14 @@ import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
 import io.timecoin.simulator.actor.HostilePeer;
 import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.forgery.Flood;
+import io.timecoin.simulator.forgery.Floods;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,14 +95,81 @@ class HostilePeersTest {
         Signer other = network.node(2).signer();
         Signature forged = MemberNotice.sign(chainId, Long.MAX_VALUE, "", 2, outsider.signer()).signature();
 
-        member.say(new MemberNotice(other.publicKey(), Long.MAX_VALUE, "", 2, forged));
         member.say(MemberNotice.sign(chainId, 1, "", 2, other));
+        member.say(new MemberNotice(other.publicKey(), Long.MAX_VALUE, "", 2, forged));
         network.run(Duration.ofMillis(100));
         assertThat(victim.status().rules().waitingFor()).hasSize(4);
+        awaitReconnection();
 
         member.say(MemberNotice.sign(chainId, Long.MAX_VALUE, "", 2, other));
         network.run(Duration.ofMillis(100));
         assertThat(victim.status().rules().waitingFor()).hasSize(3);
+    }
+
+    private void awaitReconnection() {
+        network.await(Duration.ofSeconds(10), () -> victim.status().peers().size() == 4, "the peer is back");
+    }
+
+    @Test
+    void aPaymentWithAnInvalidSignatureEndsTheConnection() {
+        Floods floods = new Floods(network.chainId(), outsider.signer(), _ -> outsider.signer(), 2, new Random(1));
+
+        unknownPeer.say(floods.next(Flood.COSTLY_FORGERIES, new Floods.Head(0, Hash.ZERO, 0)));
+        network.run(Duration.ofMillis(20));
+
+        assertThat(network.links().connection(victim, outsider)).isEmpty();
+    }
+
+    @Test
+    void aVoteWithAnInvalidSignatureDoesNotEndItBecauseItMayBeOfAnotherBranch() {
+        BlockVote vote = vote(victim.height() + 1, 0);
+
+        member.say(
+                new BlockVote(
+                        vote.blockHash(),
+                        vote.height(),
+                        network.node(1).publicKey().toHex(),
+                        vote.signature(),
+                        true,
+                        vote.extension()));
+        network.run(Duration.ofMillis(20));
+
+        assertThat(reports)
+                .filteredOn(NodeReport.MessageRefused.class::isInstance)
+                .singleElement()
+                .asString()
+                .contains("BAD_SIGNATURE");
+        assertThat(network.links().connection(victim, network.node(1))).isPresent();
+    }
+
+    @Test
+    void aLatePrecommitWithAnotherUtxoDigestDoesNotJoinTheCertificate() {
+        VirtualNode liar = network.node(1);
+        liar.corrupt((message, _) -> message instanceof ConsensusMessage ? List.of() : List.of(message));
+        long height = victim.height() + 2;
+        network.awaitHeight(Duration.ofSeconds(20), height, "a block without the liar");
+        CommitCertificate decided = victim.block(height).orElseThrow().certificate();
+        Optional<Hash> block = Optional.of(decided.block());
+        Hash other = network.chainId();
+        Signature signature =
+                liar.signer()
+                        .sign(
+                                SignedBytes.vote(
+                                        network.chainId(), height, decided.round(), VoteStep.PRECOMMIT, block, other));
+
+        member.say(
+                ConsensusWire.toWire(
+                        new Vote(
+                                height,
+                                decided.round(),
+                                VoteStep.PRECOMMIT,
+                                block,
+                                other,
+                                liar.publicKey(),
+                                signature)));
+        network.run(Duration.ofMillis(20));
+
+        assertThat(victim.block(height).orElseThrow().certificate().signatures()).hasSize(3);
     }
 
     @Test

@@ -274,6 +274,51 @@ class GeneratedScenarioTest {
                             Feature.FORMER_KEYS),
                     new Planted(
                             new Defect(
+                                    "the trusted block is ignored",
+                                    "node.core.state.LocalChain",
+                                    "isTrusted",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "ignores its trusted block"),
+                            Feature.REHEARSAL),
+                    new Planted(
+                            new Defect(
+                                    "a late precommit joins the certificate whatever its UTXO digest",
+                                    "node.consensus.DecidedHeight",
+                                    "handle",
+                                    new Defect.CallReturns("equals", true),
+                                    Scenario.GENERATED,
+                                    "certificate is invalid"),
+                            Feature.FORGER),
+                    new Planted(
+                            new Defect(
+                                    "the report of any rewind counts for the present one",
+                                    "node.core.sync.ReportedChains",
+                                    "believedHeight",
+                                    new Defect.CallReturns("isOfThisRewind", true),
+                                    Scenario.GENERATED,
+                                    "report of an earlier rewind"),
+                            Feature.REPLAYS),
+                    new Planted(
+                            new Defect(
+                                    "costly payments are checked without an account",
+                                    "node.accounts.CheckAccounts",
+                                    "admits",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "has wasted"),
+                            Feature.FLOODS),
+                    new Planted(
+                            new Defect(
+                                    "buffered messages take no heap",
+                                    "node.accounts.Footprint",
+                                    "of",
+                                    new Defect.Returns(0L),
+                                    Scenario.GENERATED,
+                                    "bytes more after the flood"),
+                            Feature.FLOODS),
+                    new Planted(
+                            new Defect(
                                     "a slot opens on request however far away it is",
                                     "node.core.consensus.SlotTimer",
                                     "refusal",

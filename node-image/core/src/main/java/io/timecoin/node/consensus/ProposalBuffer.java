@@ -1,5 +1,6 @@
 package io.timecoin.node.consensus;
 
+import io.timecoin.node.accounts.Footprint;
 import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.evidence.Evidence;
@@ -14,11 +15,14 @@ import java.util.stream.Stream;
  * with their leader's next resend, which bounds the memory that a faulty leader's blocks can take.
  */
 final class ProposalBuffer {
-    /** Future rounds for which a proposal, which may be as large as a block, is kept. */
+    /** Future rounds for which a proposal is kept. */
     static final int ROUNDS_AHEAD = 4;
 
     /** Past rounds kept: a lagging node requests the block of the previous round. */
     static final int ROUNDS_BEHIND = 1;
+
+    /** Beyond the next round, only blocks of at most this much heap are kept, so that at most three are large. */
+    static final long DISTANT_BLOCK_BYTES = 1L << 20;
 
     private final NavigableMap<Integer, Verified<Proposal>> proposals = new TreeMap<>();
     private final TreeSet<Integer> convicted = new TreeSet<>();
@@ -28,6 +32,9 @@ final class ProposalBuffer {
     boolean add(Verified<Proposal> proposal) {
         int round = proposal.message().round();
         if (round < current - ROUNDS_BEHIND || round > (long) current + ROUNDS_AHEAD) {
+            return false;
+        }
+        if (round > current + 1L && Footprint.of(proposal.message().block()) > DISTANT_BLOCK_BYTES) {
             return false;
         }
         proposals.putIfAbsent(round, proposal);

@@ -53,6 +53,7 @@ final class RoundVotes {
         void remove(PublicKey voter) {
             votes.remove(voter);
             byChoice.values().forEach(same -> same.remove(voter));
+            byChoice.values().removeIf(Map::isEmpty);
         }
     }
 

@@ -8,6 +8,7 @@ import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.sync.CertificateRepair;
 import io.timecoin.node.core.sync.ConflictingVoters;
 import io.timecoin.node.core.sync.ReportedChains;
 import io.timecoin.node.core.sync.SyncDriver;
@@ -34,6 +35,7 @@ record BlockMessageRouter(
         CompactProposalBuffer proposals,
         ConsensusDriver driver,
         SyncDriver sync,
+        CertificateRepair repair,
         ConflictingVoters conflicting,
         ReportedChains reported,
         RewindDriver rewind,
@@ -122,8 +124,12 @@ record BlockMessageRouter(
                             from,
                             isDropped()
                                     ? Optional.of(new ExtensionMessage.CertifiedBlocks(List.of()))
-                                    : responder.certifiedBlocks(start, end));
-            case ExtensionMessage.CertifiedBlocks(List<CertifiedBlockData> blocks) -> sync.received(from, blocks);
+                                    : responder.certifiedBlocks(start, end, blocks -> repair.servable(from, blocks)));
+            case ExtensionMessage.CertifiedBlocks(List<CertifiedBlockData> blocks) -> {
+                if (!repair.received(from, blocks)) {
+                    sync.received(from, blocks);
+                }
+            }
             case ExtensionMessage.CompactProposal proposal ->
                     receivedFromVoter(from, proposal, () -> proposals.add(from, proposal));
             case ExtensionMessage.GetBlockProposal(long height, var block) ->

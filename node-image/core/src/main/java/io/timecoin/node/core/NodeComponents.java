@@ -1,5 +1,7 @@
 package io.timecoin.node.core;
 
+import io.timecoin.node.accounts.BufferAccounts;
+import io.timecoin.node.accounts.SignatureMeter;
 import io.timecoin.node.core.consensus.CompactProposalBuffer;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.consensus.ConsensusPeers;
@@ -19,6 +21,7 @@ import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.core.state.VoterActivity;
+import io.timecoin.node.core.sync.CertificateRepair;
 import io.timecoin.node.core.sync.ConflictingVoters;
 import io.timecoin.node.core.sync.PeerHeights;
 import io.timecoin.node.core.sync.ReportedChains;
@@ -65,10 +68,13 @@ final class NodeComponents {
     private final Step<NodeEffect> step;
     private final PeerEffectHandler peerEffects;
     private final ConsensusPeers consensusPeers;
-    private final MessageRouter router;
+    private final CertificateRepair repair;
+    private final MessageGuard guard;
 
-    NodeComponents(NodeSettings settings, SignatureVerifier signatures, StoredChain found, Step<NodeEffect> step) {
+    NodeComponents(NodeSettings settings, SignatureVerifier verifier, StoredChain found, Step<NodeEffect> step) {
         this.step = step;
+        SignatureMeter signatures = new SignatureMeter(verifier);
+        BufferAccounts buffers = new BufferAccounts(this::isVoter, this::isLeader);
         peerEffects = new PeerEffectHandler(step, this::peerReady, this::peerDisconnected, this::received);
         chain = new LocalChain(settings, signatures, found, step);
         Duration interval = Duration.ofSeconds(settings.genesis().blockIntervalSeconds());
@@ -91,13 +97,23 @@ final class NodeComponents {
                         found.finality(),
                         new FinalityPeers(peers, chain, step),
                         relay,
+                        buffers,
                         signatures,
                         budget,
                         activity,
                         this::keyState,
                         step);
-        notices = new MemberNotices(settings.local().signer(), signatures, chain, peers, relay, presence, step);
         heartbeats = new HeartbeatDriver(settings, signatures, chain, peers, relay, activity, step);
+        notices =
+                new MemberNotices(
+                        settings.local().signer(),
+                        signatures,
+                        chain,
+                        peers,
+                        relay,
+                        presence,
+                        heartbeats::expiryOf,
+                        step);
         seats =
                 new SeatMonitor(
                         settings,
@@ -111,7 +127,7 @@ final class NodeComponents {
                         step);
         rules = new RulesDriver(settings, chain, peers, seats, notices, step);
         driver = new ConsensusDriver(settings, chain, finality, rules, found, consensusPeers, activity, budget, step);
-        consensus = new ConsensusRouter(own, signatures, chain, driver, consensusPeers, relay, step);
+        consensus = new ConsensusRouter(own, signatures, chain, driver, consensusPeers, relay, buffers, step);
         peerHeights = new PeerHeights(peers, chain, step);
         QueryResponder responder = new QueryResponder(chain, finality);
 
@@ -138,7 +154,12 @@ final class NodeComponents {
         shutdown = new ShutdownDriver(settings, chain, peers, readiness, activity, step);
         proposals =
                 new CompactProposalBuffer(
-                        finality.state().contents()::unconfirmed, finality::requestProposed, settings.slices(), step);
+                        finality.state().contents()::unconfirmed,
+                        finality::requestProposed,
+                        buffers,
+                        settings.slices(),
+                        step);
+        repair = new CertificateRepair(settings, found, chain, consensus, peers, step);
         chainMessages =
                 new BlockMessageRouter(
                         chain,
@@ -148,13 +169,14 @@ final class NodeComponents {
                         proposals,
                         driver,
                         sync,
+                        repair,
                         conflicting,
                         reported,
                         rewind,
                         shutdown,
                         responder,
                         step);
-        router =
+        MessageRouter router =
                 new MessageRouter(
                         chain,
                         peers,
@@ -169,6 +191,7 @@ final class NodeComponents {
                         responder,
                         GenesisMessage.GenesisText.of(settings.genesis().toJson()),
                         step);
+        guard = new MessageGuard(chain, peers, signatures, finality.state(), router::received, this::stepPeers, step);
         HeartbeatStatus heard = new HeartbeatStatus(heartbeats, activity);
         statusView = new StatusView(settings, chain, peers, driver, heard, readiness, shutdown);
     }
@@ -195,11 +218,20 @@ final class NodeComponents {
         relay.removeConnection(connection);
         presence.peerDisconnected(peer);
         sync.peerGone(connection);
+        repair.peerGone(connection);
         shutdown.connectionsChanged(peer);
     }
 
     private void received(ConnectionId from, Message message) {
-        router.received(from, message);
+        guard.received(from, message);
+    }
+
+    private boolean isVoter(ConnectionId connection) {
+        return peers.key(connection).filter(chain::isVoter).isPresent();
+    }
+
+    private boolean isLeader(ConnectionId connection) {
+        return driver.view().flatMap(view -> peers.connection(view.leader())).filter(connection::equals).isPresent();
     }
 
     private KeyState keyState() {

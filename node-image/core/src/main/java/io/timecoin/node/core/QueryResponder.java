@@ -36,6 +36,7 @@ import io.timecoin.node.wire.UtxoMessage.UTXOStateResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Answers queries about the chain and the mempool from peers of any version (protocol.md, Messages). */
 final class QueryResponder {
@@ -145,8 +146,9 @@ final class QueryResponder {
      * Returns as many certified blocks of the range as fit in a response. If this node has none, it sends no response
      * rather than an empty one, so that the peer asks another node.
      */
-    Optional<Message> certifiedBlocks(long start, long end) {
-        List<CertifiedBlockData> found = range(start, end, false).stream().map(QueryResponder::data).toList();
+    Optional<Message> certifiedBlocks(long start, long end, UnaryOperator<List<CertifiedBlock>> servable) {
+        List<CertifiedBlockData> found =
+                servable.apply(range(start, end, false)).stream().map(QueryResponder::data).toList();
         return found.isEmpty() ? Optional.empty() : Optional.of(new CertifiedBlocks(found));
     }
 

@@ -199,7 +199,10 @@ final class Rebroadcaster {
         List<PendingTransaction> selected = new ArrayList<>();
         Instant latest = Instant.MAX;
         for (PendingTransaction pending : among) {
-            if (pending.sentAt().isBefore(latest) && isDue(pending.sentAt()) && !pending.isReturned()) {
+            if (pending.sentAt().isBefore(latest)
+                    && isDue(pending.sentAt())
+                    && !pending.isReturned()
+                    && orphans.allowsRelay(pending)) {
                 selected.add(pending);
                 if (selected.size() == 2 * limit) {
                     keepEarliest(selected, limit);

@@ -142,6 +142,13 @@ public final class Heartbeats {
         return heartbeat.publicKey().equals(authors.get(heartbeat.hash()));
     }
 
+    /** Returns when the newest heartbeat of a voter expires, with or without witnesses, or empty if it has none. */
+    public Optional<Instant> expiryOf(PublicKey voter) {
+        return members.contains(voter)
+                ? record(voter).newest().map(newest -> Instant.ofEpochSecond(newest.timestamp()).plus(Heartbeat.WINDOW))
+                : Optional.empty();
+    }
+
     /** Whether the attestation has been counted or is waiting for its heartbeat. */
     public boolean isRecorded(Attestation attestation) {
         PublicKey witness = attestation.publicKey();

@@ -147,7 +147,11 @@ public final class EventLoop {
         for (int taken = 1; entry != null; taken++) {
             switch (entry) {
                 case Inbox.Entry.Event(NodeEvent event, Runnable handled) -> {
-                    step(event, effects);
+                    long began = clock.nanoTime();
+                    // A commit is the work of the whole chain, whichever vote completes it.
+                    if (!step(event, effects)) {
+                        inbox.charge(clock.nanoTime() - began);
+                    }
                     handled.run();
                 }
                 case Inbox.Entry.Query(FutureTask<?> task) -> questions.add(task);
@@ -194,13 +198,17 @@ public final class EventLoop {
     /**
      * Arms an event's timers and collects its effects. A commit performs them at once, so that a tick never accumulates
      * blocks.
+     *
+     * @return whether the event committed a block
      */
-    private void step(NodeEvent event, List<NodeEffect> effects) {
+    private boolean step(NodeEvent event, List<NodeEffect> effects) {
         List<NodeEffect> following = machine.step(event, clock.now());
         boolean commits = false;
         for (NodeEffect effect : following) {
             if (effect instanceof NodeEffect.Arm(NodeTimer timer, Duration delay)) {
                 timers.arm(timer, delay, clock.nanoTime());
+            } else if (effect instanceof NodeAction.NetworkAction action) {
+                inbox.performed(action);
             }
             commits |= effect instanceof Write.Commit;
         }
@@ -208,6 +216,7 @@ public final class EventLoop {
         if (commits) {
             flush(effects);
         }
+        return commits;
     }
 
     /** Persists, then sends (consensus.md, Blocks): no message leaves before the tick's writes are on disk. */

@@ -82,7 +82,7 @@ public final class PeerTable {
             case PeerEvent.CloseRequested(ConnectionId id, CloseReason reason, String detail) ->
                     sessions.find(id)
                             .filter(session -> session.phase == Session.Phase.READY)
-                            .ifPresent(session -> readyPeers.close(session, reason, detail, now));
+                            .ifPresent(session -> close(session, reason, detail, now));
             case PeerEvent.DialFailed(PeerAddress address, String reason) ->
                     context.dialer().onNotConnected(address, reason);
             case PeerEvent.DialUnanswered(PeerAddress address, String reason) ->
@@ -125,6 +125,11 @@ public final class PeerTable {
     /** Returns the key that the peer of a ready connection has authenticated with. */
     public Optional<PublicKey> key(ConnectionId connection) {
         return peer(connection).flatMap(PeerInfo::publicKey);
+    }
+
+    /** Returns the host at the other end of a connection. Unlike the address of a peer, it is not the peer's choice. */
+    public Optional<String> remoteHost(ConnectionId connection) {
+        return sessions.find(connection).map(session -> session.remote.host());
     }
 
     public boolean hasCapability(ConnectionId connection, String capability) {
@@ -206,6 +211,13 @@ public final class PeerTable {
                 context.targets().missing(),
                 context.counts().counters(),
                 context.book().size());
+    }
+
+    private void close(Session session, CloseReason reason, String detail, Instant now) {
+        if (reason.isFault()) {
+            context.inbound().onFault(session, now);
+        }
+        readyPeers.close(session, reason, detail, now);
     }
 
     private void onMessage(Session session, Message message, Instant now) {

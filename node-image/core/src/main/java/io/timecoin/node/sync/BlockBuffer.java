@@ -1,5 +1,6 @@
 package io.timecoin.node.sync;
 
+import io.timecoin.node.accounts.Footprint;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.peers.api.ConnectionId;
 import java.util.List;
@@ -12,6 +13,9 @@ final class BlockBuffer {
     /** Serialized size of two full blocks, which take about 25 MB of heap. */
     static final long MAX_BYTES = 8L << 20;
 
+    /** A valid block takes less than this many times its size in heap. A heavier one is counted by its heap. */
+    private static final int HEAP_PER_BYTE = 3;
+
     record Fetched(CertifiedBlock block, ConnectionId from, long bytes) {}
 
     private final NavigableMap<Long, Fetched> blocks = new TreeMap<>();
@@ -22,7 +26,7 @@ final class BlockBuffer {
     void add(ConnectionId from, List<CertifiedBlock> answer) {
         lastAnswerBytes = 0;
         for (CertifiedBlock block : answer) {
-            Fetched fetched = new Fetched(block, from, block.size());
+            Fetched fetched = new Fetched(block, from, Math.max(block.size(), Footprint.of(block) / HEAP_PER_BYTE));
             lastAnswerBytes += fetched.bytes();
             if (blocks.putIfAbsent(block.height(), fetched) == null) {
                 bytes += fetched.bytes();

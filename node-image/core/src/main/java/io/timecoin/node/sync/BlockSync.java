@@ -57,7 +57,10 @@ public final class BlockSync {
     private final SyncPeers peers = new SyncPeers();
     private final BlockFetcher fetcher;
 
-    /** The heights that peers have {@linkplain #shown shown}, and not proved since. */
+    /**
+     * The heights that peers have {@linkplain #shown shown}, or proved under an earlier voter set, and not proved
+     * since.
+     */
     private final Map<ConnectionId, Long> unproved = new TreeMap<>();
 
     /** The peers that have been asked to prove such a height, and have not shown it again. */
@@ -127,6 +130,10 @@ public final class BlockSync {
     public void membersChanged(int newQuorum, boolean isMember, Set<NodeId> members) {
         quorum = newQuorum;
         ownMember = isMember;
+        // Former voters may sell their keys. Forgetting at once would end a long sync at each change.
+        for (ConnectionId peer : peers.ids(known -> known.chain().highest() > head)) {
+            unproved.merge(peer, peers.find(peer).orElseThrow().chain().highest(), Math::max);
+        }
         peers.membersChanged(members);
     }
 
@@ -149,10 +156,15 @@ public final class BlockSync {
 
     /** Records that the peer sent a valid certificate for this height, or reported height 0. */
     public List<SyncEffect> proved(ConnectionId peer, long height) {
+        settleChallenge(peer, height);
+        return updatePeerChain(peer, chain -> chain.proved(height));
+    }
+
+    private void settleChallenge(ConnectionId peer, long height) {
         if (unproved.getOrDefault(peer, 0L) <= height) {
             unproved.remove(peer);
+            challenged.remove(peer);
         }
-        return updatePeerChain(peer, chain -> chain.proved(height));
     }
 
     /**
@@ -170,9 +182,11 @@ public final class BlockSync {
      * only a claim while a quorum of this node's voters is no further than it.
      */
     public List<SyncEffect> provedOnLaterBranch(ConnectionId peer, long height) {
-        return height > head + 1 && followsVoters() && hasQuorumAtHead()
-                ? claimed(peer, height)
-                : updatePeerChain(peer, chain -> chain.provedOnLaterBranch(height));
+        if (height > head + 1 && followsVoters() && hasQuorumAtHead()) {
+            return claimed(peer, height);
+        }
+        settleChallenge(peer, height);
+        return updatePeerChain(peer, chain -> chain.provedOnLaterBranch(height));
     }
 
     /** Records that the peer claims this height, with a certificate from voters that this node does not know. */
@@ -252,8 +266,8 @@ public final class BlockSync {
      *
      * <p>Once a quorum of its voters is no further than it, a voter forgets the certificates of other voter sets and
      * branches. Unlike those of its own set, they do not show that any honest node has the blocks. Any node asks for
-     * the proof of a height that was only {@linkplain #shown shown}, and forgets the height if a timeout later it has
-     * none.
+     * the proof of a height that was only {@linkplain #shown shown} or was proved under an earlier voter set, and
+     * forgets the height if a timeout later it has none.
      *
      * @param headBefore the head when the timeout began
      */
@@ -396,7 +410,9 @@ public final class BlockSync {
         }
         if (!asking && !isBehind()) {
             changes.advance(peers, effects);
-            backfill.missing(head).ifPresent(range -> fetcher.requestOld(range, effects));
+            if (!changes.isUnderWay()) {
+                backfill.missing(head).ifPresent(range -> fetcher.requestOld(range, effects));
+            }
         }
     }
 

@@ -44,6 +44,9 @@ public final class MembershipBackfill {
     private Optional<ConnectionId> lastSupplier = Optional.empty();
     private boolean isWaiting;
 
+    /** Whether the changes could not be had at the first attempt. */
+    private boolean isDelayed;
+
     /** Creates a backfill for the store as it is at startup; {@code proof} must be at the genesis. */
     public MembershipBackfill(SyncSettings settings, BlockSource stored, MembershipProof proof) {
         this.settings = settings;
@@ -62,6 +65,14 @@ public final class MembershipBackfill {
         return unproven.headSet(height).stream().filter(lost::contains).count();
     }
 
+    /**
+     * Whether the changes can still be expected soon. Other old blocks wait meanwhile, because their certificates can
+     * be verified only with the changes.
+     */
+    boolean isUnderWay() {
+        return !unproven.isEmpty() && !isDelayed;
+    }
+
     /** Takes the next step, unless it waits for a peer or a timer. */
     void advance(SyncPeers peers, List<SyncEffect> effects) {
         if (isWaiting || unproven.isEmpty()) {
@@ -76,6 +87,7 @@ public final class MembershipBackfill {
         } else {
             // No block from a peer can get the proof past this one.
             isWaiting = true;
+            isDelayed = true;
         }
     }
 
@@ -142,6 +154,7 @@ public final class MembershipBackfill {
     }
 
     void retry() {
+        isDelayed |= !asked.isEmpty();
         asked.clear();
     }
 

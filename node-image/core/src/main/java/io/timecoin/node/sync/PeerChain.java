@@ -40,6 +40,11 @@ record PeerChain(boolean answered, long lowest, long proven, long claimed, long 
         return new PeerChain(true, lowest, Math.max(height, proven), claimed, committed, verified);
     }
 
+    /** Returns the highest height that this peer makes the node wait for. */
+    long highest() {
+        return Math.max(proven, committed);
+    }
+
     /** Whether the peer has reported a head that is not above this one. */
     boolean isAtOrBelow(long head) {
         return answered && proven <= head;
@@ -47,7 +52,7 @@ record PeerChain(boolean answered, long lowest, long proven, long claimed, long 
 
     /** Whether only a certificate of another voter set or branch puts the peer above this head. */
     boolean isUnverifiedAbove(long head) {
-        return Math.max(proven, committed) > Math.max(head, verified);
+        return highest() > Math.max(head, verified);
     }
 
     /** Forgets such certificates, so that the peer must report its height again. */

@@ -10,7 +10,7 @@ public enum LineFault {
     UNKNOWN_MESSAGE,
     /** A field is missing, repeated, of the wrong type or out of range. */
     BAD_FIELD,
-    /** A line, string or byte sequence exceeds its limit. */
+    /** A line, a string, a byte sequence or the heap of the message exceeds its limit. */
     TOO_LONG,
     LIST_TOO_LONG
 }

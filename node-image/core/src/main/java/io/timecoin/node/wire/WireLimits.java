@@ -23,6 +23,18 @@ public final class WireLimits {
     /** Bytes of a line that lists masternodes: {@link #MASTERNODES} of 300 bytes each. */
     public static final int MASTERNODES_LINE_BYTES = 4 * 1024 * 1024;
 
+    /**
+     * Heap of any parsed message. A full block takes half of it, and the padded certificate that a release before 1.7.0
+     * may relay three quarters.
+     */
+    public static final int HEAP_BYTES = 20 * 1024 * 1024;
+
+    /** Heap for each byte of a line. Honest CBOR takes less than four; a list of empty outputs would take twenty. */
+    public static final int HEAP_PER_BYTE = 6;
+
+    /** Heap that a line of any length may take: that of the longest list of short addresses. */
+    public static final int SHORT_HEAP_BYTES = 64 * 1024;
+
     /** Nesting depth, including in ignored fields; the reference node was observed to accept 200. */
     public static final int NESTING = 500;
 
@@ -81,6 +93,19 @@ public final class WireLimits {
     public static final int LOOSE_SIGNATURE_BYTES = 256;
 
     private WireLimits() {}
+
+    /**
+     * Whether a peer with this line limit may send full blocks. Such a peer has its own accounts, and others share a
+     * pool.
+     */
+    public static boolean allowsBlocks(int lineLimit) {
+        return lineLimit > UNTRUSTED_LINE_BYTES;
+    }
+
+    /** Returns the heap that the message on a line of this length may take. */
+    public static long heapBytes(int lineBytes) {
+        return Math.min(HEAP_BYTES, SHORT_HEAP_BYTES + (long) HEAP_PER_BYTE * lineBytes);
+    }
 
     /** Returns the maximum line size in bytes for this type of message. */
     public static int lineBytes(Message message) {

@@ -1,5 +1,6 @@
 package io.timecoin.node.core;
 
+import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.ChainState;
@@ -124,6 +125,7 @@ public final class UnconnectedNode {
         BlockBudget budget = new BlockBudget(Duration.ofSeconds(2), Capacity.DEFAULT);
         PeerTable peers = new PeerTable(settings.peers(), settings.local(), keys, List.of());
         MessageRelay relay = new MessageRelay(own, chain, peers, step);
+        BufferAccounts buffers = new BufferAccounts(_ -> true, _ -> false);
         finality =
                 new FinalityDriver(
                         settings,
@@ -131,6 +133,7 @@ public final class UnconnectedNode {
                         found.finality(),
                         new FinalityPeers(peers, chain, step),
                         relay,
+                        buffers,
                         keys,
                         budget,
                         activity,
@@ -138,7 +141,8 @@ public final class UnconnectedNode {
                         step);
         finality.recheck(Standing.CURRENT);
         PresenceTracker presence = new PresenceTracker(own, chain, peers, step);
-        MemberNotices notices = new MemberNotices(key(3), keys, chain, peers, relay, presence, step);
+        MemberNotices notices =
+                new MemberNotices(key(3), keys, chain, peers, relay, presence, _ -> Optional.empty(), step);
         HeartbeatDriver heartbeats = new HeartbeatDriver(settings, keys, chain, peers, relay, activity, step);
         SeatMonitor seats =
                 new SeatMonitor(
@@ -155,7 +159,7 @@ public final class UnconnectedNode {
         ConsensusPeers voters = new ConsensusPeers(own, chain, peers, step);
         ConsensusDriver driver =
                 new ConsensusDriver(settings, chain, finality, rules, found, voters, activity, budget, step);
-        router = new ConsensusRouter(own, keys, chain, driver, voters, relay, step);
+        router = new ConsensusRouter(own, keys, chain, driver, voters, relay, buffers, step);
     }
 
     /** Returns the default settings of a node with this key. */

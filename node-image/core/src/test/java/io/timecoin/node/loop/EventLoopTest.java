@@ -88,7 +88,7 @@ class EventLoopTest {
                     prefetched.addAll(upcoming);
                 }
             };
-    private final Inbox inbox = new Inbox(clock, () -> {}, () -> {});
+    private final Inbox inbox = new Inbox(clock);
     private final EventLoop loop = new EventLoop(stub, done::add, done::addAll, inbox, clock, TickLimits.DEFAULT);
     private final Thread owner =
             Thread.ofPlatform().uncaughtExceptionHandler((_, e) -> failure.set(e)).unstarted(this::run);

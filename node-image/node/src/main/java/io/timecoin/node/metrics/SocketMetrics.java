@@ -3,7 +3,7 @@ package io.timecoin.node.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.timecoin.node.net.DropReason;
 import io.timecoin.node.net.NetworkSettings;
-import io.timecoin.node.net.PeerNetwork;
+import io.timecoin.node.net.ReadAccounts;
 import io.timecoin.node.net.SocketStats;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.wire.WireLimits;
@@ -20,7 +20,7 @@ public final class SocketMetrics {
         metrics.functionCounter(
                 "connections.turned.away", "Connections rejected by a socket limit", stats, SocketStats::rejected);
         metrics.functionCounter(
-                "reading.paused", "Times that reading paused for backpressure", stats, SocketStats::pauses);
+                "reading.paused", "Times that a connection waited for its account", stats, SocketStats::pauses);
         metrics.functionGauge("queued", "Bytes queued for sending to peers", "bytes", stats::queuedBytes);
         metrics.functionGauge(
                 "unfinished.lines", "Bytes of partially received messages", "bytes", stats::unfinishedBytes);
@@ -54,8 +54,8 @@ public final class SocketMetrics {
         limit(metrics, "queued_messages_per_peer", sockets.maxQueuedMessages());
         limit(metrics, "unfinished_lines_bytes", sockets.maxUnfinishedBytes());
         limit(metrics, "answer_bytes", sockets.maxAnswerBytes());
-        limit(metrics, "unhandled_messages_per_peer", PeerNetwork.MAX_UNHANDLED);
-        limit(metrics, "unhandled_payments_per_peer", PeerNetwork.MAX_UNHANDLED_PAYMENTS);
+        limit(metrics, "unhandled_messages_per_peer", ReadAccounts.SHARE_BYTES / ReadAccounts.MESSAGE_BYTES);
+        limit(metrics, "unhandled_payments_per_peer", ReadAccounts.SHARE_BYTES / ReadAccounts.PAYMENT_BYTES);
         limit(metrics, "missed_pongs", peers.pings().maxMissed());
         limit(metrics, "handshake_seconds", peers.handshakeTimeout().toSeconds());
         limit(metrics, "write_seconds", sockets.writeDeadline().toSeconds());

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.timecoin.node.wire.WireLimits;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 
 /**
  * Splits the stream into messages as byte arrays: LF-terminated lines, without the LF, and after the handshake also
@@ -22,7 +22,7 @@ final class MessageDecoder extends ByteToMessageDecoder {
         DISCARDING
     }
 
-    private final BooleanSupplier waits;
+    private final IntPredicate mayRead;
     private State state = State.HANDSHAKE;
     private int limit = WireLimits.HANDSHAKE_LINE_BYTES;
     private int scanned;
@@ -40,10 +40,10 @@ final class MessageDecoder extends ByteToMessageDecoder {
     }
 
     /**
-     * @param waits whether decoding is paused; the caller must trigger a read when it resumes
+     * @param mayRead whether a message of this length may be decoded now; if not, the caller must trigger a read later
      */
-    MessageDecoder(BooleanSupplier waits) {
-        this.waits = waits;
+    MessageDecoder(IntPredicate mayRead) {
+        this.mayRead = mayRead;
     }
 
     /** Returns the current message size limit in bytes. */
@@ -59,14 +59,19 @@ final class MessageDecoder extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         switch (state) {
-            case HANDSHAKE, OPEN -> {
-                if (!waits.getAsBoolean()) {
-                    decodeFrame(context, in, out);
-                }
-            }
+            case HANDSHAKE, OPEN -> decodeFrame(context, in, out);
             case HELD -> {}
             case DISCARDING -> in.skipBytes(in.readableBytes());
         }
+    }
+
+    /**
+     * The inherited method reads on after a read that gave no message, and would buffer all that a waiting peer sends.
+     */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        discardSomeReadBytes();
+        context.fireChannelReadComplete();
     }
 
     private void decodeFrame(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
@@ -87,7 +92,7 @@ final class MessageDecoder extends ByteToMessageDecoder {
         long length = in.getUnsignedInt(in.readerIndex() + 1);
         if (length > limit) {
             refuse(context);
-        } else if (in.readableBytes() - Framing.HEADER_BYTES >= length) {
+        } else if (in.readableBytes() - Framing.HEADER_BYTES >= length && mayRead.test((int) length)) {
             byte[] message = new byte[(int) length];
             in.skipBytes(Framing.HEADER_BYTES).readBytes(message);
             out.add(message);
@@ -99,7 +104,7 @@ final class MessageDecoder extends ByteToMessageDecoder {
         int length = end < 0 ? in.readableBytes() : end - in.readerIndex();
         if (length > limit) {
             refuse(context);
-        } else if (end < 0) {
+        } else if (end < 0 || !mayRead.test(length)) {
             scanned = length;
         } else {
             byte[] line = new byte[length];

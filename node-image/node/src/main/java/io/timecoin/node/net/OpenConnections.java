@@ -6,23 +6,17 @@ import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.NodeHello;
 import java.security.SecureRandom;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** Tracks the open peer connections and enforces shared limits. Confined to the I/O thread unless noted. */
 final class OpenConnections {
-    /**
-     * Maximum number of small payments from peers in the queue of the event loop, with one permit each. A full queue
-     * delays a vote by about 70 ms.
-     */
-    static final int SMALL_PAYMENT_PERMITS = 768;
-
-    private final Semaphore lightPlaces = new Semaphore(SMALL_PAYMENT_PERMITS);
+    private final ReadAccounts accounts;
     private final SortedMap<ConnectionId, PeerConnection> open = new TreeMap<>();
     private final SecureRandom random = new SecureRandom();
     private final InboundSlots slots;
@@ -30,9 +24,9 @@ final class OpenConnections {
     private final SocketStats stats = new SocketStats();
     private final SharedByteLimit unfinished;
     private final SharedByteLimit answers;
-    private boolean paused;
 
-    OpenConnections(NetworkSettings settings, PeerNetworkListener listener) {
+    OpenConnections(NetworkSettings settings, ReadAccounts accounts, PeerNetworkListener listener) {
+        this.accounts = accounts;
         this.slots = new InboundSlots(settings.maxInbound(), settings.maxInboundPerAddress());
         this.unfinished =
                 new SharedByteLimit(
@@ -52,19 +46,12 @@ final class OpenConnections {
             return false;
         }
         open.put(connection.id, connection);
-        connection.setPaused(paused);
         listener.connectionOpened(connection.id, connection.direction, connection.remote, newNonce());
         return true;
     }
 
-    /** Returns false if all {@link #SMALL_PAYMENT_PERMITS} are in use. */
-    boolean tryAcquireSmallPaymentPermit() {
-        return lightPlaces.tryAcquire();
-    }
-
-    /** Called by the thread that handled the payment. */
-    void releaseSmallPaymentPermit() {
-        lightPlaces.release();
+    ReadAccounts accounts() {
+        return accounts;
     }
 
     void remove(PeerConnection connection) {
@@ -100,14 +87,6 @@ final class OpenConnections {
 
     Collection<PeerConnection> all() {
         return List.copyOf(open.values());
-    }
-
-    void setPaused(boolean busy) {
-        if (busy && !paused) {
-            stats.countPause();
-        }
-        paused = busy;
-        all().forEach(connection -> connection.setPaused(busy));
     }
 
     SocketStats stats() {
@@ -150,10 +129,15 @@ final class OpenConnections {
     }
 
     /**
-     * Enforces a memory limit shared by all connections, by dropping the largest holder when the total exceeds it.
-     * Confined to the I/O thread.
+     * Enforces a memory limit shared by all connections, by dropping a holder when the total exceeds it. Confined to
+     * the I/O thread.
      */
-    private static final class SharedByteLimit {
+    private final class SharedByteLimit {
+        /**
+         * The pool gives way first, unless it holds less than one part in this many. A voter's block fits beside that.
+         */
+        private static final int POOL_PART = 6;
+
         private final SortedMap<ConnectionId, Long> held = new TreeMap<>();
         private final long max;
         private final Consumer<ConnectionId> giveWay;
@@ -172,7 +156,13 @@ final class OpenConnections {
             Long before = bytes == 0 ? held.remove(connection) : held.put(connection, bytes);
             total += bytes - (before == null ? 0 : before);
             if (total > max) {
-                held.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey).ifPresent(giveWay);
+                List<Map.Entry<ConnectionId, Long>> pooled =
+                        held.entrySet().stream()
+                                .filter(entry -> find(entry.getKey()).filter(PeerConnection::isPooled).isPresent())
+                                .toList();
+                boolean isPoolLarge = pooled.stream().mapToLong(Map.Entry::getValue).sum() > max / POOL_PART;
+                giveWay.accept(
+                        Collections.max(isPoolLarge ? pooled : held.entrySet(), Map.Entry.comparingByValue()).getKey());
             }
         }
 

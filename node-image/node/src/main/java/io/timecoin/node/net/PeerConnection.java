@@ -17,27 +17,17 @@ import io.timecoin.node.peers.api.PathMonitor;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import io.timecoin.node.wire.WireLimits;
+import io.timecoin.node.wire.codec.HeapMeter;
 import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Handles one peer socket from open to close, with one writer and one close path. Confined to the I/O thread. */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
-    /** Backpressure weight of an unhandled message; a small payment weighs 1 while few are queued. */
-    private static final int WEIGHT = PeerNetwork.MAX_UNHANDLED_PAYMENTS / PeerNetwork.MAX_UNHANDLED;
-
-    /** Maximum size of a small payment's message, which has one or two signatures to verify. */
-    private static final int SMALL_PAYMENT_BYTES = 512;
-
-    /** Total unhandled weight at which reads resume. */
-    private static final int RESUME_AT = PeerNetwork.MAX_UNHANDLED_PAYMENTS / 2;
-
     /**
      * Messages encrypted and flushed together, because a tick sends many under load. Without TLS each is flushed
      * separately: a reference node loses lines that arrive in parts (protocol.md, Reference nodes).
@@ -58,7 +48,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     final PeerAddress remote;
 
     private final Channel channel;
-    private final MessageDecoder lines = new MessageDecoder(this::isFull);
+    private final MessageDecoder lines = new MessageDecoder(this::mayRead);
 
     /** A no-op handler that marks where decrypted bytes enter the decoder. */
     private final ChannelHandler beforeLines = new ChannelInboundHandlerAdapter();
@@ -68,6 +58,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final MessageCodec codec;
     private final PeerNetworkListener listener;
     private final OutboundQueue queue;
+    private final ReadAccounts.Account account;
 
     private State state = State.OPEN;
     private Encoding encoding = Encoding.JSON;
@@ -77,12 +68,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private Optional<PathWatch> path = Optional.empty();
 
     private boolean isPathDead;
-    private final AtomicInteger unhandled = new AtomicInteger();
     private boolean held;
-    private boolean paused;
 
-    /** Whether reads are paused for unhandled messages. Written by the I/O thread, read by the handling thread. */
-    private volatile boolean full;
+    /** Whether a complete line waits for its account. */
+    private boolean waits;
 
     private String endReason = "closed by the peer";
 
@@ -103,6 +92,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         this.settings = settings;
         this.codec = codec;
         this.listener = listener;
+        this.account = connections.accounts().open(this::resumeReading);
         this.queue =
                 new OutboundQueue(
                         channel,
@@ -112,8 +102,22 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                         this::drop);
     }
 
-    private boolean isFull() {
-        return full;
+    /** A connection that is closing reads on, and discards what it reads. */
+    private boolean mayRead(int lineBytes) {
+        boolean mustWait = state == State.OPEN && !account.mayRead(lineBytes);
+        if (mustWait != waits) {
+            waits = mustWait;
+            updateAutoRead();
+            if (mustWait) {
+                connections.stats().countPause();
+            }
+        }
+        return !mustWait;
+    }
+
+    /** Whether the peer shares its accounts with the others that are not voters. */
+    boolean isPooled() {
+        return account.isPooled();
     }
 
     /** Adds the handlers to the channel's pipeline. */
@@ -134,6 +138,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     /** Sends a framed message to this peer only. */
     void send(byte[] line) {
         if (state == State.OPEN) {
+            account.chargeWork(line.length);
             queue.write(line);
         }
     }
@@ -150,8 +155,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         encoding = agreed;
         held = false;
         lines.allowLines(bytes);
-        channel.pipeline().context(beforeLines).fireChannelRead(Unpooled.EMPTY_BUFFER);
-        updateAutoRead();
+        account.setPooled(!WireLimits.allowsBlocks(bytes));
+        resumeReading();
     }
 
     /**
@@ -183,12 +188,6 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         } else if (state == State.OPEN) {
             listener.connectionEncrypted(id, LinkEncryption.binding(handler));
         }
-    }
-
-    /** Pauses or resumes reads for backpressure from the node. */
-    void setPaused(boolean busy) {
-        paused = busy;
-        updateAutoRead();
     }
 
     /**
@@ -226,9 +225,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        if (state == State.OPEN) {
-            connections.setUnfinishedBytes(this, lines.unfinishedBytes());
-        }
+        countUnfinished();
     }
 
     @Override
@@ -246,6 +243,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             connections.remove(this);
         }
         queue.clear();
+        account.close();
         if (isPathDead || (unexpected && path.filter(PathWatch::isSuspect).isPresent())) {
             listener.pathLost(id);
         } else if (unexpected) {
@@ -260,48 +258,30 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private void onLine(byte[] line) {
         long started = System.nanoTime();
-        Parsed parsed = codec.parse(line);
+        HeapMeter heap = new HeapMeter(line.length);
+        Parsed parsed = codec.parse(line, heap);
         connections.stats().addParsing(System.nanoTime() - started);
         switch (parsed) {
-            case Parsed.Ok ok -> {
-                int weight =
-                        isSmallPayment(ok.message(), line) && connections.tryAcquireSmallPaymentPermit() ? 1 : WEIGHT;
-                if (unhandled.addAndGet(weight) >= PeerNetwork.MAX_UNHANDLED_PAYMENTS) {
-                    full = true;
-                    // Recheck: messages handled before the flag was set will not trigger a resume.
-                    full = unhandled.get() > RESUME_AT;
-                    updateAutoRead();
-                }
-                listener.messageReceived(id, ok.message(), () -> onHandled(weight));
-            }
-            case Parsed.Refused refused -> listener.lineRefused(id, refused.fault(), refused.detail());
-        }
-    }
-
-    private static boolean isSmallPayment(Message message, byte[] line) {
-        return message instanceof TransactionBroadcast && line.length <= SMALL_PAYMENT_BYTES;
-    }
-
-    /** Called by the thread that handled the message. */
-    private void onHandled(int weight) {
-        if (weight < WEIGHT) {
-            connections.releaseSmallPaymentPermit();
-        }
-        int left = unhandled.addAndGet(-weight);
-        if (left <= RESUME_AT && left + weight > RESUME_AT && full) {
-            try {
-                channel.eventLoop().execute(this::resumeReading);
-            } catch (RejectedExecutionException stopped) {
-                // The network has shut down, so there is nothing to read.
+            case Parsed.Ok(Message message) ->
+                    listener.messageReceived(id, message, account.charge(message, line.length, heap.bytes()));
+            case Parsed.Refused(LineFault fault, String detail) -> {
+                account.chargeRefused(line.length, heap.bytes());
+                listener.lineRefused(id, fault, detail);
             }
         }
     }
 
     private void resumeReading() {
         if (state == State.OPEN) {
-            full = false;
             channel.pipeline().context(beforeLines).fireChannelRead(Unpooled.EMPTY_BUFFER);
             updateAutoRead();
+            countUnfinished();
+        }
+    }
+
+    private void countUnfinished() {
+        if (state == State.OPEN) {
+            connections.setUnfinishedBytes(this, lines.unfinishedBytes());
         }
     }
 
@@ -316,7 +296,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void updateAutoRead() {
-        channel.config().setAutoRead(state == State.CLOSING || !(paused || held || full));
+        channel.config().setAutoRead(state == State.CLOSING || !(held || waits));
     }
 
     /** Drops the connection if its path is dead; called at every {@link PathMonitor#CHECK_INTERVAL}. */

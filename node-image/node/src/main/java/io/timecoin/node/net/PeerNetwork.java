@@ -38,15 +38,6 @@ import java.util.concurrent.TimeUnit;
  * {@link #shutdown()}, non-blocking. Operations on one connection run in call order.
  */
 public final class PeerNetwork {
-    /**
-     * Unhandled messages allowed per peer: enough to keep the node busy, but few enough that even expensive ones do not
-     * delay other peers for long.
-     */
-    public static final int MAX_UNHANDLED = 16;
-
-    /** The same limit for small payments while few are queued overall; pausing every 16 costs more than they do. */
-    public static final int MAX_UNHANDLED_PAYMENTS = 192;
-
     private static final int BACKLOG = 512;
     private static final long SHUTDOWN_MILLIS = 2_000;
 
@@ -84,7 +75,7 @@ public final class PeerNetwork {
         this.settings = settings;
         this.codec = codec;
         this.listener = listener;
-        this.connections = new OpenConnections(settings, listener);
+        this.connections = new OpenConnections(settings, new ReadAccounts(new IoThread()), listener);
         long interval = PathMonitor.CHECK_INTERVAL.toMillis();
         // With a fixed delay, so that a starved thread does not run the checks it missed in a
         // burst.
@@ -217,19 +208,6 @@ public final class PeerNetwork {
         onLoop(() -> connections.find(connection).ifPresent(PeerConnection::close));
     }
 
-    /**
-     * Stops reading from all peers, to apply backpressure. Messages already read may still be delivered: up to 64 KiB
-     * per connection.
-     */
-    public void pauseReading() {
-        onLoop(() -> connections.setPaused(true));
-    }
-
-    /** Undoes {@link #pauseReading()}. */
-    public void resumeReading() {
-        onLoop(() -> connections.setPaused(false));
-    }
-
     /** Returns the live socket statistics; always the same object. */
     public SocketStats stats() {
         return connections.stats();
@@ -303,6 +281,23 @@ public final class PeerNetwork {
 
     private byte[] encode(Message message, Encoding encoding) {
         return Framing.frame(codec.encode(message, encoding), encoding);
+    }
+
+    private final class IoThread implements ReadAccounts.Scheduler {
+        @Override
+        public long nanoTime() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public void after(long nanos, Runnable task) {
+            onLoop(
+                    nanos == 0
+                            ? task
+                            : () -> {
+                                var _ = loop.schedule(task, nanos, TimeUnit.NANOSECONDS);
+                            });
+        }
     }
 
     private void onLoop(Runnable task) {

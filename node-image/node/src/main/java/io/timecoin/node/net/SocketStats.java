@@ -50,7 +50,7 @@ public final class SocketStats {
         return rejected.sum();
     }
 
-    /** Returns how often reads were paused for backpressure. */
+    /** Returns how often a connection has waited for its account. */
     public long pauses() {
         return pauses.sum();
     }

@@ -23,7 +23,7 @@ class FramingFuzzTest {
 
     @FuzzTest(maxDuration = "30m")
     void messagesDoNotDependOnHowTheirBytesArrive(FuzzedDataProvider data) {
-        MessageDecoder decoder = new MessageDecoder(() -> false);
+        MessageDecoder decoder = new MessageDecoder(_ -> true);
         EmbeddedChannel channel = new EmbeddedChannel(decoder);
         boolean afterHandshake = data.consumeBoolean();
         if (afterHandshake) {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 /** Per-peer resource limits, and what happens to a peer that exceeds them. */
 class PeerNetworkLimitsTest extends ListeningNetwork {
     private static final int MAX_UNFINISHED_BYTES = 1 << 20;
+    private static final int UNHANDLED = ReadAccounts.SHARE_BYTES / ReadAccounts.MESSAGE_BYTES;
 
     @Test
     void aPeerThatDoesNotReadIsDroppedWhenItsQueueIsFull() throws Exception {
@@ -137,7 +138,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
             write(flood, (PING + "\n").repeat(1_000));
             heard.next(Opened.class);
             heard.next(Opened.class);
-            for (int i = 0; i < PeerNetwork.MAX_UNHANDLED; i++) {
+            for (int i = 0; i < UNHANDLED; i++) {
                 assertThat(heard.nextMessage()).isEqualTo(new Ping(1, 2));
             }
 
@@ -145,56 +146,66 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
 
             assertThat(heard.nextMessage()).as("nothing else in between").isEqualTo(new GetPeers());
             heard.workOff();
-            for (int i = PeerNetwork.MAX_UNHANDLED; i < 1_000; i++) {
+            for (int i = UNHANDLED; i < 1_000; i++) {
                 assertThat(heard.nextMessage()).isEqualTo(new Ping(1, 2));
             }
         }
     }
 
     @Test
-    void moreSmallPaymentsOfAPeerMayWaitThanOtherMessagesUnlessManyPeersSendThem() throws Exception {
+    void moreSmallPaymentsOfAPeerMayWaitThanOtherMessages() throws Exception {
         Message payment = new TransactionBroadcast(new Transaction(1, List.of(), List.of(), 0, 0));
-        String flood = (new String(new MessageCodec().encode(payment), UTF_8) + "\n").repeat(200);
-        int lightPeers = OpenConnections.SMALL_PAYMENT_PERMITS / PeerNetwork.MAX_UNHANDLED_PAYMENTS;
-        List<Socket> peers = new ArrayList<>();
+        int waiting = ReadAccounts.SHARE_BYTES / ReadAccounts.PAYMENT_BYTES;
         heard.beBusy();
-        try (Socket other = dial()) {
+        try (Socket flood = dial();
+                Socket other = dial()) {
             heard.next(Opened.class);
-            for (int peer = 0; peer <= lightPeers; peer++) {
-                peers.add(dial());
-                heard.next(Opened.class);
-                write(peers.getLast(), flood);
-                int waiting = peer < lightPeers ? PeerNetwork.MAX_UNHANDLED_PAYMENTS : PeerNetwork.MAX_UNHANDLED;
-                for (int i = 0; i < waiting; i++) {
-                    assertThat(heard.nextMessage()).isEqualTo(payment);
-                }
-            }
-
-            write(other, "\"GetPeers\"\n");
-
-            assertThat(heard.nextMessage()).as("nothing else in between").isEqualTo(new GetPeers());
-            heard.workOff();
-            int waited = OpenConnections.SMALL_PAYMENT_PERMITS + PeerNetwork.MAX_UNHANDLED;
-            for (int i = waited; i < 200 * peers.size(); i++) {
+            heard.next(Opened.class);
+            write(flood, (new String(new MessageCodec().encode(payment), UTF_8) + "\n").repeat(2 * waiting));
+            for (int i = 0; i < waiting; i++) {
                 assertThat(heard.nextMessage()).isEqualTo(payment);
             }
-        } finally {
-            for (Socket peer : peers) {
-                peer.close();
+            write(other, "\"GetPeers\"\n");
+            assertThat(heard.nextMessage()).as("nothing else in between").isEqualTo(new GetPeers());
+
+            heard.workOff();
+
+            for (int i = 0; i < waiting; i++) {
+                assertThat(heard.nextMessage()).isEqualTo(payment);
             }
         }
     }
 
     @Test
-    void aPausedNodeMakesItsPeersWaitAndThenReadsEverything() throws Exception {
+    void aVotersUnfinishedBlockOutlastsTheShorterLinesOfOtherPeers() throws Exception {
+        PeerNetwork small = network(settings(1L << 20, Duration.ofMinutes(1), 10));
+        InetSocketAddress smallAddress = small.listen();
+        try (Socket voter = dial(smallAddress);
+                Socket unknown = dial(smallAddress)) {
+            ConnectionId voterId = heard.next(Opened.class).id();
+            ConnectionId unknownId = heard.next(Opened.class).id();
+            small.handshakeDone(voterId, WireLimits.LINE_BYTES, Encoding.JSON);
+            small.handshakeDone(unknownId, WireLimits.UNTRUSTED_LINE_BYTES, Encoding.JSON);
+
+            write(voter, PING + "\n" + "x".repeat(MAX_UNFINISHED_BYTES * 2 / 3));
+            heard.nextMessage();
+            write(unknown, PING + "\n" + "x".repeat(MAX_UNFINISHED_BYTES / 3 + 100));
+            heard.nextMessage();
+
+            assertThat(heard.next(Closed.class).id()).isEqualTo(unknownId);
+        }
+    }
+
+    @Test
+    void aBusyNodeMakesItsPeersWaitAndThenReadsEverything() throws Exception {
         try (SocketChannel peer = SocketChannel.open(address())) {
             heard.next(Opened.class);
-            network.pauseReading();
+            heard.beBusy();
             peer.configureBlocking(false);
             ByteBuffer lines = ByteBuffer.wrap((PING + "\n").repeat(10_000).getBytes(UTF_8));
             long sent = writeUntilItBlocks(peer, lines);
 
-            network.resumeReading();
+            heard.workOff();
 
             for (long i = 0; i < sent / (PING.length() + 1); i++) {
                 assertThat(heard.nextMessage()).isEqualTo(new Ping(1, 2));

@@ -43,7 +43,7 @@ final class RecordingListener implements PeerNetworkListener {
     }
 
     /** Resumes handling messages, starting with the queued ones. */
-    void workOff() {
+    synchronized void workOff() {
         busy = false;
         for (Runnable next = unhandled.poll(); next != null; next = unhandled.poll()) {
             next.run();
@@ -61,7 +61,7 @@ final class RecordingListener implements PeerNetworkListener {
     }
 
     @Override
-    public void messageReceived(ConnectionId connection, Message message, Runnable handled) {
+    public synchronized void messageReceived(ConnectionId connection, Message message, Runnable handled) {
         heard.add(new Heard.Received(connection, message));
         if (busy) {
             unhandled.add(handled);

@@ -1,5 +1,6 @@
 package io.timecoin.node.core.consensus;
 
+import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Transaction;
@@ -16,10 +17,7 @@ import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -46,8 +44,8 @@ public final class CompactProposalBuffer {
     private final Slices slices;
     private final Step<NodeEffect> step;
 
-    /** Only the newest proposal of each connection, so that a faulty masternode cannot evict those of others. */
-    private final SortedMap<ConnectionId, Waiting> waiting = new TreeMap<>();
+    /** The newest proposal of each connection. */
+    private final BufferAccounts.Buffer<Waiting> waiting;
 
     /** Whether payments get a turn between looking up a large proposal and verifying it. */
     private boolean isPaused;
@@ -56,8 +54,10 @@ public final class CompactProposalBuffer {
     public CompactProposalBuffer(
             Function<Hash, Optional<Transaction>> mempool,
             Consumer<List<Hash>> fetch,
+            BufferAccounts buffers,
             Slices slices,
             Step<NodeEffect> step) {
+        this.waiting = buffers.newBuffer();
         this.mempool = mempool;
         this.fetch = fetch;
         this.slices = slices;
@@ -66,12 +66,10 @@ public final class CompactProposalBuffer {
 
     /** Adds a voter's proposal and fetches its missing payments. */
     public void add(ConnectionId from, CompactProposal proposal) {
-        if (refuseIfTooLarge(from, proposal, List.of())) {
-            return;
-        }
         List<Transaction> payments = new ArrayList<>();
         List<Hash> lacking = findPayments(proposal, payments).stream().filter(this::isMissing).toList();
-        waiting.put(from, new Waiting(proposal, payments, lacking));
+        waiting.take(held -> held.from().equals(from));
+        waiting.add(from, new Waiting(proposal, payments, lacking), proposal);
         if (!lacking.isEmpty()) {
             fetchMissing();
         }
@@ -88,7 +86,7 @@ public final class CompactProposalBuffer {
 
     /** Drops the proposal of a connection. A leader resends its proposal after it reconnects. */
     public void remove(ConnectionId connection) {
-        if (waiting.remove(connection) != null) {
+        if (!waiting.take(held -> held.from().equals(connection)).isEmpty()) {
             fetchMissing();
         }
     }
@@ -103,9 +101,9 @@ public final class CompactProposalBuffer {
             return List.of();
         }
         List<Rebuilt> rebuilt = new ArrayList<>();
-        for (Map.Entry<ConnectionId, Waiting> entry : new TreeMap<>(waiting).entrySet()) {
-            ConnectionId from = entry.getKey();
-            Waiting waits = entry.getValue();
+        for (BufferAccounts.Held<Waiting> held : waiting.all()) {
+            ConnectionId from = held.from();
+            Waiting waits = held.value();
             if (waits.proposal().outline().block().height() <= head) {
                 remove(from);
             } else if (findPayments(waits.proposal(), waits.payments()).isEmpty()) {
@@ -152,8 +150,8 @@ public final class CompactProposalBuffer {
     private void fetchMissing() {
         fetch.accept(
                 RoundRobin.merge(
-                        waiting.values().stream()
-                                .map(waits -> waits.lacking().stream().filter(this::isMissing).toList())
+                        waiting.all().stream()
+                                .map(held -> held.value().lacking().stream().filter(this::isMissing).toList())
                                 .toList()));
     }
 }

@@ -17,6 +17,8 @@ import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.ExtensionMessage.GetBlockProposal;
 import io.timecoin.node.wire.Message;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,9 @@ import java.util.stream.Collectors;
  * stops such a node permanently (protocol.md, Reference nodes).
  */
 public final class ConsensusPeers {
+    /** Each peer that is asked sends the whole block, and the memory for incomplete lines holds only a few. */
+    private static final int BLOCK_SOURCES = 4;
+
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable table;
@@ -36,6 +41,8 @@ public final class ConsensusPeers {
 
     /** How often each peer has shown that it lacks a decided block. */
     private final Map<ConnectionId, Long> lateMessages = new TreeMap<>();
+
+    private int blockRequests;
 
     public ConsensusPeers(PublicKey own, LocalChain chain, PeerTable table, Step<NodeEffect> step) {
         this.own = own;
@@ -84,11 +91,16 @@ public final class ConsensusPeers {
         return Rotation.isTurnOf(own, chain.members(), peer.hashCode() + lateMessages.merge(peer, 1L, Long::sum));
     }
 
-    /** Requests a block from the voters that have it or, if none of them is connected, from all relaying peers. */
+    /**
+     * Requests a block from the voters that have it or, if none of them is connected, from relaying peers. Each request
+     * goes to the next few of them.
+     */
     void requestBlock(long height, Hash block, List<PublicKey> from) {
         List<ConnectionId> known = from.stream().flatMap(key -> connection(key).stream()).toList();
         List<ConnectionId> to = known.isEmpty() ? table.ready(peer -> peer.hasCapability(Capability.RELAY)) : known;
-        sendAll(to, new GetBlockProposal(height, block));
+        List<ConnectionId> inTurn = new ArrayList<>(to);
+        Collections.rotate(inTurn, -BLOCK_SOURCES * blockRequests++);
+        sendAll(inTurn.stream().limit(BLOCK_SOURCES).toList(), new GetBlockProposal(height, block));
     }
 
     public void removeConnection(ConnectionId connection) {

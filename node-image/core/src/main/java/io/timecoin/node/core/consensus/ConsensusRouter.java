@@ -1,9 +1,9 @@
 package io.timecoin.node.core.consensus;
 
+import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.ConsensusVerifier;
 import io.timecoin.node.certificate.commit.HeightContext;
-import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Refusal;
 import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.certificate.commit.Verified;
@@ -55,7 +55,7 @@ public final class ConsensusRouter {
     private final ConsensusPeers peers;
     private final MessageRelay relay;
     private final Step<NodeEffect> step;
-    private final FutureMessageBuffer early = new FutureMessageBuffer();
+    private final FutureMessageBuffer early;
     private final PeerRateLimiter answered;
     private final PeerRateLimiter asked;
 
@@ -66,6 +66,7 @@ public final class ConsensusRouter {
             ConsensusDriver driver,
             ConsensusPeers peers,
             MessageRelay relay,
+            BufferAccounts buffers,
             Step<NodeEffect> step) {
         this.own = own;
         this.signatures = new SignatureCache(signatures);
@@ -74,6 +75,7 @@ public final class ConsensusRouter {
         this.peers = peers;
         this.relay = relay;
         this.step = step;
+        this.early = new FutureMessageBuffer(buffers);
         this.answered = new PeerRateLimiter(LATE_REPLY_INTERVAL, step);
         this.asked = new PeerRateLimiter(STATUS_REQUEST_INTERVAL, step);
     }
@@ -166,7 +168,7 @@ public final class ConsensusRouter {
         boolean areSetsKnown =
                 certificate.height() >= branch.height()
                         && membership.number() - branch.firstSet() <= membership.earlier().size();
-        if (!areSetsKnown || (certificate.round() == RecoveryId.ROUND && membership.number() > 0)) {
+        if (!areSetsKnown) {
             return Optional.empty();
         }
         return faultOf(certificate, branch)

@@ -1,40 +1,33 @@
 package io.timecoin.node.core.finality;
 
+import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.wire.FinalityMessage;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 
 /**
- * Buffers approvals and lock reports for the next voter set until this node has the block that starts that set. Beyond
- * {@link #LIMIT} the oldest are dropped; their senders resend them.
+ * Buffers approvals and lock reports for the next voter set until this node has the block that starts that set. Those
+ * that the sender's account has no room for are resent.
  */
 final class FutureFinalityBuffer {
-    /** The limit for all peers together: about one second of approvals. */
-    static final int LIMIT = 256;
-
-    private final Deque<Buffered> waiting = new ArrayDeque<>();
-
     /** A message and the connection on which it arrived. */
     record Buffered(ConnectionId from, long set, FinalityMessage message) {}
+
+    private final BufferAccounts.Buffer<Buffered> waiting;
+
+    FutureFinalityBuffer(BufferAccounts accounts) {
+        waiting = accounts.newBuffer();
+    }
 
     /** Buffers a message for the next voter set, and ignores one for any other set. */
     void add(ConnectionId from, long set, long current, FinalityMessage message) {
         if (set == current + 1) {
-            waiting.add(new Buffered(from, set, message));
-            if (waiting.size() > LIMIT) {
-                waiting.remove();
-            }
+            waiting.add(from, new Buffered(from, set, message), message);
         }
     }
 
     /** Removes and returns the messages whose voter set has started. */
     List<Buffered> take(long current) {
-        List<Buffered> due = new ArrayList<>(waiting);
-        due.removeIf(early -> early.set() > current);
-        waiting.removeAll(due);
-        return due;
+        return waiting.take(held -> held.value().set() <= current).stream().map(BufferAccounts.Held::value).toList();
     }
 }

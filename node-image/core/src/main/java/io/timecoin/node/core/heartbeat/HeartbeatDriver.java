@@ -24,6 +24,7 @@ import io.timecoin.node.wire.MasternodeMessage.HeartbeatAttestation;
 import io.timecoin.node.wire.MasternodeMessage.HeartbeatBroadcast;
 import io.timecoin.node.wire.MasternodeMessage.SlotCount;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -188,6 +189,11 @@ public final class HeartbeatDriver {
     /** Accepts a message only from its authenticated author or a relaying voter, so others cost no signature check. */
     private boolean speaksFor(ConnectionId connection, PublicKey author) {
         return peers.key(connection).filter(key -> key.equals(author) || chain.members().contains(key)).isPresent();
+    }
+
+    /** Returns when the newest heartbeat of a voter expires, or empty if it has none. */
+    public Optional<Instant> expiryOf(PublicKey voter) {
+        return heartbeats.expiryOf(voter);
     }
 
     public List<HeartbeatView> view() {

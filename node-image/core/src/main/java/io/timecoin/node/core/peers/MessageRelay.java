@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -61,6 +62,9 @@ public final class MessageRelay {
     /** Signatures kept to detect duplicates: those of several rounds and heartbeats of the largest set. */
     private static final int DEDUP_CAPACITY = 4_096;
 
+    /** A subscriber may be a few seats ahead of this node. Further keys that are not of voters are ignored. */
+    private static final int UNKNOWN_AUTHORS = 16;
+
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
@@ -95,7 +99,14 @@ public final class MessageRelay {
         if (message.authors().isEmpty()) {
             wanted.remove(from);
         } else {
-            wanted.put(from, new TreeSet<>(message.authors()));
+            NavigableSet<PublicKey> authors = new TreeSet<>();
+            // The set's own copies of the keys, which all subscribers share.
+            message.authors().forEach(key -> chain.members().find(key).map(Member::publicKey).ifPresent(authors::add));
+            message.authors().stream()
+                    .filter(key -> !chain.members().contains(key))
+                    .limit(UNKNOWN_AUTHORS)
+                    .forEach(authors::add);
+            wanted.put(from, authors);
         }
     }
 

@@ -43,14 +43,22 @@ public final class PresenceTracker {
     /** Release 1.0.0 repeats its notice only with each heartbeat. */
     private static final Duration MAX_NOTICE_INTERVAL = Duration.ofMinutes(1);
 
-    /** When a voter's last notice arrived, and the time between its last two notices. */
-    private record Relayed(Instant at, Duration pace) {}
+    /**
+     * When a voter's last notice arrived, and the time between its last two notices.
+     *
+     * @param notAfter when that notice stops counting, whatever the pace
+     */
+    private record Relayed(Instant at, Duration pace, Instant notAfter) {}
 
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
     private final Step<NodeEffect> step;
     private final NavigableMap<PublicKey, Relayed> relayed = new TreeMap<>();
+
+    /** When the last fresh notice of each voter arrived. No copy changes that. */
+    private final NavigableMap<PublicKey, Instant> freshAt = new TreeMap<>();
+
     private boolean armed;
 
     public PresenceTracker(PublicKey own, LocalChain chain, PeerTable peers, Step<NodeEffect> step) {
@@ -69,8 +77,14 @@ public final class PresenceTracker {
                         MAX_NOTICE_INTERVAL.toMillis()));
     }
 
-    /** Records a valid notice from this voter. */
-    void noticeReceived(PublicKey member) {
+    /** Records a valid notice that is new, and so cannot be a copy that anybody has kept. */
+    void freshNoticeReceived(PublicKey member) {
+        freshAt.put(member, step.now());
+        noticeReceived(member, Instant.MAX);
+    }
+
+    /** Records a valid notice from this voter, which counts until this time at most. */
+    void noticeReceived(PublicKey member, Instant notAfter) {
         Duration gap =
                 Optional.ofNullable(relayed.get(member))
                         .map(last -> Duration.between(last.at(), step.now()))
@@ -79,13 +93,14 @@ public final class PresenceTracker {
             long millis =
                     Math.clamp(
                             gap.toMillis(), noticeInterval(chain.members()).toMillis(), MAX_NOTICE_INTERVAL.toMillis());
-            relayed.put(member, new Relayed(step.now(), Duration.ofMillis(millis)));
+            relayed.put(member, new Relayed(step.now(), Duration.ofMillis(millis), notAfter));
         }
     }
 
     /** Handles a disconnect: only later notices from the peer show that it is present. */
     public void peerDisconnected(PeerInfo peer) {
         peer.publicKey().ifPresent(relayed::remove);
+        peer.publicKey().ifPresent(freshAt::remove);
         armTimer();
     }
 
@@ -101,6 +116,7 @@ public final class PresenceTracker {
     public boolean timerFired() {
         armed = false;
         relayed.keySet().removeIf(key -> !chain.members().contains(key));
+        freshAt.keySet().retainAll(relayed.keySet());
         boolean lacksOne = chain.members().contains(own) && others().anyMatch(other -> connection(other).isEmpty());
         if (lacksOne) {
             armTimer();
@@ -140,9 +156,34 @@ public final class PresenceTracker {
                         .orElseGet(() -> isRelayed(voter, now));
     }
 
+    /**
+     * Whether a motion may count on this voter for the quorum of the next set. A mistake there halts the chain, so a
+     * voter without a connection needs a fresh notice, and a precommit for one of the last two blocks.
+     *
+     * @param signed the highest height that it was seen to sign
+     */
+    public boolean isLive(PublicKey voter, long signed, Instant now) {
+        Instant fresh = freshAt.get(voter);
+        Duration lifetime = noticeInterval(chain.members()).multipliedBy(MAX_MISSED_NOTICES);
+        return isAtHead(voter, now)
+                && (voter.equals(own)
+                        || connection(voter).isPresent()
+                        || (fresh != null && now.isBefore(fresh.plus(lifetime)) && signed >= chain.height() - 1));
+    }
+
+    /** Whether the voter has a connection, or has not left out a notice. */
+    boolean isInTouch(PublicKey voter) {
+        Relayed last = relayed.get(voter);
+        return connection(voter).isPresent()
+                || (last != null
+                        && step.now().isBefore(last.at().plus(noticeInterval(chain.members()).multipliedBy(2))));
+    }
+
     private boolean isRelayed(PublicKey member, Instant now) {
         Relayed last = relayed.get(member);
-        return last != null && now.isBefore(last.at().plus(last.pace().multipliedBy(MAX_MISSED_NOTICES)));
+        return last != null
+                && now.isBefore(last.notAfter())
+                && now.isBefore(last.at().plus(last.pace().multipliedBy(MAX_MISSED_NOTICES)));
     }
 
     private static boolean answersPings(PeerStatus peer) {

@@ -114,7 +114,7 @@ public final class SeatMonitor {
         return new Motions.Voter(
                 member,
                 notices.signalledRules(key),
-                presence.isAtHead(key, now),
+                presence.isLive(key, activity.lastSignedHeight(key), now),
                 downtime.silence(key),
                 Duration.between(genesis.slotTime(signed), genesis.slotTime(chain.height())));
     }

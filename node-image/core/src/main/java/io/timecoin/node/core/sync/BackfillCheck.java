@@ -4,6 +4,7 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RecoveryMark;
 import io.timecoin.node.core.consensus.ConsensusRouter;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.StoredChain;
@@ -12,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Verifies the certificates of backfilled blocks. The hash chain proves such a block, but this node will serve its
- * certificate to others.
+ * Verifies the certificates of old blocks. The hash chain proves such a block, but this node will serve its certificate
+ * to others.
  */
 final class BackfillCheck {
     private final Genesis genesis;
@@ -21,10 +22,16 @@ final class BackfillCheck {
     private final LocalChain chain;
     private final ConsensusRouter consensus;
 
-    /** Most nodes never backfill, so the past is read only for the first block. */
+    /** The past is read only once an old block is backfilled or served. */
     private boolean hasRead;
 
+    /** Whether the past could not be read for lack of changes that the node is fetching. */
+    private boolean awaitsChanges;
+
     private Optional<PastVoters> past = Optional.empty();
+
+    /** The last recovery block that was checked. A backfill goes downwards, and may not have written it yet. */
+    private long recoveryBlock = -1;
 
     BackfillCheck(Genesis genesis, StoredChain found, LocalChain chain, ConsensusRouter consensus) {
         this.genesis = genesis;
@@ -35,17 +42,25 @@ final class BackfillCheck {
 
     /** Returns why the certificate of a block below the head at startup is invalid. */
     Optional<String> faultOf(CertifiedBlock block) {
-        if (!hasRead) {
+        if (!hasRead || (awaitsChanges && found.blocks().lostChanges().isEmpty())) {
             hasRead = true;
             past = PastVoters.read(genesis, found.blocks(), found.head().height(), found.membership());
+            awaitsChanges = past.isEmpty() && !found.blocks().lostChanges().isEmpty();
         }
         CommitCertificate certificate = block.certificate();
+        if (RecoveryMark.of(block.block()).isPresent()) {
+            recoveryBlock = block.height();
+        }
+        if (certificate.signatures().isEmpty()) {
+            return Optional.of("its certificate has no signature");
+        }
+        if (certificate.round() == RecoveryId.ROUND) {
+            return chain.recovery().certifies(certificate) || mayBeOfUnknownRecovery(block.height())
+                    ? Optional.empty()
+                    : Optional.of("its certificate names a recovery that the chain does not have");
+        }
         if (past.isEmpty()) {
             return consensus.faultOfBackfilled(certificate);
-        }
-        if (chain.recovery().certifies(certificate)
-                || (certificate.round() == RecoveryId.ROUND && mayBeOfUnknownRecovery(past.get(), block.height()))) {
-            return Optional.empty();
         }
         PastVoters.Era era = past.get().at(block.height());
         Branch branch = era.branch().after(block.block());
@@ -56,12 +71,17 @@ final class BackfillCheck {
      * A node that began above a recovery need not have its ID, and then cannot verify the survivors' certificates. A
      * record has at most one ordinary block, which is directly below a recovery block.
      */
-    private boolean mayBeOfUnknownRecovery(PastVoters voters, long height) {
-        return LongStream.of(height, height + 1).filter(voters::isRecoveryBlock).anyMatch(this::lacksIdOf);
+    private boolean mayBeOfUnknownRecovery(long height) {
+        return LongStream.of(height, height + 1).filter(this::isRecoveryBlock).anyMatch(this::lacksIdOf);
     }
 
-    private boolean lacksIdOf(long recoveryBlock) {
+    private boolean isRecoveryBlock(long height) {
+        return height == recoveryBlock
+                || chain.block(height).flatMap(stored -> RecoveryMark.of(stored.block())).isPresent();
+    }
+
+    private boolean lacksIdOf(long height) {
         return chain.recovery().reached().stream()
-                .noneMatch(id -> recoveryBlock <= id.height() && recoveryBlock > id.height() - id.seals().size());
+                .noneMatch(id -> height <= id.height() && height > id.height() - id.seals().size());
     }
 }

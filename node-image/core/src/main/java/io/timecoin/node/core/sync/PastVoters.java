@@ -3,7 +3,6 @@ package io.timecoin.node.core.sync;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.RecoveryMark;
 import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
@@ -11,9 +10,7 @@ import io.timecoin.node.sync.BlockSource;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The voters of every height up to a head, as they follow from the stored blocks that changed the membership. Pruning
@@ -25,9 +22,6 @@ final class PastVoters {
 
     /** By the first height of each. */
     private final NavigableMap<Long, Era> eras = new TreeMap<>();
-
-    /** The heights of the recovery blocks. */
-    private final Set<Long> recoveries = new TreeSet<>();
 
     private Membership membership;
     private long height;
@@ -52,7 +46,6 @@ final class PastVoters {
                 return Optional.empty();
             }
             past.passQuietBlocks(change - 1);
-            RecoveryMark.of(block.get()).ifPresent(_ -> past.recoveries.add(change));
             past.reach(change, past.membership.after(block.get(), genesis.type(), genesis.admission()));
         }
         past.passQuietBlocks(head);
@@ -63,10 +56,6 @@ final class PastVoters {
     /** Returns the era of a height from 1 up to the head. */
     Era at(long decided) {
         return Objects.requireNonNull(eras.floorEntry(decided)).getValue();
-    }
-
-    boolean isRecoveryBlock(long decided) {
-        return recoveries.contains(decided);
     }
 
     /** Changes that wait in the queue take effect in blocks that carry none. */

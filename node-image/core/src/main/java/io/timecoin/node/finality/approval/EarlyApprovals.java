@@ -1,31 +1,68 @@
 package io.timecoin.node.finality.approval;
 
+import io.timecoin.node.accounts.Footprint;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
-import io.timecoin.node.step.BoundedMap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Buffers approvals that arrive before their transactions. */
+/** Buffers approvals that arrive before their transactions. They are verified, so each is charged to its author. */
 public final class EarlyApprovals {
     /**
-     * Maximum number of buffered approvals, about 400 bytes each. Each voter has an equal share; beyond it the oldest
-     * are evicted, and the voter resends them later.
+     * Maximum number of buffered approvals. Each voter has an equal share; beyond it the oldest are evicted, and the
+     * voter resends them later.
      */
     private static final int MAX_APPROVALS = 32_768;
 
+    /**
+     * The heap of the batches that those approvals keep, shared in the same way. One approval keeps its whole batch.
+     */
+    static final long MAX_BATCH_BYTES = 16L << 20;
+
+    /** The approvals of one voter, oldest first. */
+    private static final class Share {
+        final SequencedMap<Hash, ApprovalBatch.Entry> approvals = new LinkedHashMap<>();
+
+        /** How many of them each batch has. By identity, because each copy of a resent batch takes heap. */
+        final IdentityHashMap<ApprovalBatch, Integer> batches = new IdentityHashMap<>();
+
+        long batchBytes;
+
+        void add(Hash txid, ApprovalBatch.Entry approval) {
+            if (batches.merge(approval.batch(), 1, Integer::sum) == 1) {
+                batchBytes += Footprint.of(approval.batch());
+            }
+            release(approvals.put(txid, approval));
+        }
+
+        void remove(Hash txid) {
+            release(approvals.remove(txid));
+        }
+
+        private void release(ApprovalBatch.@Nullable Entry gone) {
+            if (gone != null && batches.merge(gone.batch(), -1, Integer::sum) == 0) {
+                batches.remove(gone.batch());
+                batchBytes -= Footprint.of(gone.batch());
+            }
+        }
+    }
+
     private final FinalityChain chain;
-    private final Map<PublicKey, Map<Hash, ApprovalBatch.Entry>> byVoter = new TreeMap<>();
+    private final Map<PublicKey, Share> byVoter = new TreeMap<>();
     private int turn;
 
     public EarlyApprovals(FinalityChain chain) {
@@ -38,7 +75,13 @@ public final class EarlyApprovals {
     }
 
     public void add(Hash txid, ApprovalBatch.Entry approval) {
-        byVoter.computeIfAbsent(approval.batch().voter(), _ -> new BoundedMap<>(limitPerVoter())).put(txid, approval);
+        Share share = byVoter.computeIfAbsent(approval.batch().voter(), _ -> new Share());
+        share.add(txid, approval);
+        // In a large set, a single full batch exceeds the share.
+        while (share.approvals.size() > limitPerVoter()
+                || (share.batchBytes > MAX_BATCH_BYTES / chain.members().size() && share.batches.size() > 1)) {
+            share.remove(share.approvals.firstEntry().getKey());
+        }
     }
 
     /** Returns the voters known to have approved the transaction. */
@@ -58,8 +101,8 @@ public final class EarlyApprovals {
     /** Returns the buffered approvals of a transaction. */
     List<ApprovalBatch.Entry> of(Hash txid) {
         List<ApprovalBatch.Entry> found = new ArrayList<>();
-        for (Map<Hash, ApprovalBatch.Entry> kept : byVoter.values()) {
-            ApprovalBatch.Entry approval = kept.get(txid);
+        for (Share kept : byVoter.values()) {
+            ApprovalBatch.Entry approval = kept.approvals.get(txid);
             if (approval != null) {
                 found.add(approval);
             }
@@ -83,11 +126,11 @@ public final class EarlyApprovals {
      * @param isUnwanted tests for txids that are returned only with a quorum
      */
     public List<Hash> nextUnknown(int limit, Predicate<Hash> isUnwanted) {
-        List<Map<Hash, ApprovalBatch.Entry>> voters = new ArrayList<>(byVoter.values());
+        List<Share> voters = new ArrayList<>(byVoter.values());
         Collections.rotate(voters, turn++);
         Set<Hash> unknown = new LinkedHashSet<>();
-        for (Map<Hash, ApprovalBatch.Entry> kept : voters) {
-            kept.keySet().stream()
+        for (Share kept : voters) {
+            kept.approvals.keySet().stream()
                     .filter(txid -> !isUnwanted.test(txid) || hasQuorum(txid))
                     .limit(limit)
                     .forEach(unknown::add);

@@ -14,7 +14,7 @@ public enum CloseReason {
     WRONG_VERSION,
     WRONG_NETWORK,
     WRONG_GENESIS,
-    /** The peer did not prove that it owns the key it presented. */
+    /** The peer did not prove that it owns the key it presented, or sent a signature that is invalid for every node. */
     BAD_SIGNATURE,
     /** A node other than the configured one answered the dial. */
     WRONG_IDENTITY,

@@ -32,10 +32,13 @@ final class JsonBytes implements JsonType<Bytes> {
     }
 
     @Override
-    public Bytes read(JsonParser in) throws IOException {
-        if (in.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT) {
-            return byteString(in);
-        }
+    public Bytes read(JsonParser in, HeapMeter heap) throws IOException {
+        Bytes value = in.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT ? byteString(in) : numbers(in);
+        heap.chargeArray(value.length());
+        return value;
+    }
+
+    private Bytes numbers(JsonParser in) throws IOException {
         JsonTypes.requireArray(in);
         byte[] bytes = new byte[Math.min(most, FIRST_CAPACITY)];
         int length = 0;

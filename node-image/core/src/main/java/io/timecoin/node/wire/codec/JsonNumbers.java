@@ -15,7 +15,7 @@ final class JsonNumbers {
     static final JsonType<Integer> U32 =
             new JsonType<>() {
                 @Override
-                public Integer read(JsonParser in) throws IOException {
+                public Integer read(JsonParser in, HeapMeter heap) throws IOException {
                     return (int) readInteger(in, 0, MAX_U32);
                 }
 
@@ -29,7 +29,7 @@ final class JsonNumbers {
     static final JsonType<Integer> ROUND =
             new JsonType<>() {
                 @Override
-                public Integer read(JsonParser in) throws IOException {
+                public Integer read(JsonParser in, HeapMeter heap) throws IOException {
                     return (int) readInteger(in, 0, Integer.MAX_VALUE);
                 }
 
@@ -43,7 +43,7 @@ final class JsonNumbers {
     static final JsonType<Long> I64 =
             new JsonType<>() {
                 @Override
-                public Long read(JsonParser in) throws IOException {
+                public Long read(JsonParser in, HeapMeter heap) throws IOException {
                     return readInteger(in, Long.MIN_VALUE, Long.MAX_VALUE);
                 }
 
@@ -57,7 +57,7 @@ final class JsonNumbers {
     static final JsonType<Long> U64 =
             new JsonType<>() {
                 @Override
-                public Long read(JsonParser in) throws IOException {
+                public Long read(JsonParser in, HeapMeter heap) throws IOException {
                     return readU64(in);
                 }
 

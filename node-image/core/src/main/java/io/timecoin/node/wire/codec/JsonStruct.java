@@ -31,15 +31,16 @@ final class JsonStruct<R> implements JsonType<R> {
     }
 
     @Override
-    public R read(JsonParser in) throws IOException {
+    public R read(JsonParser in, HeapMeter heap) throws IOException {
         @Nullable Object[] values = new @Nullable Object[fields.size()];
         if (in.currentToken() == JsonToken.START_ARRAY) {
-            readArray(in, values);
+            readArray(in, heap, values);
         } else if (in.currentToken() == JsonToken.START_OBJECT && !tuple) {
-            readObject(in, values);
+            readObject(in, heap, values);
         } else {
             throw MessageParseException.badField(in, tuple ? "an array is needed here" : "an object is needed here");
         }
+        heap.chargeRecord(values.length);
         return build(in, values);
     }
 
@@ -59,7 +60,7 @@ final class JsonStruct<R> implements JsonType<R> {
         }
     }
 
-    private void readObject(JsonParser in, @Nullable Object[] values) throws IOException {
+    private void readObject(JsonParser in, HeapMeter heap, @Nullable Object[] values) throws IOException {
         while (in.nextToken() != JsonToken.END_OBJECT) {
             String name = JsonTypes.requireText(in, in.currentName(), WireLimits.TEXT);
             int index = indexOf(name);
@@ -69,18 +70,18 @@ final class JsonStruct<R> implements JsonType<R> {
             } else if (values[index] != null) {
                 throw MessageParseException.badField(in, "repeated field");
             } else {
-                values[index] = fields.get(index).type().read(in);
+                values[index] = fields.get(index).type().read(in, heap);
             }
         }
     }
 
     /** Reads the array form, which has every protocol v1 field and no extension fields; those need names. */
-    private void readArray(JsonParser in, @Nullable Object[] values) throws IOException {
+    private void readArray(JsonParser in, HeapMeter heap, @Nullable Object[] values) throws IOException {
         for (int i = 0; i < fields.size() && !fields.get(i).extra(); i++) {
             if (in.nextToken() == JsonToken.END_ARRAY) {
                 throw MessageParseException.badField(in, "too few elements");
             }
-            values[i] = fields.get(i).type().read(in);
+            values[i] = fields.get(i).type().read(in, heap);
         }
         if (in.nextToken() != JsonToken.END_ARRAY) {
             throw MessageParseException.badField(in, "too many elements");

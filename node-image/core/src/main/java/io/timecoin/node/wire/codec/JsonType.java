@@ -10,9 +10,10 @@ interface JsonType<T> {
     /**
      * Reads the value that starts at the parser's current token, and leaves the parser on its last token.
      *
+     * @param heap is charged with each object that the value keeps
      * @throws MessageParseException if the input is not a valid value of this type
      */
-    T read(JsonParser in) throws IOException;
+    T read(JsonParser in, HeapMeter heap) throws IOException;
 
     void write(JsonGenerator out, T value) throws IOException;
 
@@ -25,8 +26,9 @@ interface JsonType<T> {
         JsonType<T> form = this;
         return new JsonType<>() {
             @Override
-            public U read(JsonParser in) throws IOException {
-                T value = form.read(in);
+            public U read(JsonParser in, HeapMeter heap) throws IOException {
+                T value = form.read(in, heap);
+                heap.chargeRecord(0);
                 try {
                     return from.apply(value);
                 } catch (IllegalArgumentException e) {

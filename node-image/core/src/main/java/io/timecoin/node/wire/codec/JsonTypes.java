@@ -22,7 +22,7 @@ final class JsonTypes {
     static final JsonType<Boolean> BOOL =
             new JsonType<>() {
                 @Override
-                public Boolean read(JsonParser in) throws IOException {
+                public Boolean read(JsonParser in, HeapMeter heap) throws IOException {
                     return switch (in.currentToken()) {
                         case VALUE_TRUE -> true;
                         case VALUE_FALSE -> false;
@@ -53,7 +53,13 @@ final class JsonTypes {
     static final JsonType<PublicKey> PUBLIC_KEY_HEX =
             hex(PublicKey.LENGTH).map(JsonTypes::curvePoint, PublicKey::bytes);
 
-    /** A voter's key. It needs no curve check, because it is only used if it is in a voter set of valid keys. */
+    /**
+     * A masternode's key. It needs no curve check, which costs as much as parsing a hundred payments, because it is
+     * only used if it is in a set of valid keys.
+     */
+    static final JsonType<PublicKey> MEMBER_KEY =
+            JsonBytes.exactly(PublicKey.LENGTH).map(PublicKey::new, PublicKey::bytes);
+
     static final JsonType<PublicKey> MEMBER_KEY_HEX = hex(PublicKey.LENGTH).map(PublicKey::new, PublicKey::bytes);
 
     private JsonTypes() {}
@@ -62,11 +68,13 @@ final class JsonTypes {
     static JsonType<String> text(int limit) {
         return new JsonType<>() {
             @Override
-            public String read(JsonParser in) throws IOException {
+            public String read(JsonParser in, HeapMeter heap) throws IOException {
                 if (in.currentToken() != JsonToken.VALUE_STRING) {
                     throw MessageParseException.badField(in, "a string is needed here");
                 }
-                return requireText(in, in.getText(), limit);
+                String text = requireText(in, in.getText(), limit);
+                heap.chargeArray(Character.BYTES * text.length());
+                return text;
             }
 
             @Override
@@ -81,7 +89,7 @@ final class JsonTypes {
         List<E> constants = List.of(type.getEnumConstants());
         return new JsonType<>() {
             @Override
-            public E read(JsonParser in) throws IOException {
+            public E read(JsonParser in, HeapMeter heap) throws IOException {
                 boolean object = in.currentToken() == JsonToken.START_OBJECT;
                 if (object) {
                     in.nextToken();
@@ -117,8 +125,10 @@ final class JsonTypes {
         JsonType<Bytes> byteString = JsonBytes.exactly(length);
         return new JsonType<>() {
             @Override
-            public Bytes read(JsonParser in) throws IOException {
-                return in.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT ? byteString.read(in) : digits.read(in);
+            public Bytes read(JsonParser in, HeapMeter heap) throws IOException {
+                return in.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT
+                        ? byteString.read(in, heap)
+                        : digits.read(in, heap);
             }
 
             @Override
@@ -132,14 +142,16 @@ final class JsonTypes {
     static <T> JsonType<List<T>> list(JsonType<T> element, int limit) {
         return new JsonType<>() {
             @Override
-            public List<T> read(JsonParser in) throws IOException {
+            public List<T> read(JsonParser in, HeapMeter heap) throws IOException {
                 requireArray(in);
                 List<T> elements = new ArrayList<>();
+                heap.chargeRecord(0);
                 while (in.nextToken() != JsonToken.END_ARRAY) {
                     if (elements.size() == limit) {
                         throw MessageParseException.at(in, LineFault.LIST_TOO_LONG, "at most " + limit + " elements");
                     }
-                    elements.add(element.read(in));
+                    elements.add(element.read(in, heap));
+                    heap.chargeElement();
                 }
                 return elements;
             }
@@ -159,8 +171,8 @@ final class JsonTypes {
     static <T> JsonType<Optional<T>> optional(JsonType<T> type) {
         return new JsonType<>() {
             @Override
-            public Optional<T> read(JsonParser in) throws IOException {
-                return in.currentToken() == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(type.read(in));
+            public Optional<T> read(JsonParser in, HeapMeter heap) throws IOException {
+                return in.currentToken() == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(type.read(in, heap));
             }
 
             @Override

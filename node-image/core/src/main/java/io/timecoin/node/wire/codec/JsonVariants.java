@@ -28,7 +28,7 @@ final class JsonVariants<B> implements JsonType<B> {
     }
 
     @Override
-    public B read(JsonParser in) throws IOException {
+    public B read(JsonParser in, HeapMeter heap) throws IOException {
         if (in.currentToken() == JsonToken.VALUE_STRING) {
             return lookUp(in, in.getText()).readBare(in);
         }
@@ -37,7 +37,7 @@ final class JsonVariants<B> implements JsonType<B> {
         }
         Variant<? extends B> variant = lookUp(in, in.currentName());
         in.nextToken();
-        B value = variant.content().read(in);
+        B value = variant.content().read(in, heap);
         if (in.nextToken() != JsonToken.END_OBJECT) {
             throw MessageParseException.badField(in, "nothing may follow the content of " + variant.name());
         }
@@ -111,7 +111,7 @@ final class JsonVariants<B> implements JsonType<B> {
     /** Encodes the content of a unit variant in object form, which is null. */
     private record Unit<V>(V value) implements JsonType<V> {
         @Override
-        public V read(JsonParser in) throws IOException {
+        public V read(JsonParser in, HeapMeter heap) throws IOException {
             if (in.currentToken() != JsonToken.VALUE_NULL) {
                 throw MessageParseException.badField(in, "no content is allowed here");
             }

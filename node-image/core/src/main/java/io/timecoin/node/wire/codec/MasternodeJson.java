@@ -42,7 +42,7 @@ final class MasternodeJson {
                     field("address", ADDRESS, MasternodeInfo::address),
                     field("reward_address", ADDRESS, MasternodeInfo::rewardAddress),
                     field("tier", TIER, MasternodeInfo::tier),
-                    field("public_key", PUBLIC_KEY, MasternodeInfo::publicKey));
+                    field("public_key", JsonTypes.MEMBER_KEY, MasternodeInfo::publicKey));
 
     private static final JsonType<SlotCount> SLOT_COUNT =
             struct(SlotCount::new, field("height", U64, SlotCount::height), field("missed", U64, SlotCount::missed));
@@ -61,7 +61,7 @@ final class MasternodeJson {
                     field("masternode_address", ADDRESS, HeartbeatBroadcast::masternodeAddress),
                     field("sequence_number", U64, HeartbeatBroadcast::sequenceNumber),
                     field("timestamp", I64, HeartbeatBroadcast::timestamp),
-                    field("masternode_pubkey", PUBLIC_KEY, HeartbeatBroadcast::masternodePubkey),
+                    field("masternode_pubkey", JsonTypes.MEMBER_KEY, HeartbeatBroadcast::masternodePubkey),
                     field("signature", SIGNATURE, HeartbeatBroadcast::signature),
                     extra("slots", SLOT_COUNT, HeartbeatBroadcast::slots));
 
@@ -70,7 +70,7 @@ final class MasternodeJson {
                     HeartbeatAttestation::new,
                     field("heartbeat_hash", HASH, HeartbeatAttestation::heartbeatHash),
                     field("witness_address", ADDRESS, HeartbeatAttestation::witnessAddress),
-                    field("witness_pubkey", PUBLIC_KEY, HeartbeatAttestation::witnessPubkey),
+                    field("witness_pubkey", JsonTypes.MEMBER_KEY, HeartbeatAttestation::witnessPubkey),
                     field("witness_timestamp", I64, HeartbeatAttestation::witnessTimestamp),
                     field("signature", SIGNATURE, HeartbeatAttestation::signature));
 

@@ -109,6 +109,11 @@ public final class MessageCodec {
      * @param line not retained
      */
     public Parsed parse(byte[] line) {
+        return parse(line, new HeapMeter(line.length));
+    }
+
+    /** The same, for a caller that charges the heap of the message to its sender. */
+    public Parsed parse(byte[] line, HeapMeter heap) {
         if (line.length > WireLimits.LINE_BYTES) {
             return refused(LineFault.TOO_LONG, "a line has at most " + WireLimits.LINE_BYTES + " bytes");
         }
@@ -117,7 +122,7 @@ public final class MessageCodec {
             return refused(LineFault.NOT_UTF8, "the line is not UTF-8");
         }
         try (JsonParser in = factory(encoding).createParser(line)) {
-            return parse(in, line.length);
+            return parse(in, line.length, heap);
         } catch (MessageParseException e) {
             return refused(e.fault(), String.valueOf(e.getMessage()));
         } catch (StreamConstraintsException e) {
@@ -149,11 +154,11 @@ public final class MessageCodec {
                 : Encoding.JSON;
     }
 
-    private static Parsed parse(JsonParser in, int lineBytes) throws IOException {
+    private static Parsed parse(JsonParser in, int lineBytes, HeapMeter heap) throws IOException {
         if (in.nextToken() == null) {
             return refused(LineFault.EMPTY, "the line is empty");
         }
-        Message message = MESSAGE.read(in);
+        Message message = MESSAGE.read(in, heap);
         if (in.nextToken() != null) {
             return refused(LineFault.NOT_JSON, "a line holds one message only");
         }

@@ -24,6 +24,10 @@ final class MessageParseException extends RuntimeException {
         return new MessageParseException(fault, place.isEmpty() ? problem : place + ": " + problem);
     }
 
+    static MessageParseException tooHeavy(long limit) {
+        return new MessageParseException(LineFault.TOO_LONG, "the message takes more than " + limit + " bytes of heap");
+    }
+
     static MessageParseException badField(JsonParser in, String problem) {
         return at(in, LineFault.BAD_FIELD, problem);
     }

@@ -2,6 +2,7 @@ package io.timecoin.node.core.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
@@ -34,7 +35,11 @@ class CompactProposalBufferTest {
     private List<Hash> fetched = List.of();
     private final CompactProposalBuffer proposals =
             new CompactProposalBuffer(
-                    txid -> Optional.ofNullable(mempool.get(txid)), txids -> fetched = txids, Slices.DEFAULT, step);
+                    txid -> Optional.ofNullable(mempool.get(txid)),
+                    txids -> fetched = txids,
+                    new BufferAccounts(_ -> true, _ -> false),
+                    Slices.DEFAULT,
+                    step);
     private final Transaction held = transaction(1);
     private final Transaction lacked = transaction(2);
 
@@ -104,14 +109,6 @@ class CompactProposalBufferTest {
         proposals.add(LEADER, padded(large, BlockRules.MAX_BLOCK_BYTES - 1_000));
 
         assertThat(proposals.takeComplete(6)).isEmpty();
-        assertThat(step.end()).singleElement().isInstanceOf(NodeReport.MessageRefused.class);
-    }
-
-    @Test
-    void aProposalThatIsTooLargeWithoutItsPaymentsDoesNotWaitForThem() {
-        proposals.add(LEADER, padded(lacked, BlockRules.MAX_BLOCK_BYTES));
-
-        assertThat(fetched).isEmpty();
         assertThat(step.end()).singleElement().isInstanceOf(NodeReport.MessageRefused.class);
     }
 

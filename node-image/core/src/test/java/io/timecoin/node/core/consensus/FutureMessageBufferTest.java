@@ -2,17 +2,18 @@ package io.timecoin.node.core.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
-import io.timecoin.node.chain.BlockRules;
-import io.timecoin.node.chain.MasternodeReward;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.core.consensus.FutureMessageBuffer.Buffered;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,18 +22,18 @@ class FutureMessageBufferTest {
     private static final ConnectionId HONEST = new ConnectionId(1);
     private static final ConnectionId HOSTILE = new ConnectionId(2);
 
-    private final FutureMessageBuffer early = new FutureMessageBuffer();
+    private final FutureMessageBuffer early = new FutureMessageBuffer(new BufferAccounts(_ -> true, _ -> false));
 
     @Test
     void onePeerCannotTakeTheRoomOfAnother() {
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 2 * BufferAccounts.SIGNATURES; i++) {
             early.add(HOSTILE, 5, vote(5));
         }
         early.add(HONEST, 5, vote(5));
 
         List<Buffered> taken = early.take(5);
 
-        assertThat(taken).hasSize(FutureMessageBuffer.PER_CONNECTION + 1);
+        assertThat(taken).hasSize(BufferAccounts.SIGNATURES + 1);
         assertThat(taken).filteredOn(message -> message.from().equals(HONEST)).hasSize(1);
     }
 
@@ -46,32 +47,13 @@ class FutureMessageBufferTest {
     }
 
     @Test
-    void ofProposalsWhichMayBeLargeEachPeerHasOne() {
-        early.add(HOSTILE, 5, proposal(5));
-        early.add(HOSTILE, 5, proposal(5));
-        early.add(HOSTILE, 5, vote(5));
+    void largeProposalsAreChargedByTheirHeap() {
+        early.add(HONEST, 5, vote(5));
+        for (int i = 0; i < 10; i++) {
+            early.add(HOSTILE, 5, proposal(5));
+        }
 
-        assertThat(early.take(5)).hasSize(2);
-    }
-
-    @Test
-    void ofCertificatesWhichMayBeLargeEachPeerHasOne() {
-        BlockCommit certificate = new BlockCommit(Hash.ZERO, 5, List.of(), Optional.empty());
-        early.add(HOSTILE, 5, certificate);
-        early.add(HOSTILE, 5, certificate);
-        early.add(HOSTILE, 5, proposal(5));
-
-        assertThat(early.take(5)).hasSize(2);
-    }
-
-    @Test
-    void aProposalThatIsLargerThanAnyBlockIsNotKept() {
-        MasternodeReward padding = new MasternodeReward("x".repeat(BlockRules.MAX_BLOCK_BYTES), 0);
-        Block padded = new Block(proposal(5).block().header(), List.of(), List.of(padding));
-
-        early.add(HOSTILE, 5, new BlockProposal(padded, "", Bytes.EMPTY, 0, Optional.empty()));
-
-        assertThat(early.take(5)).isEmpty();
+        assertThat(early.take(5)).extracting(Buffered::from).containsExactly(HONEST, HOSTILE);
     }
 
     @Test
@@ -91,7 +73,9 @@ class FutureMessageBufferTest {
     }
 
     private static BlockProposal proposal(long height) {
-        Block block = new Block(new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
+        Transaction wide =
+                new Transaction(1, List.of(), Collections.nCopies(240_000, new TxOutput(0, Bytes.EMPTY)), 0, 0);
+        Block block = new Block(new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0), List.of(wide), List.of());
         return new BlockProposal(block, "", Bytes.EMPTY, 0, Optional.empty());
     }
 }

@@ -19,12 +19,16 @@ import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.Standing;
+import io.timecoin.node.wire.FinalityMessage;
+import io.timecoin.node.wire.FinalityMessage.FinalityProof;
 import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
 import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Approvals, certificates and lock reports reach finality only with the signatures of their own voter set. */
@@ -62,6 +66,29 @@ class FinalityDriverTest {
 
         show(1, 4, 5, 6);
         assertThat(finality.isCertified(payment.txid())).isTrue();
+    }
+
+    @Test
+    void aPaddedCertificateCountsEachVoterOnceAndIsStoredWithoutTheCopies() {
+        show(1, 4, 5, 5, 4);
+        assertThat(finality.isCertified(payment.txid())).isFalse();
+
+        Approval fourth = new ApprovalBatch.Entry(node.approval(payment, 1, 4), 0).approval();
+        Approval fifth = new ApprovalBatch.Entry(node.approval(payment, 1, 5), 0).approval();
+        Approval sixth = new ApprovalBatch.Entry(node.approval(payment, 1, 6), 0).approval();
+        List<FinalityMessage.ApprovalData> padded =
+                Stream.of(sixth, fourth, sixth, fifth, sixth)
+                        .map(one -> new FinalityMessage.ApprovalData(one.voter(), one.signature(), List.of()))
+                        .toList();
+        node.receive(
+                new FinalityProofs(
+                        List.of(
+                                new FinalityProof(
+                                        payment, Optional.of(new FinalityMessage.CertificateData(1, padded))))));
+
+        assertThat(finality.contents().certificate(payment.txid()).orElseThrow().approvals())
+                .containsExactlyInAnyOrder(fourth, fifth, sixth)
+                .isSortedAccordingTo(Comparator.comparing(Approval::voter));
     }
 
     @Test

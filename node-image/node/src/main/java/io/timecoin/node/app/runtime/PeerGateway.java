@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects the peer sockets to the event loop: queues their events in its inbox, pauses reads when the inbox fills up,
- * and performs the core's socket actions.
+ * Connects the peer sockets to the event loop: queues their events in its inbox, and performs the core's socket
+ * actions.
  */
 final class PeerGateway implements PeerNetworkListener {
     private static final Logger LOG = LoggerFactory.getLogger("peers");
@@ -35,7 +35,7 @@ final class PeerGateway implements PeerNetworkListener {
 
     PeerGateway(NetworkSettings settings, Encryption encryption) {
         network = new PeerNetwork(settings, new MessageCodec(), this);
-        inbox = new Inbox(new SystemClock(), network::pauseReading, network::resumeReading);
+        inbox = new Inbox(new SystemClock());
         if (encryption != Encryption.OFF) {
             network.prepareEncryption();
         }

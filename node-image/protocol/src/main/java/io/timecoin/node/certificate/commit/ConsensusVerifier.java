@@ -45,7 +45,9 @@ public final class ConsensusVerifier {
     public void expect(CommitCertificate certificate) {
         Bytes precommit = signedBytes(certificate);
         for (CommitSignature signed : certificate.signatures()) {
-            signatures.expect(signed.voter(), precommit, signed.signature());
+            if (context.members().contains(signed.voter())) {
+                signatures.expect(signed.voter(), precommit, signed.signature());
+            }
         }
     }
 

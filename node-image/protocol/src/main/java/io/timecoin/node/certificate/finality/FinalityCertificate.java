@@ -7,19 +7,38 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Proves that a transaction is final: approvals from a quorum of one voter set (finality.md). Anyone who knows the
  * chain ID and the members of the set can verify it.
  *
  * @param set number of the voter set; the genesis set is 0
+ * @param approvals sorted by voter. Of several approvals of one voter only the first is kept: releases before 1.7.0
+ *     store and relay certificates that a faulty voter has padded, and such a one may be the only certificate
  */
 public record FinalityCertificate(Hash txid, long set, List<Approval> approvals) {
     private static final int MIN_STEP_BYTES = 1 + Hash.LENGTH;
     private static final int MIN_APPROVAL_BYTES = PublicKey.LENGTH + Signature.LENGTH + Long.BYTES;
 
     public FinalityCertificate {
-        approvals = List.copyOf(approvals);
+        approvals = isCanonical(approvals) ? List.copyOf(approvals) : canonical(approvals);
+    }
+
+    private static boolean isCanonical(List<Approval> approvals) {
+        for (int i = 1; i < approvals.size(); i++) {
+            if (approvals.get(i - 1).voter().compareTo(approvals.get(i).voter()) >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static List<Approval> canonical(List<Approval> approvals) {
+        SortedMap<PublicKey, Approval> byVoter = new TreeMap<>();
+        approvals.forEach(approval -> byVoter.putIfAbsent(approval.voter(), approval));
+        return List.copyOf(byVoter.values());
     }
 
     /** Serializes the certificate with the encoding of protocol.md, Types. */

@@ -6,9 +6,8 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.MemberSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Verifies the approvals, finality certificates and lock reports of one voter set.
@@ -29,21 +28,38 @@ public record FinalityVerifier(Hash chainId, long set, MemberSet members, Signat
         if (certificate.set() != set) {
             return Optional.of("a certificate of the set %d, not %d".formatted(certificate.set(), set));
         }
-        Set<PublicKey> voters = new TreeSet<>();
-        for (Approval approval : certificate.approvals()) {
+        return faultOfForm(certificate.approvals()).or(() -> faultOfSignatures(certificate));
+    }
+
+    /** The voters of a certificate are distinct, so this also bounds its signature checks by the size of the set. */
+    private Optional<String> faultOfForm(List<Approval> approvals) {
+        for (Approval approval : approvals) {
             if (approval.path().steps().size() > MerklePath.MAX_STEPS) {
                 return Optional.of("a path of " + approval.path().steps().size() + " steps");
             }
+            if (!members.contains(approval.voter())) {
+                return notAVoter(approval.voter());
+            }
+        }
+        return approvals.size() >= members.quorum()
+                ? Optional.empty()
+                : Optional.of(
+                        "%d masternodes approve, and a quorum is %d".formatted(approvals.size(), members.quorum()));
+    }
+
+    private Optional<String> faultOfSignatures(FinalityCertificate certificate) {
+        for (Approval approval : certificate.approvals()) {
             Optional<String> fault =
                     faultOf(approval.voter(), approval.path().root(certificate.txid()), approval.signature());
             if (fault.isPresent()) {
                 return fault;
             }
-            voters.add(approval.voter());
         }
-        return voters.size() >= members.quorum()
-                ? Optional.empty()
-                : Optional.of("%d masternodes approve, and a quorum is %d".formatted(voters.size(), members.quorum()));
+        return Optional.empty();
+    }
+
+    private Optional<String> notAVoter(PublicKey key) {
+        return Optional.of(key + " is not a voter of set " + set);
     }
 
     /** Returns why a part of a lock report is invalid, or empty if a voter of the set signed it. */
@@ -63,7 +79,7 @@ public record FinalityVerifier(Hash chainId, long set, MemberSet members, Signat
 
     private Optional<String> faultOf(PublicKey voter, Bytes message, Signature signature) {
         if (!members.contains(voter)) {
-            return Optional.of(voter + " is not a voter of set " + set);
+            return notAVoter(voter);
         }
         return signatures.verify(voter, message, signature)
                 ? Optional.empty()

@@ -1,0 +1,174 @@
+package io.timecoin.simulator.forgery;
+
+import io.timecoin.node.accounts.CheckAccounts;
+import io.timecoin.node.certificate.finality.Approval;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.wire.FinalityMessage.FinalityProof;
+import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.NetworkObserver;
+import io.timecoin.simulator.network.Violation;
+import io.timecoin.simulator.network.VirtualDisk;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Makes a node send {@link Flood}s, and checks what they cost the others: their heap must stay within a bound, and so
+ * must the signature checks that they spend on its messages. The network must {@linkplain LinkConditions#useCodec use
+ * the codec}, or nodes would share the objects of a message and get those that the parser refuses.
+ */
+public final class Flooder implements NetworkObserver {
+    /** A quarter of a node's heap. */
+    private static final long HEAP_BYTES = 40L << 20;
+
+    /** A fifth of a core, at the simulator's cost of a check. */
+    private static final long COSTLY_CHECKS_PER_SECOND = 2_000;
+
+    /** A step with more checks than this, for each voter, is costly: no certificate of a set needs them. */
+    private static final int CHECKS_PER_VOTER = 8;
+
+    /** The checks that a process has spent on costly steps. */
+    private static final class Spent {
+        long before;
+
+        long checks;
+    }
+
+    private final VirtualNetwork network;
+    private final VirtualNode node;
+
+    private final Floods floods;
+    private final Map<VirtualNode, Spent> spent = new HashMap<>();
+
+    /** The payments of the floods. */
+    private final Set<Hash> payments = new HashSet<>();
+
+    private Flooder(VirtualNetwork network, VirtualNode node, Random random) {
+        this.network = network;
+        this.node = node;
+
+        this.floods =
+                new Floods(
+                        network.chainId(),
+                        node.signer(),
+                        i -> network.keys().signer("owner " + i),
+                        Floods.MAX_INPUTS,
+                        random);
+    }
+
+    /** Makes the node faulty. It behaves until {@link #flood} is called. */
+    public static Flooder corrupt(Simulation simulation, VirtualNetwork network, VirtualNode node, Random random) {
+        Flooder flooder = new Flooder(network, node, random);
+        node.corrupt((message, _) -> List.of(message));
+        simulation.observe(flooder);
+        return flooder;
+    }
+
+    /** Sends these nodes the messages of a flood, evenly over the time, and then checks their heap. */
+    public void flood(Flood flood, List<VirtualNode> victims, Duration time) {
+        int messages = messagesOf(flood);
+        Map<VirtualNode, Long> before = new HashMap<>();
+        victims.stream().filter(VirtualNode::isUp).forEach(victim -> before.put(victim, victim.heapBytes()));
+        for (int i = 0; i < messages; i++) {
+            VirtualDisk disk = node.disk();
+            Message message =
+                    floods.next(
+                            flood,
+                            new Floods.Head(disk.head().height(), disk.head().hash(), disk.membership().number()));
+            paymentsOf(message).forEach(payments::add);
+            victims.forEach(victim -> network.send(node, victim, message));
+            network.run(time.dividedBy(messages));
+        }
+        for (VirtualNode victim : victims) {
+            long grown =
+                    victim.isUp() && before.containsKey(victim)
+                            ? victim.heapBytes() - before.getOrDefault(victim, 0L)
+                            : 0;
+            if (grown > HEAP_BYTES) {
+                throw new Violation("%s holds %,d bytes more after the flood %s".formatted(victim, grown, flood));
+            }
+        }
+    }
+
+    /** Enough to exceed the bounds if nothing limits them. */
+    private static int messagesOf(Flood flood) {
+        return switch (flood) {
+            case SPARSE_APPROVALS, NEXT_SET_APPROVALS, DISTANT_VOTES, BLOCK_REQUESTS -> 300;
+            case WIDE_PROPOSALS, FULL_LISTS, COSTLY_ORPHANS, COSTLY_FORGERIES -> 20;
+            case COMPACT_PROPOSALS, PADDED_CERTIFICATES, EMPTY_OUTPUTS, KEY_LISTS -> 5;
+        };
+    }
+
+    private static Stream<Hash> paymentsOf(Message message) {
+        return switch (message) {
+            case TransactionBroadcast(Transaction payment) -> Stream.of(payment.txid());
+            case FinalityProofs(List<FinalityProof> proofs) -> proofs.stream().map(proof -> proof.transaction().txid());
+            case Message _ -> Stream.empty();
+        };
+    }
+
+    @Override
+    public void started(VirtualNode started) {
+        spent.remove(started);
+    }
+
+    @Override
+    public void beforeEvent(VirtualNode victim, NodeEvent event) {
+        if (isOfFlood(event)) {
+            spent.computeIfAbsent(victim, _ -> new Spent()).before = victim.cpu().signatureChecks();
+        }
+    }
+
+    @Override
+    public void stepped(VirtualNode victim, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
+        Spent account = spent.get(victim);
+        if (account == null || !isOfFlood(event)) {
+            return;
+        }
+        long checks = victim.cpu().signatureChecks() - account.before;
+        if (checks > (long) CHECKS_PER_VOTER * network.nodes().size()) {
+            account.checks += checks;
+        }
+        // A clock that is set back or forward may end one pause early.
+        if (account.checks > 2L * Floods.MAX_INPUTS + COSTLY_CHECKS_PER_SECOND * (uptime.toSeconds() + 1)) {
+            throw new Violation("%s has wasted %,d signature checks in %s".formatted(victim, account.checks, uptime));
+        }
+    }
+
+    private boolean isOfFlood(NodeEvent event) {
+        return !payments.isEmpty()
+                && event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))
+                && paymentsOf(message).anyMatch(payments::contains);
+    }
+
+    @Override
+    public void performed(VirtualNode victim, NodeEffect effect) {
+        if (effect instanceof NodeAction.Send(_, TransactionBroadcast(Transaction payment))
+                && payments.contains(payment.txid())
+                && CheckAccounts.isCostly(payment)) {
+            throw new Violation(victim + " relays a costly orphan, for which its peers would charge it");
+        }
+        if (effect instanceof Write.SaveCertificate(FinalityCertificate certificate)
+                && certificate.approvals().stream().map(Approval::voter).distinct().count()
+                        < certificate.approvals().size()) {
+            throw new Violation(victim + " stores a certificate that repeats a voter");
+        }
+    }
+}

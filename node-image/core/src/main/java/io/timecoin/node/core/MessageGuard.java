@@ -1,0 +1,195 @@
+package io.timecoin.node.core;
+
+import io.timecoin.node.accounts.CheckAccounts;
+import io.timecoin.node.accounts.SignatureMeter;
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.finality.Finality;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.CanonicalForm;
+import io.timecoin.node.wire.FinalityMessage.FinalityProof;
+import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
+import io.timecoin.node.wire.FinalityMessage.LockReports;
+import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import io.timecoin.node.wire.MasternodeMessage;
+import io.timecoin.node.wire.MemberNotice;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Stands between the peers and everything that handles their messages. It refuses a message that is not in {@link
+ * CanonicalForm}, skips the costly payments that a sender's account does not cover, and closes a connection that has
+ * delivered a signature that is invalid for every node (protocol.md, Accounts).
+ */
+final class MessageGuard {
+    /** Proofs of one answer are handled until they add up to this many checks. An honest answer has fewer than 800. */
+    static final int CHECKS_PER_ANSWER = 1_024;
+
+    private final LocalChain chain;
+    private final PeerTable peers;
+    private final SignatureMeter meter;
+    private final Finality finality;
+    private final BiConsumer<ConnectionId, Message> router;
+    private final Consumer<PeerEvent> peerTable;
+    private final Step<NodeEffect> step;
+    private final CheckAccounts<PublicKey> ofVoters = new CheckAccounts<>();
+
+    /** Voters of a release before 1.7.0 relay the costly orphans of others, which must not cost them their answers. */
+    private final CheckAccounts<PublicKey> ofAnswers = new CheckAccounts<>();
+
+    /** Any other peer can choose a new key for each connection, so it is known by its host. */
+    private final CheckAccounts<String> ofPool = new CheckAccounts<>();
+
+    /**
+     * @param meter the verifier of everything that {@code router} calls
+     * @param peerTable handles an event at once
+     */
+    MessageGuard(
+            LocalChain chain,
+            PeerTable peers,
+            SignatureMeter meter,
+            Finality finality,
+            BiConsumer<ConnectionId, Message> router,
+            Consumer<PeerEvent> peerTable,
+            Step<NodeEffect> step) {
+        this.chain = chain;
+        this.peers = peers;
+        this.meter = meter;
+        this.finality = finality;
+        this.router = router;
+        this.peerTable = peerTable;
+        this.step = step;
+    }
+
+    void received(ConnectionId from, Message message) {
+        Optional<String> fault = CanonicalForm.faultOf(message);
+        if (fault.isPresent()) {
+            step.add(new NodeReport.MessageRefused(from, message.name() + " is malformed: " + fault.get()));
+            return;
+        }
+        switch (message) {
+            case TransactionBroadcast(Transaction payment) when CheckAccounts.isCostly(payment) ->
+                    routeCostly(from, message, payment);
+            case FinalityProofs(List<FinalityProof> proofs) -> receivedProofs(from, proofs);
+            case Message _ -> route(from, message);
+        }
+    }
+
+    /** Handles the proofs in their order. A costly one goes alone, so that its checks can be told from the others'. */
+    private void receivedProofs(ConnectionId from, List<FinalityProof> proofs) {
+        List<FinalityProof> cheap = new ArrayList<>();
+        int total = 0;
+        for (int i = 0; i < proofs.size() && total < CHECKS_PER_ANSWER; i++) {
+            FinalityProof proof = proofs.get(i);
+            int checks = CheckAccounts.checksOf(proof.transaction());
+            total += checks + proof.certificate().map(shown -> shown.approvals().size()).orElse(0);
+            if (checks <= CheckAccounts.FREE_CHECKS || isVouchedFor(proof)) {
+                cheap.add(proof);
+            } else {
+                routeProofs(from, cheap);
+                routeCostly(from, new FinalityProofs(List.of(proof)), proof.transaction());
+            }
+        }
+        routeProofs(from, cheap);
+    }
+
+    /**
+     * A block or a lock handover may need this payment. Its own signatures are checked only if its certificate is
+     * valid.
+     */
+    private boolean isVouchedFor(FinalityProof proof) {
+        return proof.certificate()
+                .filter(shown ->
+                        shown.set() >= chain.membership().number() - 1
+                                && chain.membership().setOf(shown.set()).isPresent())
+                .isPresent();
+    }
+
+    private void routeProofs(ConnectionId from, List<FinalityProof> proofs) {
+        if (!proofs.isEmpty()) {
+            route(from, new FinalityProofs(proofs));
+            proofs.clear();
+        }
+    }
+
+    private void routeCostly(ConnectionId from, Message message, Transaction payment) {
+        Optional<PublicKey> voter = peers.key(from).filter(chain::isVoter);
+        if (finality.contents().unconfirmed(payment.txid()).isPresent()) {
+            // Its signatures are not checked again.
+            route(from, message);
+        } else if (voter.isPresent()) {
+            CheckAccounts<PublicKey> accounts = message instanceof FinalityProofs ? ofAnswers : ofVoters;
+            routeIfCovered(accounts, voter.get(), chain.members().size(), from, message, payment);
+        } else {
+            peers.remoteHost(from)
+                    .ifPresent(host -> routeIfCovered(ofPool, host, peers.ready().size(), from, message, payment));
+        }
+    }
+
+    private <S> void routeIfCovered(
+            CheckAccounts<S> accounts, S sender, int senders, ConnectionId from, Message message, Transaction payment) {
+        if (accounts.admits(sender, step.now())) {
+            Hash txid = payment.txid();
+            boolean wasAwaited = finality.isAwaitedByHandover(txid);
+            long before = meter.checks();
+            route(from, message);
+            boolean isTakenOver = wasAwaited && !finality.isAwaitedByHandover(txid);
+            if (!isTakenOver && !finality.contents().isFunded(txid)) {
+                accounts.wasted(sender, meter.checks() - before, senders, step.now());
+            }
+        }
+    }
+
+    private void route(ConnectionId from, Message message) {
+        meter.takeInvalid();
+        router.accept(from, message);
+        Optional<Signature> invalid = meter.takeInvalid();
+        // A reference node verifies nothing that it relays.
+        if (invalid.isPresent() && peers.key(from).isPresent() && vouchesFor(message, invalid.get())) {
+            peerTable.accept(
+                    new PeerEvent.CloseRequested(
+                            from, CloseReason.BAD_SIGNATURE, message.name() + " has an invalid signature"));
+        }
+    }
+
+    /**
+     * Whether an honest sender of the message has verified this signature, over the same bytes as this node. Proposals,
+     * votes and commit certificates sign the ID of a branch, which two honest nodes may disagree on. The payment of a
+     * proof may be one that its sender has stored for a lock handover, and has yet to check.
+     */
+    private static boolean vouchesFor(Message message, Signature signature) {
+        return switch (message) {
+            case TransactionBroadcast(Transaction payment) ->
+                    payment.inputs().stream()
+                            .flatMap(input -> SpendProof.parse(input.scriptSig()).stream())
+                            .anyMatch(proof -> proof.signature().equals(signature));
+            case FinalityProofs(List<FinalityProof> proofs) ->
+                    proofs.stream()
+                            .flatMap(proof -> proof.certificate().stream())
+                            .flatMap(certificate -> certificate.approvals().stream())
+                            .anyMatch(approval -> approval.signature().equals(signature));
+            case TransactionApprovals approvals -> approvals.signature().equals(signature);
+            case LockReports report ->
+                    report.signature().equals(signature) || report.takenOver().equals(Optional.of(signature));
+            case MemberNotice notice -> notice.signature().equals(signature);
+            case MasternodeMessage.HeartbeatBroadcast heartbeat -> heartbeat.signature().equals(signature);
+            case MasternodeMessage.HeartbeatAttestation attestation -> attestation.signature().equals(signature);
+            case Message _ -> false;
+        };
+    }
+}

@@ -1,0 +1,303 @@
+package io.timecoin.node.net;
+
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.wire.BlockMessage;
+import io.timecoin.node.wire.ExtensionMessage;
+import io.timecoin.node.wire.FinalityMessage;
+import io.timecoin.node.wire.GenesisMessage;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.TransactionMessage;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Decides when a connection's next line is parsed, so that no peer takes more than its share of the heap and of the I/O
+ * thread (protocol.md, Accounts). A connection that must wait is not read, which slows its peer down and loses nothing.
+ *
+ * <p>A message is charged until the event loop has handled it. That needs no further message, so waiting always ends.
+ * Confined to the I/O thread, except for the callbacks that release a charge.
+ */
+public final class ReadAccounts {
+    /** The unhandled messages of one connection, which one message may exceed. */
+    public static final int SHARE_BYTES = 192 * 1024;
+
+    /** The least charge of a payment. Many may wait, because pausing the socket after a few costs more than they do. */
+    public static final int PAYMENT_BYTES = 1024;
+
+    /** The least charge of another message, which covers its answer. */
+    public static final int MESSAGE_BYTES = 12 * 1024;
+
+    /** The charge of a request for blocks or for the mempool, so that few of their answers are in memory at once. */
+    static final int LARGE_REQUEST_BYTES = 2 * 1024 * 1024;
+
+    /** A peer with its own account needs the reserve only for a longer line, and so never for a vote. */
+    static final int SHORT_LINE_BYTES = 2 * 1024;
+
+    /** The unhandled long messages of all peers with their own accounts, which one message may exceed. */
+    static final int RESERVE_BYTES = 8 * 1024 * 1024;
+
+    /** The unhandled messages of all other peers, which one message may exceed. */
+    static final int POOL_BYTES = 4 * 1024 * 1024;
+
+    /** What one account, or the pool, may make the I/O thread read, build and encode: about a quarter of its time. */
+    static final long BYTES_PER_SECOND = 32L << 20;
+
+    /** How far ahead of that rate it may be: enough for several full blocks. */
+    private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** What any message costs that thread. */
+    private static final int MIN_WORK_BYTES = 2 * 1024;
+
+    /** The report of a refused line is not charged in heap, so only its rate bounds it. */
+    private static final int REFUSED_LINE_BYTES = 64 * 1024;
+
+    /** The I/O thread. */
+    interface Scheduler {
+        long nanoTime();
+
+        /** Runs a task on the I/O thread after the delay. Any thread may call it. */
+        void after(long nanos, Runnable task);
+    }
+
+    private final Scheduler thread;
+    private final Group reserve;
+    private final Group pool;
+
+    ReadAccounts(Scheduler thread) {
+        this.thread = thread;
+        reserve = new Group(RESERVE_BYTES);
+        pool = new Group(POOL_BYTES);
+    }
+
+    /**
+     * Opens the account of a new connection, in the pool.
+     *
+     * @param resume called when {@link Account#mayRead} should be asked again
+     */
+    Account open(Runnable resume) {
+        return new Account(resume);
+    }
+
+    /** Limits work to {@link #BYTES_PER_SECOND}. */
+    private final class Rate {
+        private long paidAt = thread.nanoTime();
+
+        void charge(long bytes) {
+            long now = thread.nanoTime();
+            paidAt = now + Math.max(0, paidAt - now) + TimeUnit.SECONDS.toNanos(bytes) / BYTES_PER_SECOND;
+        }
+
+        /** Positive while no further work may begin. */
+        long nanosToWait() {
+            return paidAt - thread.nanoTime() - BURST_NANOS;
+        }
+    }
+
+    /** Heap that connections share. Of those that wait for it, the one that has had the least goes first. */
+    private final class Group {
+        final AtomicLong held = new AtomicLong();
+        final Set<Account> waiting = new LinkedHashSet<>();
+
+        /** Charged only in the pool. */
+        final Rate rate = new Rate();
+
+        private final long limit;
+
+        /** What an idle connection counts as having had, so that it cannot save turns up. */
+        long floor;
+
+        private boolean isServing;
+        private boolean isTimerSet;
+
+        Group(long limit) {
+            this.limit = limit;
+        }
+
+        boolean admits() {
+            return (isServing || waiting.isEmpty()) && hasRoom();
+        }
+
+        private boolean hasRoom() {
+            return held.get() < limit && rate.nanosToWait() <= 0;
+        }
+
+        void enqueue(Account account) {
+            waiting.add(account);
+            setTimer();
+        }
+
+        /** While the heap is taken, {@link #release} ends the wait instead. */
+        private void setTimer() {
+            if (!isTimerSet && !waiting.isEmpty() && held.get() < limit) {
+                isTimerSet = true;
+                thread.after(
+                        Math.max(0, rate.nanosToWait()),
+                        () -> {
+                            isTimerSet = false;
+                            serve();
+                        });
+            }
+        }
+
+        void release(long bytes) {
+            long left = held.addAndGet(-bytes);
+            if (left < limit && left + bytes >= limit) {
+                thread.after(0, this::serve);
+            }
+        }
+
+        private void serve() {
+            isServing = true;
+            while (!waiting.isEmpty() && hasRoom()) {
+                Account next = Collections.min(waiting, Comparator.comparingLong(account -> account.turn));
+                waiting.remove(next);
+                floor = Math.max(floor, next.turn);
+                next.resume.run();
+            }
+            isServing = false;
+            setTimer();
+        }
+    }
+
+    /** The account of one connection. */
+    final class Account {
+        private final Runnable resume;
+        private final AtomicLong held = new AtomicLong();
+        private final Rate rate = new Rate();
+        private Group group = pool;
+
+        /** The work that it has caused, on the scale of its group. */
+        private long had;
+
+        /**
+         * What it will have had after the line that waits. It stays fixed, so that shorter lines overtake only for a
+         * while.
+         */
+        private long turn;
+
+        private boolean isTimerSet;
+
+        /** Whether it waits until half of its share is free. */
+        private volatile boolean isFull;
+
+        private Account(Runnable resume) {
+            this.resume = resume;
+        }
+
+        boolean isPooled() {
+            return group == pool;
+        }
+
+        /** Moves it into or out of the pool. The caller must ask {@link #mayRead} again. */
+        void setPooled(boolean isPooled) {
+            if (isPooled != isPooled()) {
+                group.waiting.remove(this);
+                group = isPooled ? pool : reserve;
+                had = group.floor;
+            }
+        }
+
+        /** Whether a line of this length may be parsed now. If not, the connection is resumed later. */
+        boolean mayRead(int lineBytes) {
+            if (isFull || held.get() >= SHARE_BYTES) {
+                // Set first: a release before that resumes nothing.
+                isFull = true;
+                if (held.get() > SHARE_BYTES / 2) {
+                    return false;
+                }
+                isFull = false;
+            }
+            long wait = rate.nanosToWait();
+            if (wait > 0) {
+                resumeAfter(wait);
+                return false;
+            }
+            if (usesGroup(lineBytes) && !group.admits()) {
+                if (!group.waiting.contains(this)) {
+                    turn = Math.max(had, group.floor) + Math.max(MIN_WORK_BYTES, lineBytes);
+                    group.enqueue(this);
+                }
+                return false;
+            }
+            return true;
+        }
+
+        private void resumeAfter(long nanos) {
+            if (!isTimerSet) {
+                isTimerSet = true;
+                thread.after(
+                        nanos,
+                        () -> {
+                            isTimerSet = false;
+                            resume.run();
+                        });
+            }
+        }
+
+        private boolean usesGroup(int lineBytes) {
+            return isPooled() || lineBytes > SHORT_LINE_BYTES;
+        }
+
+        /** Charges a parsed message, and returns the callback that releases it, which any thread may run once. */
+        Runnable charge(Message message, int lineBytes, long heapBytes) {
+            chargeWork(Math.max(MIN_WORK_BYTES, lineBytes + heapBytes));
+            long bytes = Math.max(heapBytes, leastCharge(message, isPooled()));
+            held.addAndGet(bytes);
+            if (!usesGroup(lineBytes)) {
+                return () -> release(bytes);
+            }
+            Group shared = group;
+            shared.held.addAndGet(bytes);
+            return () -> {
+                release(bytes);
+                shared.release(bytes);
+            };
+        }
+
+        void chargeRefused(int lineBytes, long heapBytes) {
+            chargeWork(Math.max(REFUSED_LINE_BYTES, lineBytes + heapBytes));
+        }
+
+        /** Charges bytes that the I/O thread has read, built or encoded for this peer alone. */
+        void chargeWork(long bytes) {
+            rate.charge(bytes);
+            had = Math.max(had, group.floor) + bytes;
+            if (isPooled()) {
+                pool.rate.charge(bytes);
+            }
+        }
+
+        private void release(long bytes) {
+            long left = held.addAndGet(-bytes);
+            if (left <= SHARE_BYTES / 2 && left + bytes > SHARE_BYTES / 2 && isFull) {
+                thread.after(0, resume);
+            }
+        }
+
+        /** Its unhandled messages stay charged to its group until they are released. */
+        void close() {
+            group.waiting.remove(this);
+        }
+    }
+
+    private static int leastCharge(Message message, boolean isPooled) {
+        return switch (message) {
+            case TransactionMessage.TransactionBroadcast _ -> PAYMENT_BYTES;
+            case BlockMessage.GetBlocks _,
+                    BlockMessage.GetBlockRange _,
+                    BlockMessage.BlockRequest _,
+                    ExtensionMessage.GetCertifiedBlocks _,
+                    ExtensionMessage.GetBlockProposal _,
+                    GenesisMessage.GetGenesis _,
+                    TransactionMessage.GetPendingTransactions _ ->
+                    LARGE_REQUEST_BYTES;
+            // Its answer may be a payment of 1 MB. Voters ask too often to wait for each answer.
+            case FinalityMessage.GetFinality _ when isPooled -> TransactionRules.MAX_BYTES;
+            case Message _ -> MESSAGE_BYTES;
+        };
+    }
+}

@@ -1,0 +1,156 @@
+package io.timecoin.node.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.wire.ConnectionMessage.Ping;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.WireLimits;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ReadAccountsTest {
+    private static final Message MESSAGE = new Ping(1, 2);
+    private static final int LONG_LINE = WireLimits.UNTRUSTED_LINE_BYTES;
+    private static final int VOTE_LINE = 400;
+
+    private record Task(long at, Runnable action) {}
+
+    private final List<Task> tasks = new ArrayList<>();
+    private final List<String> read = new ArrayList<>();
+    private long nanos;
+    private final ReadAccounts accounts =
+            new ReadAccounts(
+                    new ReadAccounts.Scheduler() {
+                        @Override
+                        public long nanoTime() {
+                            return nanos;
+                        }
+
+                        @Override
+                        public void after(long delay, Runnable task) {
+                            tasks.add(new Task(nanos + delay, task));
+                        }
+                    });
+
+    /** A connection whose lines are parsed as soon as its account allows. */
+    private final class Peer {
+        private record Line(int bytes, long heap) {}
+
+        final ReadAccounts.Account account = accounts.open(this::readOn);
+        final Deque<Runnable> unhandled = new ArrayDeque<>();
+        private final String name;
+        private final Deque<Line> lines = new ArrayDeque<>();
+
+        Peer(String name, boolean isPooled) {
+            this.name = name;
+            account.setPooled(isPooled);
+        }
+
+        Peer send(int bytes, long heap) {
+            lines.add(new Line(bytes, heap));
+            readOn();
+            return this;
+        }
+
+        private void readOn() {
+            while (!lines.isEmpty() && account.mayRead(lines.element().bytes())) {
+                Line line = lines.remove();
+                read.add(name);
+                unhandled.add(account.charge(MESSAGE, line.bytes(), line.heap()));
+            }
+        }
+
+        void handle() {
+            unhandled.remove().run();
+            runDueTasks();
+        }
+    }
+
+    private void runDueTasks() {
+        List<Task> due = tasks.stream().filter(task -> task.at() <= nanos).toList();
+        tasks.removeAll(due);
+        due.forEach(task -> task.action().run());
+    }
+
+    @Test
+    void longLinesOfVotersWaitForTheReserveAndVotesDoNot() {
+        Peer first = new Peer("first", false).send(LONG_LINE, ReadAccounts.RESERVE_BYTES);
+        new Peer("second", false).send(LONG_LINE, ReadAccounts.RESERVE_BYTES);
+        new Peer("vote", false).send(VOTE_LINE, VOTE_LINE);
+        assertThat(read).containsExactly("first", "vote");
+
+        first.handle();
+
+        assertThat(read).containsExactly("first", "vote", "second");
+    }
+
+    @Test
+    void aFullPoolStopsNoVoterAndThenServesTheModestPeerFirst() {
+        Peer flood =
+                new Peer("flood", true)
+                        .send(LONG_LINE, ReadAccounts.POOL_BYTES)
+                        .send(LONG_LINE, ReadAccounts.POOL_BYTES);
+        new Peer("another flood", true).send(LONG_LINE, ReadAccounts.POOL_BYTES);
+        new Peer("handshake", true).send(VOTE_LINE, VOTE_LINE);
+        new Peer("voter", false).send(LONG_LINE, LONG_LINE);
+        assertThat(read).containsExactly("flood", "voter");
+
+        flood.handle();
+
+        assertThat(read).containsExactly("flood", "voter", "handshake", "another flood");
+    }
+
+    @Test
+    void shortLinesDoNotOvertakeALongOneForGood() {
+        new Peer("first", true).account.chargeWork(3 * ReadAccounts.BYTES_PER_SECOND);
+        new Peer("long", true).send(20_000, 20_000);
+        List<Peer> floods = IntStream.range(0, 20).mapToObj(_ -> new Peer("flood", true).send(30, 0)).toList();
+        nanos += TimeUnit.SECONDS.toNanos(1);
+
+        // The pool's rate lets one short line through at a time, and each is replaced at once.
+        for (int i = 0; i < 1_000; i++) {
+            nanos += TimeUnit.MICROSECONDS.toNanos(50);
+            runDueTasks();
+            for (Peer flood : floods) {
+                if (!flood.unhandled.isEmpty()) {
+                    flood.handle();
+                    flood.send(30, 0);
+                }
+            }
+        }
+
+        assertThat(read).contains("long");
+    }
+
+    @Test
+    void aPeerThatBecomesAVoterNoLongerWaitsForThePool() {
+        new Peer("flood", true).send(LONG_LINE, ReadAccounts.POOL_BYTES);
+        Peer voter = new Peer("voter", true).send(VOTE_LINE, VOTE_LINE);
+
+        voter.account.setPooled(false);
+
+        assertThat(voter.account.mayRead(VOTE_LINE)).isTrue();
+    }
+
+    @Test
+    void workOfTheIoThreadSlowsItsSenderAndThePoolButNoOtherVoter() {
+        Peer voter = new Peer("voter", false);
+        voter.account.chargeWork(3 * ReadAccounts.BYTES_PER_SECOND);
+        new Peer("flood", true).account.chargeWork(3 * ReadAccounts.BYTES_PER_SECOND);
+
+        voter.send(VOTE_LINE, VOTE_LINE);
+        new Peer("pooled", true).send(VOTE_LINE, VOTE_LINE);
+        new Peer("other voter", false).send(VOTE_LINE, VOTE_LINE);
+        assertThat(read).containsExactly("other voter");
+
+        nanos += TimeUnit.SECONDS.toNanos(1);
+        runDueTasks();
+
+        assertThat(read).containsExactly("other voter", "voter", "pooled");
+    }
+}
