@@ -3,6 +3,7 @@ package io.timecoin.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.api.Results.BlockSummary;
 import io.timecoin.api.Results.FinalityProof;
+import io.timecoin.api.Results.HashMatches;
 import io.timecoin.api.Results.HistoryEntry;
 import io.timecoin.api.Results.KnownTransaction;
 import io.timecoin.api.Results.OutputState;
@@ -154,6 +155,15 @@ public final class Calls {
     /** The IDs of the transactions in the mempool, oldest first. */
     public static Call<List<Hash>> mempool() {
         return new Call<>("getrawmempool", List.of(), each(Results::hash));
+    }
+
+    /**
+     * Completes an abbreviated block hash or transaction ID. Nodes before 1.7.0 lack this method.
+     *
+     * @param prefix 6 to 64 hex digits
+     */
+    public static Call<HashMatches> searchHashes(String prefix) {
+        return new Call<>("searchhashes", List.of(prefix), HashMatches::of);
     }
 
     public static Call<FinalityProof> finalityProof(Hash txid) {

@@ -38,6 +38,19 @@ public final class Results {
         }
     }
 
+    /** The block hashes and transaction IDs that begin with some digits; at most five of each. */
+    public record HashMatches(List<Hash> blocks, List<Hash> transactions) {
+        public HashMatches {
+            blocks = List.copyOf(blocks);
+            transactions = List.copyOf(transactions);
+        }
+
+        static HashMatches of(JsonNode json) {
+            return new HashMatches(
+                    list(json.path("blocks"), Results::hash), list(json.path("transactions"), Results::hash));
+        }
+    }
+
     /**
      * An unspent output.
      *

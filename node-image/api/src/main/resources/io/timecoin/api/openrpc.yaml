@@ -83,6 +83,31 @@ methods:
         params: [{name: height, value: 0}]
         result: {name: block, value: '020000000000000000000000'}
 
+  - name: searchhashes
+    x-command: search-hashes
+    summary: >-
+      Up to five block hashes and five transaction IDs that begin with the given digits. It searches the mempool
+      too, but not the transactions of pruned blocks.
+    params:
+      - name: prefix
+        summary: 6 to 64 hex digits.
+        required: true
+        schema: {type: string, pattern: '^[0-9a-fA-F]{6,64}$'}
+    result:
+      name: matches
+      schema:
+        type: object
+        required: [blocks, transactions]
+        properties:
+          blocks: {type: array, items: {$ref: '#/components/schemas/Hash'}}
+          transactions: {type: array, items: {$ref: '#/components/schemas/Hash'}}
+    examples:
+      - name: the reward of the first block
+        params: [{name: prefix, value: 9ef81c48}]
+        result:
+          name: matches
+          value: {blocks: [], transactions: [9ef81c480a00a5289a67f18b7c8beb070ef8fb6cbcbca45ce6ee4c0b4a4ebd67]}
+
   - name: getmembershipchanges
     x-command: get-membership-changes
     summary: >-

@@ -32,6 +32,7 @@ class CallsTest {
         assertThat(example(Calls.block(0)).txids()).containsExactly(TXID);
         assertThat(example(Calls.blockProof(0)).block()).isEqualTo(example(Calls.block(Hash.ZERO)).hash());
         assertThat(example(Calls.membershipChanges(0))).isEmpty();
+        assertThat(example(Calls.searchHashes("9ef81c48")).transactions()).containsExactly(TXID);
         assertThat(example(Calls.rules()).inForce()).isPositive();
         assertThat(example(Calls.masternodes())).hasSize(1);
         // The examples of these two methods are abbreviated.

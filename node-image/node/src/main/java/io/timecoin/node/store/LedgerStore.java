@@ -27,6 +27,7 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.store.query.CoinCount;
+import io.timecoin.node.store.query.HashPrefix;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.LockedPayments;
 import io.timecoin.node.store.query.TransactionLocation;
@@ -200,6 +201,17 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     @Override
     public Optional<TransactionLocation> location(Hash txid) {
         return oldIndex.location(txid).or(() -> index().location(txid));
+    }
+
+    @Override
+    public List<TransactionLocation> locations(HashPrefix prefix, int limit) {
+        backlog.catchUp();
+        return new HashSearch(rows).transactions(prefix, limit);
+    }
+
+    @Override
+    public List<Hash> blockHashes(HashPrefix prefix, int limit) {
+        return new HashSearch(rows).blocks(prefix, limit);
     }
 
     @Override

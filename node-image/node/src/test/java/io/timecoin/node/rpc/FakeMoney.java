@@ -38,6 +38,7 @@ import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.step.Slices;
 import io.timecoin.node.store.query.CoinCount;
+import io.timecoin.node.store.query.HashPrefix;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
@@ -220,6 +221,16 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     @Override
     public Optional<TransactionLocation> location(Hash txid) {
         return Optional.of(FIRST).filter(_ -> txid.equals(COIN.txid()));
+    }
+
+    @Override
+    public List<TransactionLocation> locations(HashPrefix prefix, int limit) {
+        return prefix.admits(COIN.txid().bytes()) ? List.of(FIRST) : List.of();
+    }
+
+    @Override
+    public List<Hash> blockHashes(HashPrefix prefix, int limit) {
+        return Stream.of(FakeNode.GENESIS.block().hash()).filter(prefix::matches).toList();
     }
 
     @Override

@@ -21,6 +21,7 @@ public final class Methods {
                         new TransferMethod(node).methods(),
                         OutputSetMethod.of(node, System::nanoTime),
                         new TransactionMethods(node).methods(),
+                        new SearchMethod(node).methods(),
                         new MempoolMethods(node).methods(),
                         new FinalityMethods(node).methods(),
                         new BitcoinMethods(node).methods(),

@@ -61,6 +61,15 @@ public interface LedgerIndex {
     Optional<TransactionLocation> location(Hash txid);
 
     /**
+     * Returns the locations of the transactions whose IDs may match a prefix. The index lacks the last digits of an ID,
+     * so the caller must compare those.
+     */
+    List<TransactionLocation> locations(HashPrefix prefix, int limit);
+
+    /** Returns the block hashes that match a prefix, including those of pruned blocks. */
+    List<Hash> blockHashes(HashPrefix prefix, int limit);
+
+    /**
      * Returns the transactions that paid to a script or spent from it, newest first, excluding pruned blocks.
      *
      * @param before the last entry of the previous page

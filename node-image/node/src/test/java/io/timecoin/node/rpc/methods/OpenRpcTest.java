@@ -117,7 +117,8 @@ class OpenRpcTest {
                         "getrawtransaction",
                         "gettransaction",
                         "listtransfers",
-                        "listunspent");
+                        "listunspent",
+                        "searchhashes");
     }
 
     @Test

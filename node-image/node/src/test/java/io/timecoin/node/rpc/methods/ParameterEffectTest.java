@@ -75,6 +75,7 @@ class ParameterEffectTest {
                 new Pair("getrawblock.height", "0", "1"),
                 new Pair("getblockproof.height", "0", "1"),
                 new Pair("getmembershipchanges.above", "0", "5"),
+                new Pair("searchhashes.prefix", TXID, UNKNOWN),
                 new Pair("getbalance.address", OWNER, OTHER),
                 new Pair("getaddresssummary.addresses", "[" + OWNER + "]", "[" + OTHER + "]"),
                 new Pair("listunspent.minconf", "0", "1"),
