@@ -59,6 +59,14 @@ class ConsoleTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"/, ./", "/rollout, ./", "/blocks/, ../", "/blocks/17, ../", "/no/such/page, ../../"})
+    void aPageHasNoAddressThatAPathPrefixWouldBreak(String path, String root) throws IOException {
+        String shell = RawHttp.request(console, "GET " + path, LOCAL, "Accept: text/html").text();
+
+        assertThat(shell).contains("src=\"" + root + "files/console.js\"").doesNotContain("=\"/", "{root}");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"resume", "go-on"})
     void aRolloutIsResumedByEitherName(String action) throws IOException {
         RawHttp.request(console, "POST /rollout/" + action, LOCAL, "X-Console-Key: " + KEY);
@@ -114,7 +122,7 @@ class ConsoleTest {
 
     @ParameterizedTest
     @CsvSource({
-        "UPGRADING,    true,  changing, 0, The rollout of node:2 is paused at wave 2 of 4., Resume",
+        "UPGRADING,    true,  changing, 0, The rollout of node:2 is paused at wave 2 of 3., Resume",
         "COMPLETE,     true,  changing, 0, The rollout is paused before its first wave.,    Resume",
         "ROLLING_BACK, true,  odd,      1, The rollback of node:2 is paused,                Resume",
         "PAUSED,       false, odd,      1, The rollout of node:2 failed.,                   Roll back"
@@ -125,7 +133,7 @@ class ConsoleTest {
         network.status =
                 TimeNetworkStatus.builder()
                         .phase(Phase.PAUSED)
-                        .rollout(RolloutStatus.builder("new", "node:2", step, Instant.EPOCH).wave(2).waves(4).build())
+                        .rollout(RolloutStatus.builder("new", "node:2", step, Instant.EPOCH).wave(2).waves(3).build())
                         .conditions(
                                 List.of(
                                         new ConditionBuilder()

@@ -39,9 +39,7 @@ class ExplorerTest {
     @BeforeEach
     void start() throws IOException {
         network = new FakeNetwork(3);
-        network.results.put("getblockcount[]", "45");
-        IntStream.rangeClosed(0, 45)
-                .forEach(height -> network.results.put("getblock[%d]".formatted(height), block(height, 1)));
+        IntStream.rangeClosed(0, 45).forEach(this::commit);
         console = Console.start(network, 0, "a key", Clock.systemUTC());
     }
 
@@ -51,13 +49,20 @@ class ExplorerTest {
         network.close();
     }
 
+    private void commit(int height) {
+        network.results.put("getblockcount[]", Integer.toString(height));
+        network.results.put("getblock[%d]".formatted(height), block(height, 1));
+        network.results.put("getblockhash[%d]".formatted(height), "\"%064x\"".formatted(height));
+    }
+
     private static String block(int height, int transactions) {
         return """
-        {"height": %d, "hash": "%s", "time": 1, "nTx": %d, "block_reward": 1250000000, "tx": [%s]}
+        {"height": %d, "hash": "%064x", "previousblockhash": "%064x", "time": 1, "nTx": %d, "block_reward": 1250000000, "tx": [%s]}
         """
                 .formatted(
                         height,
-                        BLOCK,
+                        height,
+                        height - 1,
                         transactions,
                         IntStream.range(0, transactions)
                                 .mapToObj("\"%064x\""::formatted)
@@ -104,7 +109,27 @@ class ExplorerTest {
         assertThat(second.at("/blocks/0/height").asLong()).isEqualTo(25);
         assertThat(last.path("blocks").findValuesAsText("height")).containsExactly("5", "4", "3", "2", "1", "0");
         assertThat(last.has("older")).isFalse();
+        assertThat(second.path("newer").asText()).as("the page that shows new blocks").isEqualTo("/blocks");
         assertThat(get(second.path("newer").asText()).path("blocks")).isEqualTo(first.path("blocks"));
+    }
+
+    @Test
+    void thePolledListOfBlocksReadsOnlyThoseThatAreNew() throws IOException {
+        get("/blocks");
+        network.calls.clear();
+        commit(46);
+
+        assertThat(get("/blocks").path("blocks").findValuesAsText("height")).hasSize(20).startsWith("46", "45");
+        assertThat(network.calls).filteredOn(call -> call.contains("getblock[")).hasSize(1);
+    }
+
+    @Test
+    void aBlockThatARewindHasReplacedIsReadAgain() throws IOException {
+        get("/blocks");
+        network.results.put("getblockhash[45]", "\"" + BLOCK + "\"");
+        network.results.put("getblock[45]", block(45, 3).replace("%064x".formatted(45), BLOCK));
+
+        assertThat(get("/blocks").at("/blocks/0/hash").asText()).isEqualTo(BLOCK);
     }
 
     @Test
@@ -207,6 +232,7 @@ class ExplorerTest {
         assertThat(blocks.has("older")).isFalse();
         assertThat(blocks.path("historyFrom").asLong()).isEqualTo(40);
         assertThat(get("/addresses/" + ADDRESS).path("historyFrom").asLong()).isEqualTo(40);
+        network.results.put("masternodelist[]", "{\"masternodes\": []}");
         for (String path : List.of("/transactions/", "/blocks/", "/search?q=")) {
             assertThat(get(path + PAYMENT).path("error").asText()).contains("History below block 40 is missing");
         }
@@ -278,25 +304,6 @@ class ExplorerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "17, /blocks/17",
-        "gold-01, /masternodes/gold-01",
-        ADDRESS + ", /addresses/" + ADDRESS,
-        "++" + PAYMENT + "+, /transactions/" + PAYMENT,
-    })
-    void aSearchLeadsToWhatIsMeant(String text, String location) throws IOException {
-        network.results.put("gettransaction[\"%s\"]".formatted(PAYMENT), "{}");
-
-        RawHttp.Reply reply = RawHttp.request(console, "GET /search?q=" + text, LOCAL, "Accept: text/html");
-
-        assertThat(reply.status()).isEqualTo(303);
-        assertThat(reply.head()).containsIgnoringCase("Location: " + location + "\r\n");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "/search?q=nothing, nothing matches \"nothing\"",
-        "/search?q=%3Cb%3E, nothing matches \"<b>\"",
-        "/search, nothing matches \"\"",
         "/blocks/99, not found",
         "/transactions/xyz, \"xyz\" is not a hash",
         "/addresses/genesis, \"genesis\" is not an address",

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.timecoin.api.NodeAccess;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.WatchedNetwork;
@@ -17,6 +18,7 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.operator.rollout.network.Revision;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -61,6 +63,14 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
 
     /** Masternodes that are too busy to answer. */
     final Set<String> unavailable = ConcurrentHashMap.newKeySet();
+
+    /** Methods that the masternodes are too old to have. */
+    final Set<String> unknownMethods = ConcurrentHashMap.newKeySet();
+
+    volatile String image = "time-node:1";
+    volatile boolean paused;
+    long generation = 1;
+    volatile boolean isDiskFull;
 
     List<String> events = List.of("2026-01-01T00:00:00Z RolloutStarted: <b>bold</b>");
     Optional<String> refusal = Optional.empty();
@@ -108,7 +118,9 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
         ObjectNode answer = JSON.createObjectNode();
         calls.add(name + " " + call);
         Optional<String> result = Optional.ofNullable(ownResults.getOrDefault(name + " " + call, results.get(call)));
-        if (errors.containsKey(call)) {
+        if (unknownMethods.contains(request.path("method").asText())) {
+            answer.putObject("error").put("code", -32_601).put("message", "Method not found");
+        } else if (errors.containsKey(call)) {
             answer.putObject("error")
                     .put("code", -1)
                     .put("message", "failed: " + call)
@@ -188,13 +200,20 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
                         apiVersion: time-coin.io/v1alpha1
                         kind: TimeNetwork
                         spec:
-                          image: time-node:1
+                          image: %s
                           chain: {network: Testnet}
                           masternodes: [{name: gold, tier: Gold, replicas: 1}]
-                        """);
-        network.setMetadata(new ObjectMetaBuilder().withName("fake").build());
+                          rollout: {paused: %s}
+                        """
+                                .formatted(image, paused));
+        network.setMetadata(new ObjectMetaBuilder().withName("fake").withGeneration(generation).build());
         network.setStatus(status);
         return network;
+    }
+
+    /** Returns the ID of the revision that the spec has with an image. */
+    String revision(String ofImage) {
+        return Revision.of(resource().getSpec(), ofImage).id();
     }
 
     @Override
@@ -225,11 +244,15 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
     }
 
     @Override
-    public void change(NetworkChange change) throws RefusedException {
+    public void change(ChangeRequest request) throws IOException, RefusedException {
+        request.requireAsOffered(resource());
+        if (isDiskFull) {
+            throw new IOException("No space left on device");
+        }
         if (refusal.isPresent()) {
             throw new RefusedException(refusal.get(), new IllegalStateException());
         }
-        changes.add(change);
+        changes.add(request.change());
     }
 
     @Override

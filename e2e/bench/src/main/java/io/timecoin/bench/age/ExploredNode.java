@@ -2,7 +2,7 @@ package io.timecoin.bench.age;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.timecoin.api.NodeAccess;
-import io.timecoin.console.network.NetworkChange;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -41,7 +41,7 @@ record ExploredNode(String name, NodeAccess access) implements WatchedNetwork {
     }
 
     @Override
-    public void change(NetworkChange change) throws RefusedException {
+    public void change(ChangeRequest request) throws RefusedException {
         throw new RefusedException("the network of a benchmark has no rollouts");
     }
 }

@@ -57,7 +57,8 @@ final class ChartSamples {
     /** Takes the scrape of each {@link #SCRAPE_INTERVAL} in which a masternode has responded. */
     synchronized void add(Scrape scrape) {
         List.of(madeFinal, sent, waitedSeconds).forEach(counter -> counter.add(scrape));
-        missedSlots = scrape.missedSlots().orElse(missedSlots);
+        // After a halt, the status needs a moment to count the slots that were overdue.
+        missedSlots = Math.max(missedSlots, scrape.missedSlots().orElse(0L));
         diskBytes.keySet().retainAll(scrape.masternodes());
         scrape.answers()
                 .forEach((name, answer) ->

@@ -3,7 +3,6 @@ package io.timecoin.console.chart;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.console.network.SnapshotCache;
-import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.MetricsText;
 import io.timecoin.operator.platform.NodeClient;
@@ -63,7 +62,7 @@ public final class SampleHistory implements AutoCloseable {
                             snapshot.at(),
                             snapshot.nodes().stream().map(NetworkSnapshot.Node::name).collect(Collectors.toSet()),
                             answers,
-                            snapshot.health().chain().map(ChainStatus::missedSlots)));
+                            snapshot.health().chain().map(chain -> chain.missedSlots() + snapshot.overdueSlots())));
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Set;
  *
  * @param masternodes the names of all masternodes, including the silent ones
  * @param answers those that responded, by name
- * @param missedSlots the chain's count; empty if the status has none
+ * @param missedSlots the chain's count and the slots that are overdue; empty if the status has none
  */
 record Scrape(Instant at, Set<String> masternodes, Map<String, Answer> answers, Optional<Long> missedSlots) {
     Scrape {

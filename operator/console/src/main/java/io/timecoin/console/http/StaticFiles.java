@@ -9,7 +9,10 @@ import java.util.Map;
 /** Loads the static files from the classpath: the HTML shell, scripts and styles. */
 final class StaticFiles {
     private static final String FOLDER = "/io/timecoin/console/web/";
-    static final String SHELL = "index.html";
+    private static final String SHELL = "index.html";
+
+    /** Stands for the address of the start page in the shell. */
+    private static final String ROOT = "{root}";
 
     private static final Map<String, String> TYPES =
             Map.of(
@@ -20,6 +23,14 @@ final class StaticFiles {
                     "LICENSE", "text/plain; charset=utf-8");
 
     private StaticFiles() {}
+
+    /** Returns the HTML shell, whose addresses begin with this one of the start page. */
+    static HttpReply shell(String root) {
+        HttpReply reply = reply(SHELL);
+        return reply instanceof HttpReply.Text(String type, String body)
+                ? new HttpReply.Text(type, body.replace(ROOT, root))
+                : reply;
+    }
 
     /** Returns the reply with a file; a 404 if there is no such file, or its extension is unknown. */
     static HttpReply reply(String name) {

@@ -23,6 +23,9 @@ public final class WebServer implements AutoCloseable {
     /** The limit on the total length of the header values, which an event stream retains; the default of nginx. */
     private static final int MAX_HEADERS = 32 * 1_024;
 
+    /** More path segments than any page has. The shell repeats its root, which a long path must not inflate. */
+    private static final int MAX_DEPTH = 16;
+
     private static final String FILES = "files";
 
     /** The Content Security Policy: only same-origin resources, and no inline scripts. */
@@ -97,7 +100,7 @@ public final class WebServer implements AutoCloseable {
         } else if (accepted.contains("text/event-stream")) {
             streams.stream(exchange, request);
         } else if (accepted.contains("text/html")) {
-            send(exchange, page(request));
+            send(exchange, page(request, root(exchange)));
         } else {
             send(exchange, limiter.runUntimed(() -> handler.get(request)));
         }
@@ -111,12 +114,21 @@ public final class WebServer implements AutoCloseable {
     }
 
     /** Returns the HTML shell, which fetches its own content. Only a search is resolved here, to redirect. */
-    private HttpReply page(PageRequest request) throws IOException, InterruptedException {
+    private HttpReply page(PageRequest request, String root) throws IOException, InterruptedException {
         if (request.part(0).equals("search")
                 && limiter.runUntimed(() -> handler.get(request)) instanceof HttpReply.Redirect redirect) {
             return redirect;
         }
-        return StaticFiles.reply(StaticFiles.SHELL);
+        return StaticFiles.shell(root);
+    }
+
+    /**
+     * Returns the start page's address relative to the request's, such as {@code ../}. A proxy may serve the console
+     * below a path that it never learns, so no address that it sends is absolute.
+     */
+    private static String root(HttpExchange exchange) {
+        long depth = exchange.getRequestURI().getRawPath().chars().filter(c -> c == '/').count() - 1;
+        return depth > 0 ? "../".repeat((int) Math.min(depth, MAX_DEPTH)) : "./";
     }
 
     private void send(HttpExchange exchange, HttpReply reply) throws IOException {
@@ -126,7 +138,11 @@ public final class WebServer implements AutoCloseable {
         headers.set("Referrer-Policy", "no-referrer");
         headers.set("Cache-Control", "no-store");
         headers.set("Vary", "Accept, Accept-Encoding");
-        Exchanges.send(exchange, reply, limiter::write);
+        HttpReply relative =
+                reply instanceof HttpReply.Redirect(String path)
+                        ? new HttpReply.Redirect(root(exchange) + path.substring(1))
+                        : reply;
+        Exchanges.send(exchange, relative, limiter::write);
     }
 
     /** Stops listening, and closes the event streams. */

@@ -59,6 +59,16 @@ public record NetworkSnapshot(
                 Objects.requireNonNullElseGet(network.getStatus(), () -> TimeNetworkStatus.builder().build()));
     }
 
+    /** See {@link HealthSummary#overdueSlots}. */
+    public long overdueSlots() {
+        return health().overdueSlots(network.getSpec().chain().blockInterval().duration(), at);
+    }
+
+    /** Returns the masternodes that a wave restarts. One that a user has stopped since will not come back. */
+    public List<String> restarting() {
+        return health().restarting().stream().filter(name -> !stopped.contains(name)).toList();
+    }
+
     /** Returns "stopped" or "hibernated" for a masternode that is silent because a user asked for that. */
     public Optional<String> switchedOff(Node node) {
         if (node.answers()) {

@@ -48,6 +48,16 @@ public final class SnapshotCache implements AutoCloseable {
         }
     }
 
+    /** Makes the next snapshot show a change that has just been written. */
+    public void invalidate() {
+        polling.lock();
+        try {
+            last = Optional.empty();
+        } finally {
+            polling.unlock();
+        }
+    }
+
     private boolean isFresh(NetworkSnapshot snapshot) {
         return Duration.between(snapshot.at(), clock.instant()).compareTo(MAX_AGE) < 0;
     }

@@ -26,7 +26,8 @@ public interface WatchedNetwork {
     /**
      * Requests a change, and returns before it is complete.
      *
-     * @throws RefusedException if the change is not possible
+     * @throws RefusedException if the change is not possible, or no longer {@linkplain ChangeRequest#requireAsOffered
+     *     as offered}
      */
-    void change(NetworkChange change) throws IOException, RefusedException;
+    void change(ChangeRequest request) throws IOException, RefusedException;
 }

@@ -22,7 +22,7 @@ final class ConnectionsPage {
 
     private ConnectionsPage(NetworkSnapshot snapshot) {
         this.snapshot = snapshot;
-        this.restarting = snapshot.health().restarting();
+        this.restarting = snapshot.restarting();
         snapshot.names().forEach((id, name) -> ids.put(name, id));
         snapshot.nodes().forEach(node -> node.status().ifPresent(status -> ids.put(node.name(), status.nodeId())));
     }

@@ -38,11 +38,12 @@ record Diagnosis(String sentence, String advice) {
             new Diagnosis("Blocks and payments continue, but the masternodes do not match the spec yet.", "");
 
     /** Diagnoses a network in which a user has stopped these masternodes. */
-    static Diagnosis of(String network, HealthSummary health, List<String> stopped) {
+    static Diagnosis of(String network, RolloutOutlook outlook, List<String> stopped) {
+        HealthSummary health = outlook.health();
         return switch (health.level()) {
             case HEALTHY -> healthy(network, health);
-            case CHANGING -> changing(network, health);
-            case DEGRADED, UNAVAILABLE -> worstProblem(health, stopped);
+            case CHANGING -> outlook.blockage().map(Blockage::diagnosis).orElseGet(() -> changing(network, health));
+            case DEGRADED, UNAVAILABLE -> worstProblem(health, outlook.pending(), stopped);
         };
     }
 
@@ -100,14 +101,15 @@ record Diagnosis(String sentence, String advice) {
         };
     }
 
-    private static Diagnosis worstProblem(HealthSummary health, List<String> stopped) {
+    private static Diagnosis worstProblem(
+            HealthSummary health, Optional<PendingRollout> pending, List<String> stopped) {
         return health.unhealthy(ConditionType.BLOCKS_ADVANCING)
                 .map(blocks -> blocks(health, blocks, stopped))
                 .or(() -> health.unhealthy(ConditionType.PAYMENTS_FINAL).map(_ -> PAYMENTS_STOPPED))
                 .or(() -> health.unhealthy(ConditionType.READY).map(Diagnosis::notReady))
                 .or(() -> failedRollout(health))
                 .or(() -> masternodesDown(health, stopped))
-                .or(() -> ManualPause.of(health).map(ManualPause::diagnosis))
+                .or(() -> ManualPause.of(health).map(pause -> pause.diagnosis(pending)))
                 .or(() -> health.unhealthy(ConditionType.FAULT_TOLERANT).map(_ -> NO_FAULT_TOLERANCE))
                 .or(() -> health.unhealthy(ConditionType.SEATED).map(Diagnosis::unseated))
                 .or(() -> health.unhealthy(ConditionType.SCALED).map(_ -> NOT_SCALED))
@@ -197,7 +199,7 @@ record Diagnosis(String sentence, String advice) {
         return new Diagnosis(
                 "Blocks and payments continue, but masternodes of this network have no vote.",
                 ConditionReason.ENDORSEMENT_MISSING.matches(seated)
-                        ? "Send the command below to the other owners. Standbys earn rewards meanwhile."
-                        : "Standbys earn rewards, and are seated automatically when their turn comes.");
+                        ? "Send the command below to the other owners."
+                        : "Standbys are seated automatically when their turn comes.");
     }
 }

@@ -33,14 +33,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * Builds the explorer pages (blocks, transactions, addresses, masternodes) from one node.
  *
  * @param historyFrom the height from which the node has every block
  */
-record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, TransactionFees fees) {
+record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, TransactionFees fees, BlockRows blockRows) {
     /** The JSON-RPC code with which a node refuses a malformed id or address. */
     private static final int INVALID_PARAMETER = -32_602;
 
@@ -50,10 +49,6 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
     /** Transactions on a page, of a block or an address. */
     private static final int TRANSACTIONS = 50;
 
-    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
-
-    private static final Pattern ADDRESS = Pattern.compile("TIME[0-9A-Za-z]{20,}");
-
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /** Lists blocks in descending order, from the head or from below the height {@code below}. */
@@ -62,20 +57,21 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         long below = Math.min(request.value("below").map(Explorer::number).orElse(head + 1), head + 1);
         ObjectNode json = JSON.objectNode().put("head", head);
         ArrayNode list = json.putArray("blocks");
-        for (long height = below - 1; height >= historyFrom && list.size() < BLOCKS; height--) {
-            BlockSummary block = node.call(Calls.block(height));
+        for (BlockRows.Row block : blockRows.descending(node, below - 1, Math.max(historyFrom, below - BLOCKS))) {
             list.addObject()
-                    .put("height", height)
-                    .put("hash", block.hash().toHex())
-                    .put("time", block.time().getEpochSecond())
-                    .put("transactions", block.txids().size());
+                    .put("height", block.height())
+                    .put("hash", block.hash())
+                    .put("time", block.time())
+                    .put("transactions", block.transactions());
         }
         long oldest = below - list.size();
         if (oldest > historyFrom) {
             json.put("older", "/blocks?below=" + oldest);
         }
         if (below <= head) {
-            json.put("newer", "/blocks?below=" + Math.min(Math.max(below, historyFrom) + BLOCKS, head + 1));
+            long next = Math.max(below, historyFrom) + BLOCKS;
+            // Only the page without a bound shows new blocks.
+            json.put("newer", next > head ? "/blocks" : "/blocks?below=" + next);
         }
         return HttpReply.of(json);
     }
@@ -220,28 +216,6 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         return registered.hasNonNull("registered_at") ? "0" : amount(registered.path("collateral"));
     }
 
-    /** Redirects to the page for a height, block hash, transaction ID, address or masternode name. */
-    HttpReply search(String text) throws RpcException, InterruptedException {
-        String wanted = text.strip();
-        String id = wanted.toLowerCase(Locale.ROOT);
-        if (snapshot.names().containsValue(wanted)) {
-            return new HttpReply.Redirect("/masternodes/" + wanted);
-        }
-        if (ADDRESS.matcher(wanted).matches()) {
-            return new HttpReply.Redirect("/addresses/" + wanted);
-        }
-        if (isHeight(wanted) || (isHash(id) && node.find(Calls.block(hash(id))).isPresent())) {
-            return new HttpReply.Redirect("/blocks/" + id);
-        }
-        if (isHash(id) && node.find(Calls.transaction(hash(id)).asJson()).isPresent()) {
-            return new HttpReply.Redirect("/transactions/" + id);
-        }
-        return HttpReply.error(
-                404,
-                "nothing matches \"%s\": search for a height, the hash of a block, the id of a transaction, an address or a masternode"
-                        .formatted(wanted));
-    }
-
     private static Hash hash(String text) throws RpcException {
         return parse(text.toLowerCase(Locale.ROOT), Hash::fromHex, "a hash");
     }
@@ -263,10 +237,6 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
 
     private static boolean isHeight(String text) {
         return text.matches("[0-9]{1,15}");
-    }
-
-    private static boolean isHash(String text) {
-        return HASH.matcher(text).matches();
     }
 
     /** Parses a paging parameter. A number that is too long is past the end of any list; other text counts as 0. */

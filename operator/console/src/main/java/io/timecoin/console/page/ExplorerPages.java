@@ -15,6 +15,7 @@ final class ExplorerPages {
 
     private final ChainSources sources = new ChainSources();
     private final TransactionFees fees = new TransactionFees();
+    private final BlockRows blockRows = new BlockRows();
 
     HttpReply get(PageRequest request, NetworkSnapshot snapshot) throws InterruptedException {
         HttpReply reply = fromBestNode(request, snapshot);
@@ -51,14 +52,14 @@ final class ExplorerPages {
     private HttpReply route(PageRequest request, NetworkSnapshot snapshot, ChainSources.Source source)
             throws InterruptedException {
         try (RpcClient client = new RpcClient(source.node().access())) {
-            Explorer explorer = new Explorer(snapshot, client, source.historyFrom(), fees);
+            Explorer explorer = new Explorer(snapshot, client, source.historyFrom(), fees, blockRows);
             String what = request.part(1);
             return switch (request.part(0)) {
                 case "blocks" -> what.isEmpty() ? explorer.blocks(request) : explorer.block(request);
                 case "transactions" -> explorer.transaction(what);
                 case "addresses" -> explorer.address(request);
                 case "masternodes" -> explorer.masternode(what);
-                case "search" -> explorer.search(request.value("q").orElse(""));
+                case "search" -> new Search(snapshot, client).find(request.value("q").orElse(""));
                 default -> HttpReply.error(NOT_FOUND, "there is no page " + request.part(0));
             };
         } catch (RpcException e) {

@@ -6,6 +6,8 @@ import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.gates.Silence;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
 import java.util.Objects;
@@ -18,10 +20,21 @@ import java.util.stream.Stream;
 final class GateWords {
     private GateWords() {}
 
-    /** Names the gate or block that the rollout waits for. Any other wait keeps the message of its condition. */
+    /**
+     * Names the gate, promotion or block that the rollout waits for. Any other wait keeps the message of its condition.
+     */
     static Optional<String> of(RolloutProgress progress) {
         return progress.message()
-                .map(message -> atGate(progress).or(() -> atBlock(progress.rollout())).orElse(message));
+                .map(message ->
+                        atGate(progress)
+                                .or(() -> atPromotion(progress))
+                                .or(() -> atBlock(progress.rollout()))
+                                .orElseGet(() -> withTotal(message, progress.rollout())));
+    }
+
+    /** Spells out the wave with which a condition's message begins, as the rest of the page does. */
+    static String withTotal(String message, RolloutStatus rollout) {
+        return message.replaceFirst("^(wave|rollback|restart) (\\d+)/\\d+", "$1 $2 of " + rollout.waves());
     }
 
     /** Returns the gate whose result the rollout waits for. The results stay in the status during any other wait. */
@@ -45,6 +58,14 @@ final class GateWords {
         return RolloutPhase.of(rollout) instanceof RolloutPhase.Wave
                 ? "wave %d of %d".formatted(rollout.wave(), rollout.waves())
                 : Objects.requireNonNullElse(rollout.summary(), "the rollout");
+    }
+
+    private static Optional<String> atPromotion(RolloutProgress progress) {
+        RolloutStatus rollout = progress.rollout();
+        return ConditionType.ROLLOUT_COMPLETE
+                .findIn(progress.status())
+                .filter(ConditionReason.AWAITING_PROMOTION::matches)
+                .map(_ -> "wave %d of %d waits for a promotion".formatted(rollout.wave(), rollout.waves()));
     }
 
     private static Optional<String> atBlock(RolloutStatus rollout) {

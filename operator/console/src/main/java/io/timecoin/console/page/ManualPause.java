@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param progress empty if it was paused before it began
  */
 record ManualPause(Optional<RolloutProgress> progress) {
+    static final String ADVICE = "To continue, press Resume on the Rollout page, or run timenet resume.";
+
     static Optional<ManualPause> of(HealthSummary health) {
         return RolloutPause.isManual(health.status())
                 ? Optional.of(new ManualPause(health.rolloutProgress()))
@@ -28,14 +30,16 @@ record ManualPause(Optional<RolloutProgress> progress) {
                 : ConditionReason.SCALING.matches(condition);
     }
 
-    Diagnosis diagnosis() {
+    /** Describes the pause, and names the change that waits for its end. */
+    Diagnosis diagnosis(Optional<PendingRollout> pending) {
+        String change = pending.map(next -> " of " + next.describe()).orElse("");
         String what =
                 progress.map(RolloutProgress::rollout)
-                        .map(this::describe)
-                        .orElse("The rollout is paused before its first wave.");
-        return new Diagnosis(
-                what + " Blocks and payments continue.",
-                "To continue, press Resume on the Rollout page, or run timenet resume.");
+                        .map(rollout ->
+                                describe(rollout)
+                                        + (pending.isEmpty() ? "" : " The rollout%s is pending.".formatted(change)))
+                        .orElse("The rollout%s is paused before its first wave.".formatted(change));
+        return new Diagnosis(what + " Blocks and payments continue.", ADVICE);
     }
 
     private String describe(RolloutStatus rollout) {

@@ -5,12 +5,14 @@ import io.timecoin.console.chart.SampleHistory;
 import io.timecoin.console.http.ConsoleHandler;
 import io.timecoin.console.http.HttpReply;
 import io.timecoin.console.http.PageRequest;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.SnapshotCache;
 import io.timecoin.console.network.WatchedNetwork;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** Routes the console's requests to its pages and rollout operations. */
@@ -39,7 +41,7 @@ public final class Pages implements ConsoleHandler {
     }
 
     @Override
-    public HttpReply post(PageRequest request) throws IOException {
+    public HttpReply post(PageRequest request) {
         // Earlier releases knew resume only as go-on.
         String action = request.part(1).equals("go-on") ? "resume" : request.part(1);
         Optional<NetworkChange> change = NetworkChange.of(action).filter(_ -> request.part(0).equals("rollout"));
@@ -48,10 +50,13 @@ public final class Pages implements ConsoleHandler {
                     404, "POST to /rollout/pause, /rollout/resume, /rollout/promote or /rollout/roll-back");
         }
         try {
-            network.change(change.get());
+            network.change(new ChangeRequest(change.get(), request.value("offer")));
+            snapshots.invalidate();
             return new HttpReply.Json(202, JsonNodeFactory.instance.objectNode());
         } catch (RefusedException e) {
             return HttpReply.error(409, e.getMessage());
+        } catch (IOException | UncheckedIOException e) {
+            return HttpReply.error(500, "the change could not be stored: " + e.getMessage());
         }
     }
 }

@@ -3,20 +3,19 @@ package io.timecoin.console.page;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.NetworkSnapshot;
+import io.timecoin.console.network.Offer;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
-import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.WaveList;
 import io.timecoin.operator.rollout.gates.FirstBlock;
 import io.timecoin.operator.rollout.gates.GateName;
-import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,8 +28,9 @@ final class RolloutPage {
     private RolloutPage() {}
 
     static ObjectNode of(NetworkSnapshot snapshot) {
-        HealthSummary health = snapshot.health();
-        ObjectNode json = PageHeader.of(snapshot);
+        RolloutOutlook outlook = RolloutOutlook.of(snapshot);
+        HealthSummary health = outlook.health();
+        ObjectNode json = PageHeader.of(snapshot, outlook);
         json.put("goesOn", health.activeRollout().isPresent());
         json.put("paused", ManualPause.of(health).isPresent());
         json.put("held", health.heldRollout().isPresent());
@@ -39,19 +39,19 @@ final class RolloutPage {
                         json.put("stage", stage(progress))
                                 .put("waveIsRecent", progress.isWaveRecent())
                                 .put("awaitsFirstBlock", FirstBlock.isAwaited(progress.rollout())));
-        addRollback(json.putObject("rollback"), snapshot.network());
+        addOffers(json.putObject("offers"), snapshot.network());
+        json.put(
+                "statusIsCurrent",
+                Objects.equals(snapshot.network().getMetadata().getGeneration(), health.status().observedGeneration()));
         ArrayNode masternodes = json.putArray("masternodes");
         ArrayNode gates = json.putArray("gates");
         health.rollout()
                 .ifPresent(rollout -> {
-                    snapshot.nodes()
-                            .forEach(node ->
-                                    masternodes.add(
-                                            masternode(node, health, rollout)
-                                                    .put("off", snapshot.switchedOff(node).orElse(""))));
-                    addGates(gates, rollout, health.restarting());
+                    json.put("totalWaves", rollout.waves());
+                    snapshot.nodes().forEach(node -> masternodes.add(masternode(node, snapshot, rollout)));
+                    addGates(gates, rollout, snapshot.restarting());
                 });
-        addWaves(json, snapshot);
+        addWaves(json, outlook.waves());
         List<String> events = snapshot.events().reversed().stream().limit(EVENTS).toList();
         events.forEach(json.putArray("events")::add);
         events.stream()
@@ -60,12 +60,7 @@ final class RolloutPage {
         return json;
     }
 
-    private static void addWaves(ObjectNode json, NetworkSnapshot snapshot) {
-        List<RolloutEvent> events =
-                snapshot.events().stream()
-                        .flatMap(line -> EventLine.parse(line).flatMap(EventLine::ofRollout).stream())
-                        .toList();
-        WaveList list = WaveList.of(snapshot.network(), events, snapshot.at());
+    private static void addWaves(ObjectNode json, WaveList list) {
         json.put("wavesArePending", list.isPending());
         ArrayNode waves = json.putArray("waves");
         for (WaveList.Entry wave : list.waves()) {
@@ -86,23 +81,26 @@ final class RolloutPage {
         };
     }
 
-    /** Adds what the Roll back button would do, or why it is disabled. */
-    private static void addRollback(ObjectNode json, TimeNetwork network) {
-        TimeNetworkStatus status =
-                Optional.ofNullable(network.getStatus()).orElseGet(() -> TimeNetworkStatus.builder().build());
-        switch (RollbackDecision.of(network.getSpec(), status)) {
-            case RollbackDecision.Accepted accepted -> json.put("possible", true).put("text", accepted.describe());
-            case RollbackDecision.Refused refused -> json.put("possible", false).put("text", refused.reason());
+    /** Adds what each button would do, or why it is disabled. */
+    private static void addOffers(ObjectNode json, TimeNetwork network) {
+        for (NetworkChange change : NetworkChange.values()) {
+            Offer offer = Offer.of(change, network);
+            json.putObject(change.text())
+                    .put("possible", offer.isPossible())
+                    .put("text", offer.text())
+                    .put("id", offer.id());
         }
     }
 
-    private static ObjectNode masternode(NetworkSnapshot.Node node, HealthSummary health, RolloutStatus rollout) {
+    private static ObjectNode masternode(NetworkSnapshot.Node node, NetworkSnapshot snapshot, RolloutStatus rollout) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("name", node.name())
                 .put("version", node.status().map(NodeStatus::version).orElse(""))
                 .put("commit", node.status().map(NodeStatus::commit).orElse(""))
                 .put("height", node.height())
-                .put("state", released(health.progress(node.name(), rollout)));
+                .put("state", released(snapshot.health().progress(node.name(), rollout)))
+                .put("answers", node.answers())
+                .put("off", snapshot.switchedOff(node).orElse(""));
         if (rollout.failedMasternodes().contains(node.name())) {
             json.put("failure", rollout.failure());
         }
@@ -110,7 +108,7 @@ final class RolloutPage {
             json.put(
                     "waitingFor",
                     GateWords.awaitedGate(rollout)
-                            .map(gate -> gate.name() + ": " + GateWords.message(gate, health.restarting()))
+                            .map(gate -> gate.name() + ": " + GateWords.message(gate, snapshot.restarting()))
                             .orElse(Objects.requireNonNullElse(rollout.waitingFor(), "")));
         }
         return json;

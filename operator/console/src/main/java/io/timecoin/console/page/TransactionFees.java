@@ -7,11 +7,9 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /** Computes fees from parent transactions, and remembers them, because the page of a pending payment is polled. */
@@ -19,33 +17,19 @@ final class TransactionFees {
     /** The most parent transactions read to compute one fee: as many as a wallet spends from at once. */
     private static final int MAX_PARENTS = 500;
 
-    /** Far more fees than pages are open at once, in about 100 kB. */
-    private static final int MAX_REMEMBERED = 1_000;
-
-    private final SequencedMap<Hash, Long> known = new LinkedHashMap<>();
+    private final BoundedCache<Hash, Long> known = new BoundedCache<>();
 
     /**
      * Returns the fee in units; empty for a coinbase, and if the parent transactions are pruned or too many to fetch.
      */
     Optional<Long> of(Transaction transaction, RpcClient node) throws RpcException, InterruptedException {
         Hash txid = transaction.txid();
-        Optional<Long> fee = recall(txid);
+        Optional<Long> fee = known.find(txid);
         if (fee.isEmpty()) {
             fee = compute(transaction, node);
-            fee.ifPresent(units -> remember(txid, units));
+            fee.ifPresent(units -> known.put(txid, units));
         }
         return fee;
-    }
-
-    private synchronized Optional<Long> recall(Hash txid) {
-        return Optional.ofNullable(known.get(txid));
-    }
-
-    private synchronized void remember(Hash txid, long fee) {
-        known.put(txid, fee);
-        if (known.size() > MAX_REMEMBERED) {
-            known.pollFirstEntry();
-        }
     }
 
     private static Optional<Long> compute(Transaction transaction, RpcClient node)

@@ -1,6 +1,6 @@
 // Charts of the network's last 24 hours.
 import {html} from "./lib/lit-html.js";
-import {verdict} from "./common.js";
+import {href, verdict} from "./common.js";
 
 export const title = "Charts";
 
@@ -32,8 +32,8 @@ let library;
 
 /** Loads uPlot with the first chart, because the other pages do not need it. */
 const uPlot = () => library ??= new Promise((resolve, reject) => {
-  const style = Object.assign(document.createElement("link"), {rel: "stylesheet", href: "/files/lib/uPlot.css"});
-  const script = Object.assign(document.createElement("script"), {src: "/files/lib/uPlot.js", onerror: reject});
+  const style = Object.assign(document.createElement("link"), {rel: "stylesheet", href: href("/files/lib/uPlot.css")});
+  const script = Object.assign(document.createElement("script"), {src: href("/files/lib/uPlot.js"), onerror: reject});
   script.onload = () => resolve(window.uPlot);
   document.head.append(style, script);
 });
@@ -46,13 +46,15 @@ const hour = seconds => new Date(seconds * 1000).toLocaleTimeString(undefined, {
 const lone = ({data: [, values]}) =>
   values.flatMap((value, i) => value !== null && (values[i - 1] ?? values[i + 1] ?? null) === null ? [i] : []);
 
-function options(width) {
+/** A canvas knows only pixels, so its sizes follow the size of the text. */
+function options({clientWidth: width, clientHeight: height}) {
   const style = getComputedStyle(document.body);
-  const axis = {stroke: style.color, grid: {stroke: style.getPropertyValue("--line"), width: 1}, ticks: {show: false}};
+  const rem = parseFloat(style.fontSize);
+  const axis = {font: `${0.75 * rem}px ${style.fontFamily}`, stroke: style.color, grid: {stroke: style.getPropertyValue("--line"), width: 1}, ticks: {show: false}};
   return {
-    width, height: 170, legend: {show: false}, cursor: {drag: {x: false, y: false}},
+    width, height, legend: {show: false}, cursor: {drag: {x: false, y: false}},
     scales: {x: {range: (_, first, last) => [Math.min(first, last - LEAST_SECONDS), last]}, y: {range: (_, low, high) => [Math.min(0, low ?? 0), Math.max(1, (high ?? 1) * 1.1)]}},
-    axes: [{...axis, size: 30, values: (_, ticks) => ticks.map(hour)}, {...axis, size: 52}],
+    axes: [{...axis, size: 2 * rem, space: 5 * rem, values: (_, ticks) => ticks.map(hour)}, {...axis, size: 3.25 * rem, space: 2 * rem}],
     series: [{}, {stroke: style.getPropertyValue("--accent"), width: 2, fill: style.getPropertyValue("--wash"), points: {show: false, filter: lone, size: 7, fill: style.getPropertyValue("--accent")}}],
   };
 }
@@ -69,7 +71,7 @@ export async function drawn(page) {
       plot.setData(data);
     } else {
       plot?.destroy();
-      plots.set(chart.id, new Plot(options(place.clientWidth), data, place));
+      plots.set(chart.id, new Plot(options(place), data, place));
     }
   }
 }

@@ -74,7 +74,7 @@ function matrix({masternodes, pairs}, redraw) {
   </table></div>`;
 }
 
-export function view(page, redraw) {
+export function view(page, {redraw}) {
   const established = page.pairs.filter(pair => pair.connected);
   const missing = page.pairs.filter(pair => !pair.connected && !pair.restarting);
   const now = chosen && page.pairs.find(pair => id(pair) === id(chosen));

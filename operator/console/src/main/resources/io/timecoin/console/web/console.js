@@ -1,69 +1,43 @@
-// Routes the URL to a page, and keeps live pages up to date.
+// Routes the URL to a page, and keeps the page up to date.
 import {html, render} from "./lib/lit-html.js";
 import * as overview from "./overview.js";
 import * as connections from "./connections.js";
 import * as rollout from "./rollout.js";
 import * as charts from "./charts.js";
-import {address, block, blocks, masternode, transaction} from "./explorer.js";
+import {ROOT, prose} from "./common.js";
+import {address, block, blocks, masternode, search, transaction} from "./explorer.js";
+import {follow} from "./polling.js";
 
-const KEY = "key";
-const POLL_MILLIS = 1000;
-const TIMEOUT_MILLIS = 30000;
+/** Several consoles may share one host, each below a path of its own. */
+const STORED_KEY = `key of ${ROOT.pathname}`;
+
 const content = document.getElementById("content");
 const link = document.getElementById("link");
 
-const followed = {"": overview, connections, rollout, charts};
-const found = {blocks: block, transactions: transaction, addresses: address, masternodes: masternode};
+const sections = new Map(Object.entries({"": overview, connections, rollout, charts}));
+const explorer = new Map(Object.entries({blocks: block, transactions: transaction, addresses: address, masternodes: masternode, search}));
 
 /** Moves the key from the URL that timenet console prints into this tab's session storage. */
 function takeKey() {
-  const given = new URLSearchParams(location.hash.slice(1)).get(KEY);
+  const given = new URLSearchParams(location.hash.slice(1)).get("key");
   if (given) {
-    sessionStorage.setItem(KEY, given);
+    sessionStorage.setItem(STORED_KEY, given);
     history.replaceState(null, "", location.pathname + location.search);
   }
-  return sessionStorage.getItem(KEY);
 }
 
-function view([first = "", second]) {
-  if (first in followed) return followed[first];
-  if (first === "blocks" && !second) return blocks;
-  return found[first];
-}
+const pageOf = (first, second) => first === "blocks" && !second ? blocks : sections.get(first) ?? explorer.get(first);
 
-/** Renders a view, which replaces the loading placeholder on the first call. */
+/** Renders a view. If that removes the focused element, the focus stays as near as it can. */
 function put(view) {
   if (!content.hasAttribute("data-answered")) content.replaceChildren();
   content.dataset.answered = "";
+  const focused = [...content.querySelectorAll(":focus-within")].reverse();
   render(view, content);
-}
-
-function problem(message) {
-  put(html`<h1>Nothing to show</h1><p id="problem">${message}</p>`);
-}
-
-function start() {
-  const key = takeKey();
-  const path = location.pathname.split("/").filter(part => part);
-  const page = view(path);
-  const section = path[0] in followed || path.length === 0 ? `/${path[0] ?? ""}` : "/blocks";
-  document.querySelector(`nav a[href="${section}"]`).setAttribute("aria-current", "page");
-  let shown;
-  const redraw = () => {
-    put(page.view(shown, redraw, key));
-    page.drawn?.(shown);
-  };
-  const show = answer => {
-    name(answer, answer.error ? "Nothing to show" : page?.title);
-    if (answer.error) {
-      problem(answer.error);
-      return;
-    }
-    shown = answer;
-    redraw();
-  };
-  follow(show, section === "/blocks" ? page?.isFinal ?? (() => true) : () => false);
-  addEventListener("resize", () => shown && page.drawn?.(shown));
+  if (focused.length === 0 || focused[0].isConnected) return;
+  const nearest = focused.find(element => element.isConnected) ?? content;
+  if (!nearest.hasAttribute("tabindex")) nearest.tabIndex = -1;
+  nearest.focus({preventScroll: true});
 }
 
 /** Names the network in the header and the tab. */
@@ -72,34 +46,40 @@ function name({network}, title) {
   document.title = [title, network, "TIME Coin"].filter(part => part).join(" · ");
 }
 
-/**
- * Polls until an answer is final. It does not stream: a browser opens only six connections to a host, and each stream
- * would hold one.
- */
-async function follow(show, isFinal) {
-  let shown;
-  while (true) {
-    const text = await poll();
-    link.textContent = text ? "" : `The console does not answer${shown ? ", so this data is stale" : ""}. Retrying.`;
-    if (text && text !== shown) {
-      shown = text;
-      const answer = JSON.parse(text);
-      show(answer);
-      if (isFinal(answer)) return;
-    }
-    await new Promise(resolve => setTimeout(resolve, POLL_MILLIS));
-    if (document.hidden) await new Promise(resolve => document.addEventListener("visibilitychange", resolve, {once: true}));
-  }
-}
+function start() {
+  takeKey();
+  const [first = "", second] = location.pathname.slice(ROOT.pathname.length).split("/").filter(part => part);
+  const page = pageOf(first, second);
+  const section = new URL(sections.has(first) ? first : "blocks", ROOT).href;
+  [...document.querySelectorAll("header nav a")].find(one => one.href === section).setAttribute("aria-current", "page");
+  if (page === search) document.querySelector("input[name=q]").value = new URLSearchParams(location.search).get("q") ?? "";
 
-/** The page's JSON as text; empty if the console did not answer, or a proxy answered instead. */
-async function poll() {
-  try {
-    const answer = await fetch(location.href, {headers: {Accept: "application/json"}, signal: AbortSignal.timeout(TIMEOUT_MILLIS)});
-    return answer.headers.get("Content-Type") === "application/json" ? await answer.text() : "";
-  } catch {
-    return "";
-  }
+  let shown;
+  const redraw = () => shown && put(shown.error
+    ? html`<h1>Nothing to show</h1><p id="problem">${prose(shown.error)}</p>`
+    : page.view(shown, {redraw, refresh, key: sessionStorage.getItem(STORED_KEY)}));
+  const draw = () => shown && !shown.error && page.drawn?.(shown);
+
+  const refresh = follow({
+    answered(answer) {
+      link.textContent = "";
+      shown = answer;
+      name(answer, answer.error ? "Nothing to show" : page.title);
+      redraw();
+      draw();
+      return page ? page.refreshSeconds?.(answer) : Infinity;
+    },
+    failed(problem) {
+      link.textContent = `${problem}${shown ? ", so this page is out of date" : ""}. Retrying.`;
+      redraw();
+    },
+  });
+  addEventListener("resize", draw);
+  // An address that differs only in its key does not load the page again.
+  addEventListener("hashchange", () => {
+    takeKey();
+    redraw();
+  });
 }
 
 start();

@@ -1,21 +1,23 @@
 // The start page: the network's health, recent blocks and masternodes.
 import {html} from "./lib/lit-html.js";
-import {MANY, ago, blockLink, count, fact, hashLink, mark, masternodeLink, shortCommit, switchedOff, verdict} from "./common.js";
+import {repeat} from "./lib/directives/repeat.js";
+import {MANY, blockLink, count, fact, hashLink, heightFact, href, mark, masternodeLink, missedFact, prose, shortCommit, switchedOff, verdict} from "./common.js";
 
 export const title = "Overview";
 
-function facts({status, spare, lacking, approving, paymentsStopped, masternodes}) {
+function facts(page) {
+  const {status, spare, lacking, approving, paymentsStopped, masternodes, overdueSlots, pendingRollout} = page;
   const chain = status.chain || {};
   const counts = status.masternodes || {};
   const shared = counts.live > 0 && (chain.members > counts.desired || chain.masternodes?.some(one => !one.here));
   return html`<dl class="facts">
-    ${fact("Height", html`<span id="height">${chain.height ?? "–"}</span>`, chain.lastBlockTime ? `last block ${ago(chain.lastBlockTime)}` : "")}
+    ${heightFact("Height", page)}
     ${fact("Masternodes", html`<span id="live">${shared ? chain.live : counts.live ?? 0} of ${shared ? chain.members : counts.desired ?? masternodes.length}</span>`,
       `a block needs ${chain.quorum ?? "–"}, so ${lacking > 0 ? `${lacking} more must be live` : `${spare || "none"} may fail`}${shared ? `; ${counts.live ?? 0} of ${counts.desired ?? masternodes.length} of this network are live` : ""}`)}
-    ${fact("Connections", html`<a id="connections" href="/connections">${status.connections?.summary ?? "–"}</a>`, "one for each pair")}
+    ${fact("Connections", html`<a id="connections" href=${href("/connections")}>${status.connections?.summary ?? "–"}</a>`, "one for each pair")}
     ${paymentsStopped ? fact("Payments", "Stopped", `finality needs the approval of ${chain.quorum ?? "–"} masternodes`) : fact("Payments", `${approving} of ${masternodes.length}`, shared ? "of this network's masternodes approve them" : "masternodes approve them")}
-    ${fact("Missed slots", html`<span id="missed">${chain.missedSlots ?? 0}</span>`, "since the first block")}
-    ${fact("Version", html`<span id="version">${status.version ?? "–"}</span>`, status.image ?? "")}
+    ${missedFact(chain.missedSlots, overdueSlots, "since the first block")}
+    ${fact("Version", html`<span id="version">${status.version ?? "–"}</span>`, pendingRollout ? `${pendingRollout.image} is pending` : status.image)}
   </dl>`;
 }
 
@@ -23,14 +25,14 @@ function state(one, restarting) {
   if (one.ready) return mark(true, "ready");
   if (one.off) return switchedOff(one.off);
   if (restarting.includes(one.name)) return html`<span class="mark expected">restarting</span>`;
-  return html`${mark(false, "", one.answers ? "not ready" : "unreachable")} <span class="quiet">${one.reason}</span>`;
+  return html`${mark(false, "", one.answers ? "not ready" : "unreachable")} <span class="quiet">${prose(one.reason)}</span>`;
 }
 
-const rows = (masternodes, restarting) => masternodes.map(one => html`
+const rows = (masternodes, restarting) => repeat(masternodes, one => one.name, one => html`
   <tr>
     <th scope="row">${masternodeLink(one.name)}</th>
     <td>${state(one, restarting)}</td>
-    <td class="minor">${one.tier}</td>
+    <td class="minor">${one.tier === "None" ? "full node" : one.tier}</td>
     <td>${one.version}</td>
     <td class="minor"><span class="hash short" title=${one.commit}>${shortCommit(one.commit)}</span></td>
     <td class="number">${one.answers ? one.height : ""}</td>
@@ -54,7 +56,7 @@ function list({masternodes, restarting}) {
     <details><summary>All ${masternodes.length}</summary>${table(masternodes, restarting)}</details>`;
 }
 
-const standbyRows = (chain, waitsFor) => chain.seats.waiting.map(one => html`
+const standbyRows = (chain, waitsFor) => repeat(chain.seats.waiting, one => one.nodeId, one => html`
   <tr>
     <th scope="row">${one.here ? masternodeLink(one.name) : one.name}</th>
     <td>${one.here ? "this network" : "another owner"}</td>
@@ -79,7 +81,7 @@ export const view = page => html`
   ${facts(page)}
   <section>
     <h2>Latest blocks</h2>
-    <ol class="blocks">${page.blocks.slice(0, 10).map(block => html`<li>${blockLink(block.height)} <span class="hash">${block.hash.slice(0, 8)}</span></li>`)}</ol>
+    <ol class="blocks">${repeat(page.blocks.slice(0, 10), block => block.hash, block => html`<li>${blockLink(block.height)} <span class="hash">${block.hash.slice(0, 8)}</span></li>`)}</ol>
   </section>
   <section>
     <h2>${count(page.masternodes.length, "masternode")}</h2>

@@ -1,6 +1,6 @@
 // The steps of a rollout as a timeline: the preflight, each wave, and the final gate.
 import {html} from "./lib/lit-html.js";
-import {count, masternodeLink, moment} from "./common.js";
+import {count, masternodeLink, moment, prose} from "./common.js";
 
 /** A wave shows this many masternodes, and the rest on request. */
 const NAMES = 8;
@@ -20,7 +20,7 @@ function gates(page) {
       const [style, state] = gate.holds ? holds : waits(gate) ? waiting : open;
       return html`<li class=${style} title=${state}><b>${gate.name}</b><span class="unseen"> ${state}</span></li>`;
     })}</ol>
-    ${page.gates.filter(waits).map(gate => html`<p><b>${gate.name}:</b> ${gate.waitsFor}</p>`)}`;
+    ${page.gates.filter(waits).map(gate => html`<p><b>${gate.name}:</b> ${prose(gate.waitsFor)}</p>`)}`;
 }
 
 function hold({status, commandOptions}) {
@@ -29,18 +29,21 @@ function hold({status, commandOptions}) {
     : html`<p>The canaries soak until ${moment(status.rollout.hold.soakUntil)}, and the gates keep checking them.</p>`;
 }
 
+const blocked = page => ["blocked", html`<p>${prose(page.verdict.blocked)}</p>`];
+
 /** The label and the details of the step that the rollout is at. */
 function current(page) {
+  if (page.verdict.blocked) return blocked(page);
   if (page.paused) return ["paused", html`<p>Its gates are measured again after <code>timenet resume</code>.</p>`];
   if (page.held) return ["held", html`${gates(page)}${hold(page)}`];
   if (page.awaitsFirstBlock) return ["waits for a block", gates(page)];
   const {waitingFor} = page.status.rollout;
   const isAtGate = !waitingFor || page.gates.some(gate => waitingFor.startsWith(`${gate.name}: `) && gate.waitsFor);
-  return ["in progress", html`${gates(page)}${isAtGate ? "" : html`<p><b>Waiting for:</b> ${waitingFor}</p>`}`];
+  return ["in progress", html`${gates(page)}${isAtGate ? "" : html`<p><b>Waiting for:</b> ${prose(waitingFor)}</p>`}`];
 }
 
 function step(state, title, subject, [label, details] = [state, ""]) {
-  return html`<li class=${state.replace(" ", "-")} aria-current=${state === "current" ? "step" : "false"}>
+  return html`<li class="${state.replace(" ", "-")} ${label === "blocked" ? "blocked" : ""}" aria-current=${state === "current" ? "step" : "false"}>
     <h3>${title}</h3><div class="subject">${subject}</div><span class="state">${label}</span>
     ${details ? html`<div class="details">${details}</div>` : ""}</li>`;
 }
@@ -54,7 +57,14 @@ function members({masternodes, unnamed}) {
   return html`<details><summary>${count(masternodes.length, "masternode")}</summary>${links(masternodes)}</details>`;
 }
 
-const wave = (one, page) => step(one.state, `Wave ${one.wave}`, members(one), one.state === "current" ? current(page) : undefined);
+/** A rollout that is blocked between two waves has no current one, and is shown at the next. */
+export const blockedWave = page =>
+  page.verdict.blocked && !page.wavesArePending ? page.waves.find(one => one.state !== "passed") : undefined;
+
+function wave(one, page) {
+  const state = one === blockedWave(page) ? "current" : one.state;
+  return step(state, `Wave ${one.wave}`, members(one), state === "current" ? current(page) : undefined);
+}
 
 function preflight(page) {
   const checks = page.status.rollout.preflight;
@@ -71,11 +81,20 @@ function finalGate(page) {
   return isAtFinalGate(page) ? step("current", "Final gate", subject, current(page)) : step("to come", "Final gate", subject);
 }
 
-/** Renders the rollout that is in progress or pending, if there is one. */
+/** Renders the change that waits for a pause to end or for its window, if there is one. */
+export function pending(page) {
+  const {pendingRollout: next, wavesArePending} = page;
+  if (!next && !wavesArePending) return "";
+  return html`<section id="pending">
+    <h2>Pending${next ? html`: <span id="pending-image">${next.image}</span>` : " change"}</h2>
+    ${next?.changes.length ? html`<p class="quiet">Changed fields: ${next.changes.join(", ")}</p>` : ""}
+    ${wavesArePending ? html`<ol class="waves">${page.waves.map(one => wave(one, page))}</ol>` : ""}
+  </section>`;
+}
+
+/** Renders the steps of the rollout that is in progress, if there is one. */
 export function waves(page) {
-  const list = page.waves.map(one => wave(one, page));
-  if (page.wavesArePending) return html`<h2>Waves of the pending change</h2><ol class="waves">${list}</ol>`;
-  return !page.stage ? "" : html`
+  return !page.stage || page.wavesArePending ? "" : html`
     <h2>${isRollingBack(page) ? "Waves of the rollback" : "Waves"}</h2>
-    <ol class="waves">${preflight(page)}${list}${finalGate(page)}</ol>`;
+    <ol class="waves">${preflight(page)}${page.waves.map(one => wave(one, page))}${finalGate(page)}</ol>`;
 }

@@ -14,8 +14,10 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.WaveList;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +128,9 @@ class DiagnosisTest {
     }
 
     private static Diagnosis diagnosis(TimeNetworkStatus status, String... stopped) {
-        return Diagnosis.of("testnet", new HealthSummary(status), List.of(stopped));
+        RolloutOutlook outlook =
+                new RolloutOutlook(
+                        new HealthSummary(status), new WaveList(false, List.of()), Optional.empty(), Optional.empty());
+        return Diagnosis.of("testnet", outlook, List.of(stopped));
     }
 }

@@ -33,7 +33,7 @@ class GateWordsTest {
                     UPGRADING  | wave 1/4   | 600 | stability: undisturbed for 2.0s, expected 20.0s  | wave 1 of 4 waits for the new connections to prove stable (undisturbed for 2.0s, expected 20.0s)
                     FINAL_GATE | final gate | 10  | stability: undisturbed for 2.0s, expected 20.0s  | final gate waits for the new connections to prove stable
                     UPGRADING  | wave 1/4   | 10  | next block: then free-0                          | wave 1 of 4 waits for the next block before it restarts free-0
-                    UPGRADING  | wave 1/4   | 10  | quorum: 3 of 4 masternodes live                  | wave 1/4: quorum: 3 of 4 masternodes live
+                    UPGRADING  | wave 1/4   | 10  | quorum: 3 of 4 masternodes live                  | wave 1 of 4: quorum: 3 of 4 masternodes live
                     """)
     void aGateIsNamedByWhatItWaitsFor(RolloutStep step, String summary, int seconds, String waitingFor, String words) {
         RolloutStatus rollout =

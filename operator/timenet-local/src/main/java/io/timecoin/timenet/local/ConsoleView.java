@@ -6,10 +6,11 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;
-import io.timecoin.console.network.NetworkChange;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
@@ -73,40 +74,42 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
     }
 
     @Override
-    public void change(NetworkChange change) throws IOException, RefusedException {
+    public void change(ChangeRequest request) throws IOException, RefusedException {
         NetworkFolder folder = network.folder();
         try (StateLock _ = folder.acquireCommandLock()) {
             network.unmanagedReason()
                     .ifPresent(why -> {
                         throw CommandException.notFound(why);
                     });
-            new DesiredState(network.context(), folder).store(wanted(change));
+            new DesiredState(network.context(), folder).store(wanted(request));
         } catch (CommandException e) {
             throw new RefusedException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    /** Returns the desired state after a change, or throws a {@link CommandException} that refuses it. */
-    TimeNetwork wanted(NetworkChange change) {
+    /** Returns the desired state after a change. A {@link CommandException} refuses it too. */
+    TimeNetwork wanted(ChangeRequest request) throws RefusedException {
+        TimeNetwork current = network.resource();
+        request.requireAsOffered(current);
         ManifestLoader manifests = new ManifestLoader();
         TimeNetwork desired = network.desired();
-        return switch (change) {
+        return switch (request.change()) {
             case PAUSE -> manifests.withPaused(desired, true);
             case RESUME -> manifests.withPaused(desired, false);
-            case PROMOTE -> manifests.withAnnotation(desired, Promotions.ANNOTATION, promotion());
-            case ROLL_BACK -> rolledBack(manifests, desired);
+            case PROMOTE -> manifests.withAnnotation(desired, Promotions.ANNOTATION, promotion(current.getStatus()));
+            case ROLL_BACK -> rolledBack(manifests, desired, current.getStatus());
         };
     }
 
-    private String promotion() {
-        return new HealthSummary(network.status())
+    private static String promotion(TimeNetworkStatus status) {
+        return new HealthSummary(status)
                 .heldRollout()
                 .map(Promotions::valueFor)
                 .orElseThrow(() -> CommandException.notFound(Promotions.NOTHING_HELD));
     }
 
-    private TimeNetwork rolledBack(ManifestLoader manifests, TimeNetwork desired) {
-        RollbackDecision.Accepted rollback = Rollbacks.decide(network, network.status());
+    private TimeNetwork rolledBack(ManifestLoader manifests, TimeNetwork desired, TimeNetworkStatus status) {
+        RollbackDecision.Accepted rollback = Rollbacks.decide(network, status);
         TimeNetwork annotated =
                 rollback.abort()
                         .map(value -> manifests.withAnnotation(desired, AbortAnnotation.ANNOTATION, value))

@@ -7,7 +7,10 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.NetworkChange;
+import io.timecoin.console.network.Offer;
+import io.timecoin.console.network.RefusedException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConsoleViewTest {
     private static final String OLD = "time-node:1.0.0";
+    private static final ChangeRequest ROLL_BACK = ChangeRequest.unconditional(NetworkChange.ROLL_BACK);
 
     private final CliContext context;
     private final NetworkFolder folder;
@@ -58,7 +62,7 @@ class ConsoleViewTest {
     }
 
     @Test
-    void abortingAChangeOfSettingsIsStoredThoughTheSpecStays() {
+    void abortingAChangeOfSettingsIsStoredThoughTheSpecStays() throws RefusedException {
         TimeNetwork changed = TestNetworks.withVariable("TIME_LOG_LEVEL", "warn");
         String revision = Revision.of(changed.getSpec()).id();
         String stable = Revision.of(TestNetworks.withImage(OLD).getSpec()).id();
@@ -67,7 +71,7 @@ class ConsoleViewTest {
         folder.setStatus(
                 TimeNetworkStatus.builder().stable(new StableRevision(stable, OLD, Map.of())).rollout(rollout).build());
 
-        TimeNetwork wanted = view.wanted(NetworkChange.ROLL_BACK);
+        TimeNetwork wanted = view.wanted(ROLL_BACK);
 
         assertThat(wanted.getSpec()).isEqualTo(changed.getSpec());
         assertThat(AbortAnnotation.isPending(rollout, wanted.getMetadata().getAnnotations())).isTrue();
@@ -75,16 +79,34 @@ class ConsoleViewTest {
     }
 
     @Test
-    void aRollbackToAnImageThatWouldHaltIsRefused() {
+    void aRollbackToAnImageThatWouldHaltIsRefused() throws RefusedException {
         folder.setDesired(TestNetworks.withImage("time-node:1.1.0"));
 
         folder.setStatus(underRuleSet(2));
-        assertThat(view.wanted(NetworkChange.ROLL_BACK).getSpec().image()).isEqualTo(OLD);
+        assertThat(view.wanted(ROLL_BACK).getSpec().image()).isEqualTo(OLD);
 
         folder.setStatus(underRuleSet(3));
-        assertThatThrownBy(() -> view.wanted(NetworkChange.ROLL_BACK))
+        assertThatThrownBy(() -> view.wanted(ROLL_BACK))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith(OLD + " knows rule sets up to 2 and would halt");
+    }
+
+    @Test
+    void aRollbackIsRefusedOnceTheHistoryNamesAnotherImage() throws RefusedException {
+        folder.setDesired(TestNetworks.withImage("time-node:1.1.0"));
+        folder.setStatus(underRuleSet(2));
+        ChangeRequest shown =
+                new ChangeRequest(
+                        NetworkChange.ROLL_BACK, Optional.of(Offer.of(NetworkChange.ROLL_BACK, view.resource()).id()));
+        assertThat(view.wanted(shown).getSpec().image()).isEqualTo(OLD);
+
+        RolloutRecord other =
+                new RolloutRecord("b", "time-node:1.0.5", RolloutOutcome.COMPLETE, null, null, null, 1, 0, 2);
+        folder.setStatus(underRuleSet(2).toBuilder().history(List.of(other)).build());
+
+        assertThatThrownBy(() -> view.wanted(shown))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageEndingWith("roll back to time-node:1.0.5");
     }
 
     private static TimeNetworkStatus underRuleSet(int inForce) {

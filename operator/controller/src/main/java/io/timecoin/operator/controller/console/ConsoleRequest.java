@@ -3,6 +3,7 @@ package io.timecoin.operator.controller.console;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.NetworkChange;
 import java.util.Map;
 import java.util.Optional;
@@ -16,18 +17,25 @@ import java.util.UUID;
  * @param action {@code pause}, {@code resume}, {@code promote} or {@code roll-back}
  * @param generation the TimeNetwork's generation when the request was submitted; a change of the spec increments it, so
  *     none is applied twice
+ * @param offer see {@link ChangeRequest#offer}; an empty string for none. The status may change while the request
+ *     waits, so it is the operator that checks it.
  */
-record ConsoleRequest(String id, String action, String generation) {
+record ConsoleRequest(String id, String action, String generation, String offer) {
     private static final String ID = "id";
     private static final String ACTION = "action";
     private static final String GENERATION = "generation";
+    private static final String OFFER = "offer";
     private static final String OUTCOME = "outcome";
 
     /** The outcome of an executed request; any other outcome is the reason for a rejection. */
     static final String DONE = "done";
 
-    static ConsoleRequest of(NetworkChange change, long generation) {
-        return new ConsoleRequest(UUID.randomUUID().toString(), change.text(), Long.toString(generation));
+    static ConsoleRequest of(ChangeRequest request, long generation) {
+        return new ConsoleRequest(
+                UUID.randomUUID().toString(),
+                request.change().text(),
+                Long.toString(generation),
+                request.offer().orElse(""));
     }
 
     /** Returns the pending request, if any. */
@@ -38,19 +46,26 @@ record ConsoleRequest(String id, String action, String generation) {
                         new ConsoleRequest(
                                 data.getOrDefault(ID, ""),
                                 data.getOrDefault(ACTION, ""),
-                                data.getOrDefault(GENERATION, "")))
+                                data.getOrDefault(GENERATION, ""),
+                                data.getOrDefault(OFFER, "")))
                 : Optional.empty();
     }
 
     /** Returns the requested change; empty for an unknown action. */
-    Optional<NetworkChange> change() {
-        return NetworkChange.of(action);
+    Optional<ChangeRequest> change() {
+        return NetworkChange.of(action)
+                .map(change -> new ChangeRequest(change, Optional.of(offer).filter(text -> !text.isEmpty())));
     }
 
     /** Returns the merge patch that submits this request, replacing the previous one. */
     String submitPatch() {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("data").put(ID, id).put(ACTION, action).put(GENERATION, generation).putNull(OUTCOME);
+        patch.putObject("data")
+                .put(ID, id)
+                .put(ACTION, action)
+                .put(GENERATION, generation)
+                .put(OFFER, offer)
+                .putNull(OUTCOME);
         return patch.toString();
     }
 

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.timecoin.console.network.NetworkChange;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -68,14 +68,15 @@ public record ConsoleRequests(TimeNetwork network, KubernetesClient client, Vers
 
     /** Executes the request and returns a description for the event. */
     private String execute(ConsoleRequest request) throws RefusedException {
-        NetworkChange change =
+        ChangeRequest change =
                 request.change()
                         .orElseThrow(
                                 () -> new RefusedException("the action must be pause, resume, promote or roll-back"));
         if (!request.generation().equals(network.getMetadata().getGeneration().toString())) {
             throw new RefusedException("the spec has changed since the request: check the rollout, and ask again");
         }
-        return switch (change) {
+        change.requireAsOffered(network);
+        return switch (change.change()) {
             case PAUSE -> {
                 set(Map.of("/spec/rollout/paused", true));
                 yield "pause rollouts; timenet resume ends the pause";

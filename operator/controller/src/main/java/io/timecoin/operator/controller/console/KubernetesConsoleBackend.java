@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.timecoin.api.NodeAccess;
-import io.timecoin.console.network.NetworkChange;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -109,7 +109,7 @@ public record KubernetesConsoleBackend(KubernetesClient client, String namespace
 
     /** Returns once the operator has changed the spec. */
     @Override
-    public void change(NetworkChange change) throws InterruptedIOException, RefusedException {
+    public void change(ChangeRequest change) throws InterruptedIOException, RefusedException {
         NetworkReading reading = read();
         Optional<String> problem = reading.problem();
         if (problem.isPresent()) {

@@ -8,12 +8,15 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.NetworkChange;
+import io.timecoin.console.network.Offer;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.console.KubernetesConsoleBackend;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -68,9 +71,9 @@ class ConsoleIT {
                 assertThatThrownBy(() ->
                                 account.resource(console.resource()).patch(merge, "{\"spec\":{\"image\":\"other:1\"}}"))
                         .hasMessageContaining("forbidden");
-                assertThatThrownBy(() -> console.change(NetworkChange.ROLL_BACK))
+                assertThatThrownBy(() -> console.change(ChangeRequest.unconditional(NetworkChange.ROLL_BACK)))
                         .hasMessageContaining("nothing to go back to");
-                console.change(NetworkChange.PAUSE);
+                console.change(ChangeRequest.unconditional(NetworkChange.PAUSE));
                 assertThat(console.resource().getSpec().rollout().paused()).isTrue();
 
                 var requests = account.configMaps().inNamespace(cluster.namespace()).withName(NAME);
@@ -82,10 +85,10 @@ class ConsoleIT {
                         });
                 assertThat(console.resource().getSpec().rollout().paused()).isTrue();
 
-                console.change(NetworkChange.RESUME);
+                console.change(ChangeRequest.unconditional(NetworkChange.RESUME));
                 String before = console.resource().getSpec().image();
                 cluster.apply(YAML.replace(before, "time-node:9.0.0"), Behaviour.GOOD);
-                console.change(NetworkChange.ROLL_BACK);
+                console.change(ChangeRequest.unconditional(NetworkChange.ROLL_BACK));
                 assertThat(console.resource().getSpec().image()).isEqualTo(before);
                 assertThat(console.resource().getSpec().rollout().paused()).isFalse();
                 cluster.awaitEvents("ConsoleRequest");
@@ -98,7 +101,7 @@ class ConsoleIT {
             try (KubernetesClient account = server.clientOf(cluster.namespace(), NAME)) {
                 KubernetesConsoleBackend console =
                         new KubernetesConsoleBackend(account, cluster.namespace(), new Names("testnet"));
-                assertThatThrownBy(() -> console.change(NetworkChange.PROMOTE))
+                assertThatThrownBy(() -> console.change(ChangeRequest.unconditional(NetworkChange.PROMOTE)))
                         .hasMessageContaining("nothing to promote");
                 cluster.apply(
                         YAML.replace(
@@ -106,8 +109,11 @@ class ConsoleIT {
                                 "  rollout:\n    canary: 1\n    promotion: Manual\n    restartAt: now\n"),
                         Behaviour.GOOD);
                 cluster.awaitCondition("RolloutComplete", "AwaitingPromotion");
+                assertThatThrownBy(() -> console.change(new ChangeRequest(NetworkChange.PROMOTE, Optional.of("older"))))
+                        .hasMessageContaining("the network has changed meanwhile");
 
-                console.change(NetworkChange.PROMOTE);
+                String offer = Offer.of(NetworkChange.PROMOTE, console.resource()).id();
+                console.change(new ChangeRequest(NetworkChange.PROMOTE, Optional.of(offer)));
 
                 cluster.awaitEvents("RolloutHeld", "RolloutPromoted");
             }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.crds.v1alpha1.status.Phase;
@@ -45,7 +46,7 @@ class UnreadableSpecIT {
             KubernetesConsoleBackend console =
                     new KubernetesConsoleBackend(client, cluster.namespace(), new Names("testnet"));
             assertThat(console.resource().getStatus().phase()).isEqualTo(Phase.DEGRADED);
-            assertThatThrownBy(() -> console.change(NetworkChange.PAUSE))
+            assertThatThrownBy(() -> console.change(ChangeRequest.unconditional(NetworkChange.PAUSE)))
                     .isInstanceOf(RefusedException.class)
                     .hasMessageContaining("initContainers");
             assertThat(network.require().getSpec()).isEqualTo(written);

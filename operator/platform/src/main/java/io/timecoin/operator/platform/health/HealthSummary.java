@@ -12,9 +12,12 @@ import io.timecoin.crds.v1alpha1.status.SeatsStatus;
 import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.MemberStates;
 import io.timecoin.operator.rollout.status.UnhealthyConditions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -26,6 +29,9 @@ public record HealthSummary(TimeNetworkStatus status) {
     /** The conditions that determine whether the network is available to its users. */
     private static final Set<ConditionType> SERVICE =
             Set.of(ConditionType.READY, ConditionType.BLOCKS_ADVANCING, ConditionType.PAYMENTS_FINAL);
+
+    private static final Set<ConditionReason> HALTS =
+            Set.of(ConditionReason.QUORUM_LOST, ConditionReason.BLOCKS_STOPPED);
 
     /** The overall health of a network. */
     public enum Level {
@@ -94,6 +100,29 @@ public record HealthSummary(TimeNetworkStatus status) {
 
     public long height() {
         return chain().map(ChainStatus::height).orElse(0L);
+    }
+
+    /**
+     * Counts the slots that have passed without a block while the chain is halted or catches up. The nodes count such a
+     * slot as missed only once they have decided its block.
+     */
+    public long overdueSlots(Duration blockInterval, Instant now) {
+        return chain().filter(this::isMissingSlots)
+                .map(ChainStatus::lastBlockTime)
+                // A slot is missed once the one after it has opened.
+                .map(head -> Math.max(0, Duration.between(head, now).dividedBy(blockInterval) - 1))
+                .orElse(0L);
+    }
+
+    /** The status of an advancing chain may be older than a slot, and the late first blocks of a chain do not count. */
+    private boolean isMissingSlots(ChainStatus chain) {
+        return ConditionType.BLOCKS_ADVANCING
+                .findIn(status)
+                .filter(blocks ->
+                        ConditionReason.CATCHING_UP.matches(blocks)
+                                ? chain.missedSlots() > 0
+                                : chain.height() > 0 && HALTS.stream().anyMatch(reason -> reason.matches(blocks)))
+                .isPresent();
     }
 
     /** Live masternodes of all owners, less the quorum; negative while the quorum is lost. */

@@ -72,6 +72,11 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
         };
     }
 
+    /** Whether it returns to the stable revision, on request or after a failure. */
+    public boolean isRollback() {
+        return stage == Stage.ABORTING || stage == Stage.ROLLING_BACK;
+    }
+
     /** Describes the wave and what it waits for; empty if {@code RolloutComplete} reports a problem instead. */
     public Optional<String> message() {
         return ConditionType.ROLLOUT_COMPLETE.findIn(status).filter(this::explains).map(Condition::getMessage);

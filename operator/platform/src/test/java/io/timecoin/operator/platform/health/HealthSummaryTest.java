@@ -14,6 +14,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +151,28 @@ class HealthSummaryTest {
 
         assertThat(health.warnings()).containsExactly(spread);
         assertThat(health.level()).isEqualTo(HealthSummary.Level.HEALTHY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "QuorumLost,    7, 0,   3,   0",
+        "QuorumLost,    7, 0,   4,   1",
+        "BlocksStopped, 7, 0,   61,  29",
+        "BlocksStopped, 7, 0,   -60, 0",
+        "BlocksStopped, 0, 0,   61,  0",
+        "CatchingUp,    7, 5,   61,  29",
+        "CatchingUp,    7, 0,   61,  0",
+        "Hibernated,    7, 0,   61,  0",
+        "AsExpected,    7, 0,   61,  0"
+    })
+    void slotsAreOverdueWhileTheChainMissesThem(String reason, long height, long missed, long seconds, long overdue) {
+        TimeNetworkStatus status =
+                status().chain(ChainStatus.ofHead(height, null, START, START, 4, 3, null, missed))
+                        .conditions(List.of(no("BlocksAdvancing", reason)))
+                        .build();
+
+        assertThat(new HealthSummary(status).overdueSlots(Duration.ofSeconds(2), START.plusSeconds(seconds)))
+                .isEqualTo(overdue);
     }
 
     private HealthSummary lacking(String... pairs) {

@@ -1,0 +1,85 @@
+// The buttons of the rollout page. Each sends the offer that it showed, and reports its progress and its result.
+import {html} from "./lib/lit-html.js";
+import {clockTime, href, prose} from "./common.js";
+import {isFromConsole} from "./polling.js";
+
+/** On a cluster, the console itself waits 20 seconds for the operator. */
+const TIMEOUT_MILLIS = 45000;
+
+/** A success is shown this long. Later it would read as a comment on whatever has happened since. */
+const RESULT_MILLIS = 30000;
+
+const BUTTONS = {
+  "pause": {label: "Pause", result: () => "Rollouts were paused"},
+  "resume": {label: "Resume", result: () => "Rollouts were resumed"},
+  "promote": {label: "Promote", asks: true, result: () => "The rollout was promoted"},
+  "roll-back": {label: "Roll back", asks: true, result: offer => `The operator accepted the request to ${offer.text}`},
+};
+
+/** The last request: its change, its offer, and a state of sending, stored, done or failed. */
+let request = null;
+
+/** Sends a change, and returns why it failed; empty if it did not. */
+async function send(change, offer, key) {
+  try {
+    const response = await fetch(href(`/rollout/${change}?offer=${offer.id}`),
+      {method: "POST", headers: {"X-Console-Key": key}, signal: AbortSignal.timeout(TIMEOUT_MILLIS)});
+    if (!isFromConsole(response)) return `A proxy in front of the console answered with HTTP ${response.status}. Check its log, and this page.`;
+    return response.ok ? "" : `Nothing was changed: ${(await response.json()).error}.`;
+  } catch {
+    return "The console did not answer, but the request may have reached it. Check this page before you ask again.";
+  }
+}
+
+async function press(change, offer, {key, redraw, refresh}) {
+  if (BUTTONS[change].asks && !confirm(`Do you want to ${offer.text}?`)) return;
+  request = {change, offer, state: "sending"};
+  redraw();
+  const failure = await send(change, offer, key);
+  request = {change, offer, state: failure ? "failed" : "stored", failure};
+  redraw();
+  refresh();
+}
+
+/** A request has taken effect once its offer is gone, and the operator has seen the spec. */
+function settle(page) {
+  if (request?.state === "stored" && page.statusIsCurrent && page.offers[request.change].id !== request.offer.id) {
+    request = {...request, state: "done", at: Date.now()};
+  }
+  if (request?.state === "done" && Date.now() - request.at > RESULT_MILLIS) request = null;
+}
+
+const OUTCOMES = {
+  sending: ({offer}) => `Asking to ${offer.text} …`,
+  stored: ({offer}) => `Waiting for the operator to ${offer.text} …`,
+  done: ({change, offer, at}) => `${BUTTONS[change].result(offer)} at ${clockTime(at)}.`,
+  failed: ({failure}) => prose(failure),
+};
+
+/**
+ * A button stays focusable while it cannot be used. It ignores the second click of a double click, by which time Pause
+ * may have become Resume.
+ */
+function button(change, page, tab) {
+  const offer = page.offers[change];
+  const isUsable = offer.possible && request?.state !== "sending";
+  return html`<button id=${change} aria-disabled=${!isUsable} title=${offer.text}
+    @click=${event => isUsable && event.detail < 2 && press(change, offer, tab)}>${BUTTONS[change].label}</button>`;
+}
+
+export const resumeCommand = page => html`<code>timenet resume${page.commandOptions}</code>`;
+
+export function controls(page, tab) {
+  if (!tab.key) {
+    return html`<p class="quiet">To pause, resume, promote or roll back a rollout here, open the address that <code>timenet console${page.commandOptions}</code> prints.</p>`;
+  }
+  settle(page);
+  return html`
+    <p class="buttons">
+      ${button(page.spec.rollout?.paused ? "resume" : "pause", page, tab)}
+      ${page.held ? button("promote", page, tab) : ""}
+      ${button("roll-back", page, tab)}
+      ${page.paused ? html`<span class="quiet">In a terminal: ${resumeCommand(page)}</span>` : ""}
+    </p>
+    <p id="outcome" role="status" class=${request?.state ?? ""}>${request ? OUTCOMES[request.state](request) : ""}</p>`;
+}
