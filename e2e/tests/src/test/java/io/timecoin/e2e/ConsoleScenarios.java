@@ -12,6 +12,8 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.timenet.state.NetworkFolder;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -50,7 +52,7 @@ abstract class ConsoleScenarios {
             assertShows(page, "#connections", () -> connections().summary());
             assertThat(page.locator(".verdict.well")).isVisible();
 
-            follow(page, "Connections");
+            new ConsoleTab(page).follow("Connections");
             assertThat(page.locator("td[data-pair]")).hasCount(connections().expected());
             assertThat(page.locator("td[data-pair]").first()).containsText("up ");
             assertShows(page, "#established", () -> connections().established());
@@ -64,8 +66,87 @@ abstract class ConsoleScenarios {
             assertThat(page.locator("#signers")).containsText("gold-0");
             assertThat(page.locator(".brand")).hasText("TIME Coin testnet");
 
-            follow(page, "Charts");
+            new ConsoleTab(page).follow("Charts");
             assertThat(page.locator("canvas")).hasCount(7);
+        }
+    }
+
+    @Test
+    void everyPageWorksBehindAProxyWithAPathPrefix() {
+        try (PrefixProxy proxy = new PrefixProxy(keyedAddress);
+                TestBrowser.Window window = browser.newWindow()) {
+            ConsoleTab tab = new ConsoleTab(window.page(proxy.address()));
+            for (String link : List.of("Overview", "Connections", "Rollout", "Charts", "Explorer")) {
+                tab.follow(link);
+                assertBelow(proxy, tab, link);
+            }
+            tab.at("tbody a").first().click();
+            assertThat(tab.at("#hash")).isVisible();
+            assertBelow(proxy, tab, "Block");
+            String hash = tab.at("#hash").innerText();
+            tab.at("ol a").first().click();
+            assertThat(tab.at("h1")).hasText("Transaction");
+            assertBelow(proxy, tab, "Transaction");
+            tab.at(".columns a").first().click();
+            assertThat(tab.at("#balance")).isVisible();
+            assertBelow(proxy, tab, "Address");
+
+            tab.search(hash.substring(0, 8));
+            assertThat(tab.at("#hash")).hasText(hash);
+            tab.search("Gold-0");
+            assertThat(tab.at("h1")).hasText("gold-0");
+            assertBelow(proxy, tab, "Masternode");
+            tab.search("nobody");
+            assertThat(tab.at("#problem")).containsText("nothing matches");
+            assertThat(tab.page().getByRole(AriaRole.SEARCHBOX)).hasValue("nobody");
+
+            assertThat(proxy.strays()).isEmpty();
+        }
+    }
+
+    private static void assertBelow(PrefixProxy proxy, ConsoleTab tab, String name) {
+        tab.assertPresentable(name.toLowerCase(Locale.ROOT));
+        Object outside =
+                tab.page()
+                        .evaluate(
+                                "root => [...document.links].filter(link => !link.href.startsWith(root)).join(' ')",
+                                proxy.address());
+        assertThat(outside).as("links of %s that leave the prefix", name).isEqualTo("");
+    }
+
+    @Test
+    void newBlocksAppearAndTheFocusStaysOnItsBlock() {
+        try (TestBrowser.Window window = browser.newWindow()) {
+            for (String list : List.of("", "blocks")) {
+                Page page = window.page(address() + list);
+                Locator newest = page.locator(list.isEmpty() ? ".blocks a" : "tbody th a").first();
+                newest.focus();
+                String focused = page.locator(":focus").innerText();
+
+                assertThat(newest).not().hasText(focused);
+
+                assertThat(page.locator(":focus").innerText()).isEqualTo(focused);
+            }
+        }
+    }
+
+    @Test
+    void missedSlotsRiseWhileTheChainIsHaltedAndStayAfterwards() {
+        try (TestBrowser.Window window = browser.newWindow()) {
+            ConsoleTab tab = new ConsoleTab(window.page(address()));
+            long before = tab.number("#missed");
+
+            timenet.run("stop", "free-0", "bronze-0").succeeded();
+
+            assertThat(tab.at(".verdict.ill h1")).containsText("The chain has halted");
+            Eventually.await("missed slots", () -> tab.number("#missed") >= before + 5);
+            tab.assertPresentable("halted");
+            long shown = tab.number("#missed");
+
+            timenet.run("start", "free-0", "bronze-0").succeeded();
+
+            assertThat(tab.at(".verdict.well")).isVisible();
+            Eventually.await("the nodes' own count", () -> chain().missedSlots() >= shown);
         }
     }
 
@@ -94,6 +175,14 @@ abstract class ConsoleScenarios {
             assertThat(page.locator("#fee")).hasText(Pattern.compile("0\\.\\d+ TIME"));
             assertThat(page.locator("#senders")).containsText("TIME0");
             assertThat(page.locator("#fee .amount")).hasCSS("white-space", "nowrap");
+
+            ConsoleTab tab = new ConsoleTab(page);
+            tab.assertPresentable("payment");
+            String sender = page.locator("#senders a").first().innerText();
+            tab.search("time:" + sender + "?amount=12.5");
+            assertThat(page).hasURL(address() + "addresses/" + sender);
+            tab.search(txid.substring(0, 12) + "\u00a0");
+            assertThat(page).hasURL(address() + "transactions/" + txid);
         }
         assertThat(
                         timenet.shell(
@@ -115,9 +204,12 @@ abstract class ConsoleScenarios {
             assertThat(row).containsText("stopped");
             assertThat(page.locator("#command")).hasText("timenet start free-0 -n testnet");
             assertThat(page.locator(".verdict")).containsText("free-0");
-            follow(page, "Connections");
+            new ConsoleTab(page).follow("Connections");
             assertThat(page.locator("#missing")).containsText("free-0 is stopped");
             assertShows(page, "#established", () -> connections().established());
+            new ConsoleTab(page).follow("Rollout");
+            assertThat(page.locator(".node.down")).containsText("free-0 stopped");
+            new ConsoleTab(page).follow("Connections");
 
             timenet.run("start", "free-0").succeeded();
             assertThat(page.locator("#missing")).hasCount(0);
@@ -129,7 +221,7 @@ abstract class ConsoleScenarios {
     void anUpgradeAndAFailedOneAreFollowedToTheirEnd() {
         try (TestBrowser.Window window = browser.newWindow()) {
             Page page = window.page(keyedAddress);
-            follow(page, "Rollout");
+            new ConsoleTab(page).follow("Rollout");
             StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.7.1");
             assertThat(page.locator(".node.busy").first()).isVisible();
             page.locator("#pause").click();
@@ -154,21 +246,18 @@ abstract class ConsoleScenarios {
             assertThat(timenet.run("upgrade", "--image", "time-node:1.7.9").exitCode()).isOne();
 
             RolloutStatus failed = Objects.requireNonNull(status().rollout());
-            assertThat(page.locator("#step")).hasText("RolledBack");
+            assertThat(page.locator("#step")).hasText("Rolled back");
             assertThat(page.locator("#image")).hasText("time-node:1.7.1");
             assertThat(page.locator("#pause")).isDisabled();
             assertThat(page.locator(".node.failed")).containsText(Objects.requireNonNull(failed.failure()));
-            assertThat(page.locator("#history tbody tr").first()).containsText("RolledBack");
+            assertThat(page.locator("#history tbody tr").first()).containsText("Rolled back");
             assertThat(page.locator(".events .warning").first()).isVisible();
+            new ConsoleTab(page).assertPresentable("rolled-back");
         }
     }
 
     private String address() {
         return keyedAddress.replaceAll("#.*", "");
-    }
-
-    static void follow(Page page, String link) {
-        page.locator("header nav a", new Page.LocatorOptions().setHasText(link)).click();
     }
 
     /** The status changes while the page is read, so this polls both until they match. */

@@ -40,6 +40,14 @@ class LocalNetworkIT {
 
     @Nested
     @Order(2)
+    class Buttons extends ConsoleButtonScenarios {
+        Buttons() {
+            super(timenet);
+        }
+    }
+
+    @Nested
+    @Order(3)
     class Console extends ConsoleScenarios {
         Console() {
             super(timenet);
@@ -48,7 +56,7 @@ class LocalNetworkIT {
 
     /** Last, because it replaces gold-0. */
     @Nested
-    @Order(3)
+    @Order(4)
     class Scaling extends ScalingScenarios {
         Scaling() {
             super(timenet);

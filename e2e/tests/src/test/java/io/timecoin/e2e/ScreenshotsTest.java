@@ -57,7 +57,7 @@ class ScreenshotsTest {
             Page page = window.page(timenet.run("console").succeeded().output().strip());
             page.setViewportSize(WIDTH, HEIGHT);
 
-            ConsoleScenarios.follow(page, "Connections");
+            new ConsoleTab(page).follow("Connections");
             assertThat(page.locator("#established")).hasText("15");
             assertThat(page.locator(".matrix")).not().containsText("no ping yet");
             // The first pings are sent while six JVMs start, and take far longer than later ones.
@@ -67,7 +67,7 @@ class ScreenshotsTest {
             assertThat(page.locator(".verdict.well")).isVisible();
             capture(page, "connections", ".legend");
 
-            ConsoleScenarios.follow(page, "Overview");
+            new ConsoleTab(page).follow("Overview");
             assertThat(page.locator("#connections")).isVisible();
             assertThat(page.locator(".verdict.well")).isVisible();
             Eventually.await(
@@ -78,7 +78,7 @@ class ScreenshotsTest {
                         return wasLevel && showsOneHeight(page);
                     });
 
-            ConsoleScenarios.follow(page, "Rollout");
+            new ConsoleTab(page).follow("Rollout");
             StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.7.1");
             Eventually.await("the last gate of the second wave of two", () -> isLateInWave(page));
             capture(page, "rollout", ".waves");

@@ -1,5 +1,6 @@
 package io.timecoin.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Browser;
@@ -12,13 +13,14 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A headless browser. Not thread-safe. */
-final class TestBrowser implements AutoCloseable {
+public final class TestBrowser implements AutoCloseable {
     private static final List<String> PROGRAMS = List.of("chromium", "chromium-browser", "google-chrome");
 
     /** Milliseconds; far more than a page takes on a busy machine. */
@@ -33,7 +35,7 @@ final class TestBrowser implements AutoCloseable {
     }
 
     /** Starts the browser, or skips the test if none is installed. */
-    static TestBrowser open() {
+    public static TestBrowser open() {
         Optional<Path> program = program();
         assumeTrue(program.isPresent(), "no browser in PATH, one of " + PROGRAMS);
         Playwright playwright =
@@ -58,18 +60,20 @@ final class TestBrowser implements AutoCloseable {
     }
 
     /** Opens a window with its own connections and storage. */
-    Window newWindow() {
+    public Window newWindow() {
         return new Window(
                 browser.newContext(
-                        new Browser.NewContextOptions().setViewportSize(1_100, 720).setColorScheme(ColorScheme.LIGHT)));
+                        new Browser.NewContextOptions().setViewportSize(1_100, 720).setColorScheme(ColorScheme.LIGHT)),
+                new ArrayList<>());
     }
 
-    /** Its tabs share their connections, as in a real window. */
-    record Window(BrowserContext context) implements AutoCloseable {
+    /** Its tabs share their connections, as in a real window. An error of their scripts fails the test. */
+    public record Window(BrowserContext context, List<String> scriptErrors) implements AutoCloseable {
         /** Opens this address in a new tab. */
-        Page page(String address) {
+        public Page page(String address) {
             Page page = context.newPage();
             page.setDefaultTimeout(LIMIT);
+            page.onPageError(scriptErrors::add);
             page.navigate(address);
             return page;
         }
@@ -77,6 +81,7 @@ final class TestBrowser implements AutoCloseable {
         @Override
         public void close() {
             context.close();
+            assertThat(scriptErrors).isEmpty();
         }
     }
 
