@@ -88,14 +88,16 @@ class ScreenshotsTest {
     }
 
     /**
-     * The example under the name that {@link Timenet} manages, with a stability gate that lasts long enough for a
-     * screenshot.
+     * The example under the name that {@link Timenet} manages, with frequent blocks, a canary, and a stability gate
+     * that lasts long enough for a screenshot.
      */
     private Path sixMasternodes() throws IOException {
         String example = Files.readString(timenet.testnet().resolveSibling("mixed-tiers.yaml"));
         return Files.writeString(
                 timenet.file("six.yaml"),
-                example.replace("name: mixed-tiers", "name: testnet").replace("stableFor: 4s", "stableFor: 20s"));
+                example.replace("name: mixed-tiers", "name: testnet")
+                                .replace("network: Testnet", "network: Testnet\n    blockInterval: 2s")
+                        + "  rollout: {canary: 1, gates: {handshakes: {stableFor: 20s}, interval: 1s}}\n");
     }
 
     private static boolean showsOneHeight(Page page) {

@@ -12,6 +12,7 @@ import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -50,6 +51,19 @@ class TwoOwnersTest {
         runUntilBothAre(RolloutStep.COMPLETE);
 
         assertNothingMissed();
+    }
+
+    @Test
+    void aNetworkWithoutALiveNodeIsNotReadyOnTheQuorumOfOthers() {
+        run(1, 6);
+        annaWants = Networks.withImage(annaWants, "time-node:1.0.1");
+        network.define(Revision.of(annaWants), Behaviour.NEVER_SYNCS);
+
+        run(Duration.ofSeconds(30));
+
+        Condition ready = ConditionType.READY.findIn(annas.status()).orElseThrow();
+        assertThat(ready.getStatus()).isEqualTo("False");
+        assertThat(ready.getMessage()).startsWith("no node of this network is live; quorum: 6 of 7");
     }
 
     static LongStream seeds() {
