@@ -92,10 +92,7 @@ class StateChangesTest {
                     Map.entry(NodeEvent.RecoveryRequested.class, new Generated(Situation.RECOVERY)),
                     Map.entry(NodeEvent.RecoveriesAccepted.class, new Generated(Situation.RECOVERY)),
                     Map.entry(NodeEvent.Endorsed.class, new Generated(Situation.ENDORSEMENT)),
-                    Map.entry(
-                            NodeEvent.HistoryKnown.class,
-                            new Excused(
-                                    "it acts only at height 0, which QUORUM_WITHOUT_BLOCKS and LAUNCH_TOGETHER cover")),
+                    Map.entry(NodeEvent.HistoryKnown.class, new Generated(Situation.NEW_CHAIN)),
                     Map.entry(NodeEvent.RolloutKnown.class, FINALIZES));
 
     @Test

@@ -80,6 +80,8 @@ public enum Situation {
     QUIET_TEN_MINUTES,
     QUIET_HOUR,
     QUIET_DAY,
+    /** The genesis names the newest rule set and endorsed admission, and the voters know that the chain has begun. */
+    NEW_CHAIN,
     /** Requests have run the chain as far ahead of the clock as they can. */
     TWO_EARLY_BLOCKS,
     RESTART_AHEAD_OF_CLOCK,

@@ -16,6 +16,7 @@ import io.timecoin.simulator.actor.Treasury;
 import io.timecoin.simulator.actor.Turnover;
 import io.timecoin.simulator.actor.Victim;
 import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.check.Situation;
 import io.timecoin.simulator.forgery.DroppedBranch;
 import io.timecoin.simulator.forgery.FieldForger;
 import io.timecoin.simulator.forgery.Flooder;
@@ -103,19 +104,29 @@ final class GeneratedScenario {
 
     private static final Duration REPLACED_WITHIN = Duration.ofSeconds(90);
 
+    /** One in this many runs with rule set 3 begins as the platforms create a chain; the others activate it. */
+    private static final int NEW_CHAIN_ODDS = 3;
+
     /** The first choices of a seed, and the source of the others. */
-    private record Draw(Random random, int size, Set<Feature> features) {
+    private record Draw(Random random, int size, Set<Feature> features, boolean isNewChain) {
         static Draw of(Simulation simulation) {
             // Some draws of Random hardly differ between neighbouring seeds.
-            Random random = new Random(new SplittableRandom(simulation.random().nextLong()).nextLong());
+            SplittableRandom mixed = new SplittableRandom(simulation.random().nextLong());
+            Random random = new Random(mixed.nextLong());
             int size = random.nextInt(MANY_VOTERS_ODDS) == 0 ? MANY_VOTERS : SIZES.get(random.nextInt(SIZES.size()));
-            return new Draw(random, size, Feature.pick(random, size));
+            Set<Feature> features = Feature.pick(random, size);
+            return new Draw(
+                    random,
+                    size,
+                    features,
+                    features.contains(Feature.RULE_SET_3) && mixed.nextInt(NEW_CHAIN_ODDS) == 0);
         }
     }
 
     private final Simulation simulation;
     private final Random random;
     private final Set<Feature> features;
+    private final boolean isNewChain;
     private final VirtualNetwork network;
     private final List<VirtualNode> founders;
     private final Roles roles;
@@ -152,7 +163,10 @@ final class GeneratedScenario {
         int size = draw.size();
         this.random = draw.random();
         this.features = draw.features();
-        this.network = simulation.network(size, anyInterval(), AdmissionRule.FREE, coins());
+        this.isNewChain = draw.isNewChain();
+        this.network =
+                simulation.network(
+                        size, anyInterval(), isNewChain ? AdmissionRule.ENDORSED : AdmissionRule.FREE, coins());
         this.founders = network.nodes();
         this.roles = Roles.of(network);
         this.setup = new GeneratedSetup(network, random, features);
@@ -292,6 +306,11 @@ final class GeneratedScenario {
         }
         network.startAll();
         network.run(Duration.ofSeconds(4));
+        if (isNewChain && network.height() > 0) {
+            // As a platform does. From now on, a voter that has lost its blocks waits for its peers.
+            founders.forEach(node -> node.markHistory(true));
+            simulation.reached(Situation.NEW_CHAIN);
+        }
         time.skipBetweenSlots();
     }
 
@@ -456,6 +475,7 @@ final class GeneratedScenario {
 
     @Override
     public String toString() {
-        return "%d founders, blocks every %s, %s".formatted(founders.size(), network.blockInterval(), features);
+        return "%d founders%s, blocks every %s, %s"
+                .formatted(founders.size(), isNewChain ? " of a new chain" : "", network.blockInterval(), features);
     }
 }
