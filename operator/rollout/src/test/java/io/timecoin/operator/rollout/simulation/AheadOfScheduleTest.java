@@ -34,6 +34,8 @@ class AheadOfScheduleTest {
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(rollout.mostChanged()).isEqualTo(1);
+        assertThat(rollout.scenario.rollout().failure()).contains("gold-0 signed no block with the change");
+        assertThat(rollout.scenario.rollout().failedMasternodes()).containsExactly("gold-0");
     }
 
     @Test
