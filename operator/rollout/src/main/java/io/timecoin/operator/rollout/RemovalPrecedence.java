@@ -3,6 +3,7 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
+import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
@@ -10,6 +11,7 @@ import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.DroppedMasternodes;
 import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.Scopes;
@@ -35,12 +37,13 @@ final class RemovalPrecedence {
     private RemovalPrecedence() {}
 
     /**
-     * Whether a masternode is to be removed, or a replacement has started, so that scaling does not wait for the end of
-     * a rollout.
+     * Whether a masternode is to be removed or replaced, or a replacement has started, so that scaling does not wait
+     * for the end of a rollout.
      */
     static boolean isPending(ReconcileContext context) {
         ScalingStatus stored = context.input().previous().scaling();
         return !context.dropped().isEmpty()
+                || replacesLostVoter(context)
                 || !context.input().roster().gone().isEmpty()
                 || !JoinerRevisions.onChange(context).isEmpty()
                 || (stored != null && (stored.step() == ScalingStep.LEAVING || stored.step() == ScalingStep.REMOVING));
@@ -57,6 +60,29 @@ final class RemovalPrecedence {
             return Optional.empty();
         }
         return Optional.of(removalOf(voters));
+    }
+
+    /** Whether a masternode is to join while a lost voter has a seat, which may leave the waves no room. */
+    static boolean replacesLostVoter(ReconcileContext context) {
+        return !context.network().lostVoters().isEmpty() && !DroppedMasternodes.replacements(context.input()).isEmpty();
+    }
+
+    /** Describes how the seat of a lost voter will come free without the owner; empty if it will not. */
+    static Optional<Obstacle> releaseOfLostSeat(ReconcileContext context) {
+        Network network = context.network();
+        List<String> lost = network.lostVoters().stream().map(LostVoter::name).toList();
+        String names = MessageText.abbreviate(lost);
+        if (replacesLostVoter(context) || (!lost.isEmpty() && !network.awaitedSeats().isEmpty())) {
+            return Optional.of(
+                    new Obstacle("the replacement of %s, which the condition Scaled explains".formatted(names), lost));
+        }
+        return !lost.isEmpty() && network.canUnseat()
+                ? Optional.of(
+                        new Obstacle(
+                                "the other voters to unseat %s for its silence; %s"
+                                        .formatted(names, QuorumBudget.describe(network)),
+                                lost))
+                : Optional.empty();
     }
 
     /** Describes the replacements that run the rollout's revision, and must join before it can be checked. */

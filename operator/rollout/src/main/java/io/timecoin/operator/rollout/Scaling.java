@@ -145,7 +145,7 @@ final class Scaling {
         List<Masternode> joiners = admittedJoiners(context.input());
         if (isRolloutPending(context)) {
             joiners =
-                    RemovalPrecedence.droppedVoters(context).isEmpty()
+                    RemovalPrecedence.droppedVoters(context).isEmpty() && !RemovalPrecedence.replacesLostVoter(context)
                             ? JoinerRevisions.onChange(context)
                             : DroppedMasternodes.replacements(context.input());
         }
@@ -157,6 +157,11 @@ final class Scaling {
                         .filter(one -> JoinerRevisions.revisionFor(context, one).isPresent())
                         .filter(one -> !isRemovalUrgent || one.assigned().isEmpty() || mayRegister(context, one))
                         .toList();
+        // One that runs like a proven voter makes room for those that do not.
+        List<Masternode> seatable = startable.stream().filter(one -> mayRegister(context, one)).toList();
+        if (!seatable.isEmpty()) {
+            return seatable;
+        }
         return startable.isEmpty() && !isRemovalUrgent ? joiners : startable;
     }
 
@@ -334,7 +339,11 @@ final class Scaling {
     private static String describeUnprovenJoiner(ReconcileContext context, Masternode joiner) {
         Network network = context.network();
         ProvenVoters proven = context.proven();
-        String cause = proven.hasDoubts() ? proven.describe() : QuorumBudget.describeShortage(network);
+        String withoutDoubts =
+                network.lostVoters().isEmpty()
+                        ? QuorumBudget.describeShortage(network)
+                        : QuorumBudget.describe(network) + "; first add a masternode to a pool that has a proven voter";
+        String cause = proven.hasDoubts() ? proven.describe() : withoutDoubts;
         return "a quorum that does not need %s, which is unproven; %s".formatted(joiner.name(), cause);
     }
 

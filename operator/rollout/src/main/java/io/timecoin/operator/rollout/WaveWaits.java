@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -58,8 +59,8 @@ final class WaveWaits {
     }
 
     /**
-     * A lost voter, or an excused one that stays down on the change, does not fail it, but nothing will end the wait
-     * without the owner, who may choose {@code AllAtOnce}.
+     * A lost voter that keeps its seat, or an excused one that stays down on the change, does not fail it, but nothing
+     * will end the wait without the owner, who may choose {@code AllAtOnce}.
      */
     private static PartialDecision forVoters(ReconcileContext context) {
         if (context.input().spec().rollout().strategy() == RolloutStrategy.ALL_AT_ONCE
@@ -78,6 +79,10 @@ final class WaveWaits {
                                 && one.isAssigned(context.target().id())
                                 && context.standing(one).isExcused()
                                 && !isAway(context, one));
+        Optional<Obstacle> release = RemovalPrecedence.releaseOfLostSeat(context).filter(_ -> excused.isEmpty());
+        if (release.isPresent()) {
+            return withoutDeadline(context, release.get());
+        }
         List<String> blocking =
                 Stream.concat(excused.stream(), network.lostVoters().stream().map(LostVoter::name)).toList();
         if (blocking.isEmpty()) {

@@ -156,6 +156,14 @@ public final class Network {
         return masternodes(one -> canSeat && isLive(one) && nodeId(one).filter(seats::isNewcomer).isPresent());
     }
 
+    /** Whether the live voters will take the seat of a silent one away, once it has been silent for long enough. */
+    public boolean canUnseat() {
+        return seats.isByMotion()
+                && quorum.members() > ObservedSeats.MIN_SEATS_AFTER_UNSEATING
+                && live() >= quorum.votes()
+                && seats.frozenUntil().isEmpty();
+    }
+
     public ObservedSeats seats() {
         return seats;
     }

@@ -23,6 +23,9 @@ public final class ObservedSeats {
     /** The maximum number of voters. */
     public static final int MAX_SEATS = 100;
 
+    /** No voter loses its seat for silence if fewer would remain. */
+    static final int MIN_SEATS_AFTER_UNSEATING = 4;
+
     private final Optional<Seats> head;
     private final Optional<String> frozenUntil;
     private final Set<String> ownStandbys;

@@ -114,7 +114,7 @@ public final class QuorumBudget {
         boolean areOwnLive = network.count(NodeLiveness.LIVE) == network.seatsHeld();
         if (areOwnLive && !network.lostVoters().isEmpty()) {
             return describe(network)
-                    + "; replace the lost voter if the chain admits that, or set rollout.strategy to AllAtOnce, which halts the chain for the restart";
+                    + "; add a masternode if the chain admits that, or set rollout.strategy to AllAtOnce, which halts the chain for the restart";
         }
         return describe(network)
                 + (areOwnLive && network.isShared() ? "; ask their owners to bring them back" : ADVICE);
