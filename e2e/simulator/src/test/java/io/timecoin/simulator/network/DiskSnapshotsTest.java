@@ -41,6 +41,7 @@ class DiskSnapshotsTest {
 
         assertThat(node.height()).isEqualTo(network.height());
         assertThat(node.status().payments().reason()).isEqualTo(Payments.ABSTAINS);
+        assertThat(node.status().payments().code()).isEqualTo(Payments.Code.STORE_INCOMPLETE);
         assertThat(node.status().readiness().reason()).contains("signs again after height").doesNotContain(PROCEDURE);
     }
 

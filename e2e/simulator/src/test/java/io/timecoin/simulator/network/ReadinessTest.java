@@ -22,7 +22,11 @@ class ReadinessTest {
         network.run(SOON);
 
         assertThat(readiness(network.node(0)))
-                .isEqualTo(new Readiness(false, "is connected with 0 other masternodes of 4, and needs 2"));
+                .isEqualTo(
+                        new Readiness(
+                                false,
+                                "is connected with 0 other masternodes of 4, and needs 2",
+                                Readiness.Code.OTHER));
 
         network.start(network.node(1));
         network.start(network.node(2));
@@ -107,7 +111,8 @@ class ReadinessTest {
                         new Readiness(
                                 true,
                                 "caught up with its peers and follows the chain: its key is not"
-                                        + " registered as a masternode"));
+                                        + " registered as a masternode",
+                                Readiness.Code.READY));
     }
 
     @Test

@@ -78,18 +78,35 @@ final class ReadinessCheck {
                 .or(this::leftBehind)
                 .or(() -> abstaining(now))
                 .or(() -> notVoting(now))
-                .map(reason -> new Readiness(false, reason))
-                .orElseGet(() -> new Readiness(true, describeRole() + clockWarning(now) + approvalsWarning()));
+                .map(reason ->
+                        new Readiness(false, reason, conflicts() ? Readiness.Code.CONFLICT : Readiness.Code.OTHER))
+                .orElseGet(() ->
+                        new Readiness(
+                                true, describeRole() + clockWarning(now) + approvalsWarning(), Readiness.Code.READY));
+    }
+
+    /** Whether a dropped branch is the first reason not to be ready. */
+    private boolean conflicts() {
+        return driver.isHalted()
+                ? driver.contradictsRecovery()
+                : driver.suspended().isEmpty() && sync.conflict().isPresent();
     }
 
     /** Returns whether the node approves payments, ignoring brief pauses to fetch a block or to let blocks catch up. */
     Payments payments() {
         return finality.state().obstacles().stream()
-                .flatMap(obstacle -> describe(obstacle).stream())
+                .flatMap(obstacle ->
+                        describe(obstacle).map(reason -> new Payments(false, reason, true, codeOf(obstacle))).stream())
                 .findFirst()
-                .or(finality.state()::describeOverload)
-                .map(reason -> new Payments(false, reason, true))
-                .orElseGet(() -> new Payments(true, "approves payments", true));
+                .or(() ->
+                        finality.state()
+                                .describeOverload()
+                                .map(reason -> new Payments(false, reason, true, Payments.Code.MEMPOOL_FULL)))
+                .orElseGet(() -> new Payments(true, "approves payments", true, Payments.Code.APPROVES));
+    }
+
+    private static Payments.Code codeOf(ApprovalObstacle obstacle) {
+        return obstacle == ApprovalObstacle.STORE_INCOMPLETE ? Payments.Code.STORE_INCOMPLETE : Payments.Code.OTHER;
     }
 
     /** Returns empty for a pause that is usually brief. */

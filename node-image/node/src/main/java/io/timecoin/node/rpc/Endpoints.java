@@ -43,26 +43,26 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
     }
 
     /** Returns the routes of a node that cannot start yet: it is live but not ready. */
-    static List<Route> waiting(Supplier<String> reason) {
-        Endpoint starting =
-                _ ->
-                        Response.json(
-                                        503,
-                                        Json.object()
-                                                .put("error", "the node is starting: " + reason.get())
-                                                .put("starting", reason.get()))
-                                // Tells a client that its call had no effect.
-                                .with("Retry-After", "10");
+    static List<Route> waiting(Supplier<StartWait> wait) {
+        // The header tells a client that its call had no effect.
+        Endpoint starting = _ -> Response.json(503, starting(wait.get())).with("Retry-After", "10");
         return List.of(
                 probe("/health/live", _ -> Response.json(200, Json.object().put("live", true))),
                 probe(
                         "/health/ready",
-                        _ -> Response.json(503, Json.object().put("ready", false).put("reason", reason.get()))),
+                        _ -> Response.json(503, Json.object().put("ready", false).put("reason", wait.get().reason()))),
                 open("/", starting),
                 open("/status", starting),
                 open("/metrics", starting),
                 new Route("POST", "/", Audience.ANYONE, starting),
                 new Route("POST", "/rpc", Audience.ANYONE, starting));
+    }
+
+    private static ObjectNode starting(StartWait wait) {
+        ObjectNode json =
+                Json.object().put("error", "the node is starting: " + wait.reason()).put("starting", wait.reason());
+        wait.step().ifPresent(step -> json.put("step", step.name()).put("percent", step.percent()));
+        return json;
     }
 
     private static Route open(String path, Endpoint endpoint) {

@@ -48,14 +48,14 @@ public final class RpcServer {
      * Starts a minimal server for a node that cannot start yet, so that it passes its liveness probe.
      *
      * @param tls the certificate that the started node will have, so that its clients can read the reason
-     * @param reason a human-readable explanation of the wait
+     * @param wait what the node waits for now
      * @throws IOException as {@link #start}
      */
     public static HttpServer startWaiting(
-            InetSocketAddress listen, Supplier<Optional<ServerCertificate>> tls, Supplier<String> reason)
+            InetSocketAddress listen, Supplier<Optional<ServerCertificate>> tls, Supplier<StartWait> wait)
             throws IOException {
         AccessControl nobody = new AccessControl(List.of(), Set.of());
-        return listen(listen, HttpLimits.DEFAULT, new Router(Endpoints.waiting(reason), List.of(), nobody), tls);
+        return listen(listen, HttpLimits.DEFAULT, new Router(Endpoints.waiting(wait), List.of(), nobody), tls);
     }
 
     private static HttpServer listen(

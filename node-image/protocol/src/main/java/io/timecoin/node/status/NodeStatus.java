@@ -1,6 +1,7 @@
 package io.timecoin.node.status;
 
 import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -63,8 +64,8 @@ public record NodeStatus(
 
     public NodeStatus {
         startedAt = requireNonNullElse(startedAt, Instant.EPOCH);
-        readiness = requireNonNullElse(readiness, new Readiness(synced, ""));
-        halted = halted.or(readiness::haltReason);
+        readiness = requireNonNullElse(readiness, Readiness.untold(synced));
+        halted = halted.isPresent() ? halted : EarlierReasons.halt(readiness);
         payments = requireNonNullElse(payments, Payments.UNTOLD);
         sync = requireNonNullElse(sync, Sync.UNTOLD);
         chain = requireNonNullElse(chain, Chain.EMPTY);
@@ -108,7 +109,7 @@ public record NodeStatus(
                 synced,
                 Optional.empty(),
                 0,
-                new Readiness(synced, ""),
+                Readiness.untold(synced),
                 payments,
                 Sync.UNTOLD,
                 chain,
@@ -242,21 +243,39 @@ public record NodeStatus(
      * Whether the node has caught up with its network and, if it is a masternode, takes part in consensus.
      *
      * @param reason the node's current activity or what blocks it; a sentence fragment about the node
+     * @param code the reason for programs, which must not read the sentence
      */
-    public record Readiness(boolean ready, String reason) {
+    public record Readiness(boolean ready, String reason, Code code) {
         /** The prefix of a halted node's reason. Release 1.0.0 has no other way to report a halt. */
         public static final String HALTED = "has stopped to sign: ";
 
         /** Appears in the reason of a node whose blocks were dropped by a rewind or a recovery. */
         public static final String CONFLICT = "its chain conflicts with";
 
-        /** Whether the node follows a branch that its network has dropped. */
-        public boolean conflicts() {
-            return !ready && reason.contains(CONFLICT);
+        /** Why a node is ready or not. */
+        public enum Code {
+            @JsonProperty("Ready")
+            READY,
+            /** It follows a branch that a rewind or a recovery has dropped. */
+            @JsonProperty("Conflict")
+            CONFLICT,
+            /** Any other reason not to be ready, also one that a later version has added. */
+            @JsonEnumDefaultValue
+            @JsonProperty("Other")
+            OTHER
         }
 
-        private Optional<String> haltReason() {
-            return reason.startsWith(HALTED) ? Optional.of(reason.substring(HALTED.length())) : Optional.empty();
+        public Readiness {
+            code = requireNonNullElseGet(code, () -> EarlierReasons.ofReadiness(ready, reason));
+        }
+
+        private static Readiness untold(boolean synced) {
+            return new Readiness(synced, "", synced ? Code.READY : Code.OTHER);
+        }
+
+        /** Whether the node follows a branch that its network has dropped. */
+        public boolean conflicts() {
+            return code == Code.CONFLICT;
         }
     }
 
@@ -265,10 +284,11 @@ public record NodeStatus(
      *
      * @param reason the node's current activity or why it does not approve; a sentence fragment about the node
      * @param probes whether its release approves the probe, on connecting and with each heartbeat
+     * @param code the reason for programs, which must not read the sentence
      */
-    public record Payments(boolean approves, String reason, boolean probes) {
+    public record Payments(boolean approves, String reason, boolean probes, Code code) {
         /** A node that does not report it is assumed to approve. */
-        public static final Payments UNTOLD = new Payments(true, "", false);
+        public static final Payments UNTOLD = new Payments(true, "", false, Code.APPROVES);
 
         /**
          * The reason reported by a masternode whose store was lost or repaired. It must match the text of release
@@ -280,11 +300,31 @@ public record NodeStatus(
         /** The prefix of the reason reported by a masternode with a full mempool. */
         public static final String BUSY = "refuses payments as BUSY until a block makes room: ";
 
+        /** Why a node approves payments or not. */
+        public enum Code {
+            @JsonProperty("Approves")
+            APPROVES,
+            /** Its store was lost or repaired, and it waits for the blocks that replace its record. */
+            @JsonProperty("StoreIncomplete")
+            STORE_INCOMPLETE,
+            /** It waits for a block that makes room. It has finished any lock handover. */
+            @JsonProperty("MempoolFull")
+            MEMPOOL_FULL,
+            /** Any other reason not to approve, also one that a later version has added. */
+            @JsonEnumDefaultValue
+            @JsonProperty("Other")
+            OTHER
+        }
+
+        public Payments {
+            code = requireNonNullElseGet(code, () -> EarlierReasons.ofPayments(approves, reason));
+        }
+
         /**
          * Whether approvals are suspended by a lost or repaired store or a full mempool, which later blocks resolve.
          */
         public boolean waitsForBlocks() {
-            return !approves && (reason.equals(ABSTAINS) || reason.startsWith(BUSY));
+            return code == Code.STORE_INCOMPLETE || code == Code.MEMPOOL_FULL;
         }
     }
 

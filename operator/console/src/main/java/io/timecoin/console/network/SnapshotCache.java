@@ -86,7 +86,7 @@ public final class SnapshotCache implements AutoCloseable {
         return switch (client.health(access.uri(), name)) {
             case Health.Answered answered -> new NetworkSnapshot.Node(name, access, Optional.of(answered.status()), "");
             case Health.Unreachable(String cause, _) -> new NetworkSnapshot.Node(name, access, Optional.empty(), cause);
-            case Health.Starting(String progress) ->
+            case Health.Starting(String progress, _) ->
                     new NetworkSnapshot.Node(name, access, Optional.empty(), "starting: " + progress);
             case Health.NotAMasternode _, Health.NotRunning _ ->
                     new NetworkSnapshot.Node(name, access, Optional.empty(), "the endpoint is not a masternode");

@@ -1,8 +1,11 @@
 package io.timecoin.operator.platform;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.api.NodeAccess;
+import io.timecoin.node.status.EarlierReasons;
+import io.timecoin.node.status.StartStep;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.rollout.network.Health;
 import java.io.IOException;
@@ -94,12 +97,20 @@ public final class NodeClient implements AutoCloseable {
     /** Reads the answer of a node that is still starting; empty for any other text, such as a proxy's error page. */
     private static Optional<Health> starting(String body) {
         try {
-            return Optional.ofNullable(JSON.readTree(body).path("starting").textValue())
-                    .map(text -> text.substring(0, Math.min(text.length(), MAX_PROGRESS_CHARS)))
-                    .map(text -> new Health.Starting(text.replaceAll("\\p{Cc}", " ")));
+            JsonNode answer = JSON.readTree(body);
+            Optional<StartStep> step =
+                    printable(answer.path("step")).map(name -> new StartStep(name, answer.path("percent").asInt()));
+            return printable(answer.path("starting"))
+                    .map(words -> new Health.Starting(words, step.or(() -> EarlierReasons.startStep(words))));
         } catch (JsonProcessingException notJson) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<String> printable(JsonNode field) {
+        return Optional.ofNullable(field.textValue())
+                .map(text -> text.substring(0, Math.min(text.length(), MAX_PROGRESS_CHARS)))
+                .map(text -> text.replaceAll("\\p{Cc}", " "));
     }
 
     /** Returns the response body of a {@code GET} request to a node. */

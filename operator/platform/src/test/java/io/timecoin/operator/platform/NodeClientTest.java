@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.timecoin.api.NodeAccess;
+import io.timecoin.node.status.StartStep;
 import io.timecoin.operator.rollout.network.Health;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,9 +27,15 @@ class NodeClientTest {
     @Test
     void aStartingNodeIsQuotedUpToALimit() throws IOException {
         assertThat(after503("{\"starting\":\"35 % of the rebuild\"}"))
-                .isEqualTo(new Health.Starting("35 % of the rebuild"));
+                .isEqualTo(new Health.Starting("35 % of the rebuild", Optional.of(new StartStep("the rebuild", 35))));
         assertThat(after503("{\"starting\":\"\\u001b" + "x".repeat(5_000) + "\"}"))
-                .isEqualTo(new Health.Starting(" " + "x".repeat(299)));
+                .isEqualTo(new Health.Starting(" " + "x".repeat(299), Optional.empty()));
+    }
+
+    @Test
+    void theFieldsOfAStepCountWhateverTheWordsSay() throws IOException {
+        assertThat(after503("{\"starting\":\"1 % of it\",\"step\":\"the index\",\"percent\":900}"))
+                .isEqualTo(new Health.Starting("1 % of it", Optional.of(new StartStep("the index", 100))));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.RebuildStatus;
+import io.timecoin.node.status.StartStep;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Starts the deadline again whenever a masternode on the target revision makes progress in the rebuild of its data. A
@@ -19,9 +18,6 @@ import java.util.regex.Pattern;
  * reached before.
  */
 final class Rebuilds {
-    /** A node's words, such as {@code 35 % of the rebuild from the blocks, about 90 s left}. */
-    private static final Pattern PROGRESS = Pattern.compile("(100|[0-9]{1,2}) % of ([^,]+).*");
-
     /** A start has up to four long steps. The limit bounds the status, and the wait for a node that invents more. */
     private static final int MAX_STEPS = 8;
 
@@ -53,14 +49,11 @@ final class Rebuilds {
         }
         if (known.filter(RebuildStatus::finished).isPresent()
                 || !masternode.runs(context.target().id())
-                || !(masternode.health() instanceof Health.Starting(String words))) {
+                || !(masternode.health() instanceof Health.Starting(_, Optional<StartStep> step))) {
             return known;
         }
         Map<String, Integer> progress = new TreeMap<>(known.map(RebuildStatus::progress).orElse(Map.of()));
-        Matcher step = PROGRESS.matcher(words);
-        if (step.matches()) {
-            progress.merge(step.group(2), Integer.parseInt(step.group(1)), Math::max);
-        }
+        step.ifPresent(one -> progress.merge(one.name(), one.percent(), Math::max));
         return progress.isEmpty() || progress.size() > MAX_STEPS
                 ? known
                 : Optional.of(new RebuildStatus(name, progress, false));

@@ -72,7 +72,7 @@ final class RevisionFaults {
         Instant quorumSince = context.timers().quorumSince();
         if (context.stable().isEmpty()
                 || rollout.onHaltedChain()
-                || rollout.wave() == 0
+                || !hasReachedAny(context)
                 || quorumSince == null
                 || !context.network().hasOwnQuorum()) {
             return Optional.empty();
@@ -92,6 +92,12 @@ final class RevisionFaults {
                         Obstacle.of(
                                 "blocks: block %d was due at %s, and a live quorum has not decided it in %s"
                                         .formatted(chain.height() + 1, due, MessageText.of(NO_BLOCK_LIMIT))));
+    }
+
+    /** After a lost status, masternodes have the change before the first wave. */
+    private static boolean hasReachedAny(ReconcileContext context) {
+        return context.current().wave() > 0
+                || context.network().has(one -> one.isAssigned(context.target().id()) && context.isOffStable(one));
     }
 
     /**

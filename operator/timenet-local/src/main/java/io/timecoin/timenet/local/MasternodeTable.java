@@ -56,7 +56,7 @@ record MasternodeTable(Observation observed, boolean supervised, Function<String
         return switch (node.container()) {
             case ContainerState.Running _ when waitsToStop.isPresent() -> "waits to stop " + waitsToStop.get();
             case ContainerState.Running _ when node.ready() -> "ready";
-            case ContainerState.Running _ when node.health() instanceof Health.Starting(String progress) ->
+            case ContainerState.Running _ when node.health() instanceof Health.Starting(String progress, _) ->
                     "starting: " + progress;
             case ContainerState.Running _ when node.health().isSlow() -> "not responding";
             case ContainerState.Running _ ->

@@ -21,7 +21,8 @@ class MasternodeTableTest {
 
     @Test
     void aProcessThatRebuildsSaysHowFarItIs() {
-        assertThat(row(new Health.Starting("35 % of the rebuild"))).contains("starting: 35 % of the rebuild");
+        assertThat(row(new Health.Starting("35 % of the rebuild", Optional.empty())))
+                .contains("starting: 35 % of the rebuild");
     }
 
     @Test

@@ -69,6 +69,8 @@ public final class ConsensusDriver {
     /** Why this node has stopped signing permanently. */
     private Optional<String> halted = Optional.empty();
 
+    private boolean contradictsRecovery;
+
     /** Why this node has stopped signing until a recovery is complete. */
     private Optional<String> suspended = Optional.empty();
 
@@ -135,8 +137,14 @@ public final class ConsensusDriver {
 
     /** Halts the node because it holds a block that an accepted recovery contradicts. */
     public void conflictsWith(RecoveryId id) {
+        contradictsRecovery |= halted.isEmpty();
         abandonAndHalt(
                 "%s recovery %s; run time-node resync to follow that recovery".formatted(Readiness.CONFLICT, id));
+    }
+
+    /** Whether {@link #conflictsWith} is why the node has halted. */
+    public boolean contradictsRecovery() {
+        return contradictsRecovery;
     }
 
     /** Rechecks the blocks that are waiting for certificates. */

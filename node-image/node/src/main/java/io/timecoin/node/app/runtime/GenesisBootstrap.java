@@ -16,11 +16,13 @@ import io.timecoin.node.loop.TickLimits;
 import io.timecoin.node.net.NetworkSettings;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.rpc.RpcServer;
+import io.timecoin.node.rpc.StartWait;
 import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.store.error.FileErrors;
 import io.timecoin.node.wire.Capability;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +66,10 @@ public final class GenesisBootstrap {
                     RpcServer.startWaiting(
                             config.rpc().listen().toSocket(),
                             files.rpcCredentials()::certificate,
-                            () -> "asking the peers for the genesis " + wanted + refusal.get());
+                            () ->
+                                    new StartWait(
+                                            "asking the peers for the genesis " + wanted + refusal.get(),
+                                            Optional.empty()));
             open.onClose(rpc::close);
             PeerGateway gateway =
                     new PeerGateway(NetworkSettings.defaults(config.p2pListen().toSocket()), config.p2pEncryption());

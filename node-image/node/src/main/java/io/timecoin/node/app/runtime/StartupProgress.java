@@ -1,8 +1,10 @@
 package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.rpc.RpcServer;
+import io.timecoin.node.rpc.StartWait;
 import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.rpc.tls.ServerCertificate;
+import io.timecoin.node.status.StartStep;
 import io.timecoin.node.store.ProgressListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,8 +34,8 @@ final class StartupProgress implements ProgressListener, AutoCloseable {
     private final BooleanSupplier isStopping;
     private final ProgressListener printer;
     private Optional<HttpServer> server = Optional.empty();
-    private String step = "";
-    private volatile String reason = "";
+    private StartStep step = new StartStep("", 0);
+    private volatile StartWait announced = new StartWait("", Optional.empty());
 
     StartupProgress(
             InetSocketAddress listen,
@@ -57,14 +59,15 @@ final class StartupProgress implements ProgressListener, AutoCloseable {
         if (isStopping.getAsBoolean()) {
             throw new CancellationException("stopped at " + ProgressPrinter.share(subject, done));
         }
-        if (!subject.equals(step)) {
-            step = subject;
+        boolean isNew = !subject.equals(step.name());
+        step = new StartStep(subject, (int) (done * 100));
+        if (isNew) {
             announce(ProgressPrinter.share(subject, done));
         }
         printer.report(subject, done);
         if (server.isEmpty()) {
             try {
-                server = Optional.of(RpcServer.startWaiting(listen, tls, () -> reason));
+                server = Optional.of(RpcServer.startWaiting(listen, tls, () -> announced));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -72,7 +75,7 @@ final class StartupProgress implements ProgressListener, AutoCloseable {
     }
 
     private void announce(String progress) {
-        reason = progress;
+        announced = new StartWait(progress, Optional.of(step));
         LOG.info("starting: {}", progress);
     }
 

@@ -48,7 +48,9 @@ class StartupProgressTest {
             progress.report("the rebuild", 0.5);
             assertThat(answer(request("/status")))
                     .startsWith("503 ")
-                    .contains("\"starting\":\"50 % of the rebuild, about 120 s left\"");
+                    .contains(
+                            "\"starting\":\"50 % of the rebuild, about 120 s left\"",
+                            "\"step\":\"the rebuild\",\"percent\":50");
             assertThat(answer(request("/").POST(HttpRequest.BodyPublishers.ofString("{}"))))
                     .startsWith("503 {\"error\":\"the node is starting: 50 %");
         }

@@ -294,7 +294,7 @@ final class StatefulSetController implements AutoCloseable {
                                             .build())
                             .build();
             case ContainerState.Waiting(String reason) -> waiting(status, reason);
-            case ContainerState.Stopped(String reason) -> waiting(status, reason);
+            case ContainerState.Stopped(String reason, _) -> waiting(status, reason);
             case ContainerState.Refused(String words) -> waiting(status, words);
         };
     }

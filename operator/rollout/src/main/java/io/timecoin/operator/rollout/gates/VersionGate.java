@@ -42,7 +42,7 @@ final class VersionGate implements Gate {
         }
         return switch (masternode.container()) {
             case ContainerState.Waiting waiting -> checkWaiting(masternode, instance, waiting);
-            case ContainerState.Stopped(String reason) -> Verdict.fail(masternode.name() + " is stopped: " + reason);
+            case ContainerState.Stopped(String reason, _) -> Verdict.fail(masternode.name() + " is stopped: " + reason);
             case ContainerState.Refused(String words) -> Verdict.fail(refused(masternode, words));
             case ContainerState.Running() ->
                     context.network()
@@ -80,7 +80,7 @@ final class VersionGate implements Gate {
                     "%s does not answer after %s: %s"
                             .formatted(name, MessageText.count(instance.restarts(), "restart"), cause(masternode)));
         }
-        if (masternode.health() instanceof Health.Starting(String progress)) {
+        if (masternode.health() instanceof Health.Starting(String progress, _)) {
             return slow(context, masternode, "%s is starting: %s".formatted(name, progress));
         }
         if (masternode.health().isSlow()) {
@@ -120,7 +120,7 @@ final class VersionGate implements Gate {
     private static String cause(Masternode masternode) {
         return switch (masternode.health()) {
             case Health.Unreachable(String cause, _) -> cause;
-            case Health.Starting(String progress) -> "it is starting: " + progress;
+            case Health.Starting(String progress, _) -> "it is starting: " + progress;
             case Health.NotAMasternode(String answer) -> answer;
             case Health.NotRunning() -> "not running";
             case Health.Answered _ -> "its last answer is old";

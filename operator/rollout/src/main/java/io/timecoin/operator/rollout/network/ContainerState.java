@@ -62,8 +62,18 @@ public sealed interface ContainerState {
      * The container does not exist, or is stopped and not being restarted.
      *
      * @param reason a human-readable cause
+     * @param isByOwner whether its owner keeps it down, so that it does not return by itself
      */
-    record Stopped(String reason) implements ContainerState {}
+    record Stopped(String reason, boolean isByOwner) implements ContainerState {
+        public Stopped(String reason) {
+            this(reason, false);
+        }
+
+        /** Returns the state of a local masternode after {@code timenet stop}. */
+        public static Stopped byOwner() {
+            return new Stopped("stopped by timenet stop", true);
+        }
+    }
 
     /**
      * The platform refuses to create the container, because of a quota or a policy.
@@ -71,9 +81,6 @@ public sealed interface ContainerState {
      * @param message the platform's error message
      */
     record Refused(String message) implements ContainerState {}
-
-    /** The reason of a local masternode that its owner keeps down. */
-    String STOPPED_BY_OWNER = "stopped by timenet stop";
 
     /** The reason of a container that crashes repeatedly. */
     String CRASH_LOOP = "CrashLoopBackOff";

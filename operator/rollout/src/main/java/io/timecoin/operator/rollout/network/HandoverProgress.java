@@ -55,7 +55,7 @@ public record HandoverProgress(int tookOver, int needed) {
             return witness.seats().voter(voter).filter(Seats.Voter::tookOver).isPresent();
         }
         NodeStatus.Payments payments = witness.payments();
-        return payments.approves() || payments.reason().startsWith(NodeStatus.Payments.BUSY);
+        return payments.approves() || payments.code() == NodeStatus.Payments.Code.MEMPOOL_FULL;
     }
 
     private static boolean reportsSets(NodeStatus answer) {

@@ -1,8 +1,10 @@
 package io.timecoin.operator.rollout.network;
 
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.status.StartStep;
 import io.timecoin.node.status.StatusCodec;
 import java.time.Instant;
+import java.util.Optional;
 
 /** The result of polling a masternode's status. A failed poll is a value, not an exception. */
 public sealed interface Health {
@@ -31,8 +33,9 @@ public sealed interface Health {
      * The node is live, but has a long step of its start to finish, such as a rebuild of its data.
      *
      * @param progress the node's own words, such as {@code 35 % of the rebuild from the blocks}
+     * @param step the same for programs; empty for a wait of unknown length
      */
-    record Starting(String progress) implements Health {}
+    record Starting(String progress, Optional<StartStep> step) implements Health {}
 
     /**
      * The response shows that the process is not a masternode.

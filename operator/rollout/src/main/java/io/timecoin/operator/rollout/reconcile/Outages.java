@@ -25,7 +25,7 @@ public final class Outages {
                 switch (masternode.container()) {
                     case ContainerState.Running() -> hasJustLostHost(masternode) || isReturning(context, masternode);
                     case ContainerState.Waiting waiting -> !waiting.hasCrashed() && !isBroken(context, masternode);
-                    case ContainerState.Stopped(String reason) -> !reason.equals(ContainerState.STOPPED_BY_OWNER);
+                    case ContainerState.Stopped stopped -> !stopped.isByOwner();
                     case ContainerState.Refused _ -> false;
                 };
         return isAway

@@ -124,9 +124,11 @@ public final class QuorumBudget {
      * Describes a lost quorum, and what to do about it: the cheapest cure first, because a recovery cannot be undone.
      */
     public static String describeWithAdvice(Network network) {
-        ContainerState byOwner = new ContainerState.Stopped(ContainerState.STOPPED_BY_OWNER);
         List<String> stopped =
-                notLive(network).filter(one -> one.container().equals(byOwner)).map(Masternode::name).toList();
+                notLive(network)
+                        .filter(one -> one.container() instanceof ContainerState.Stopped state && state.isByOwner())
+                        .map(Masternode::name)
+                        .toList();
         return describe(network)
                 + (stopped.isEmpty()
                         ? "; bring them back"

@@ -250,7 +250,7 @@ record HealthConditions(ReconcileContext context, Network network) {
     }
 
     private static String nameWithProgress(Masternode down) {
-        return down.health() instanceof Health.Starting(String progress)
+        return down.health() instanceof Health.Starting(String progress, _)
                 ? "%s (starting: %s)".formatted(down.name(), progress)
                 : down.name();
     }

@@ -99,6 +99,7 @@ class PaymentsGateTest extends GateFixture {
                         status.withObject("/payments")
                                 .put("approves", false)
                                 .put("probes", true)
-                                .put("reason", reason));
+                                .put("reason", reason)
+                                .remove("code"));
     }
 }

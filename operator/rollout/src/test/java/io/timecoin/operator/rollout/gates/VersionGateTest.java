@@ -7,6 +7,7 @@ import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Revision;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -188,7 +189,7 @@ class VersionGateTest extends GateFixture {
 
     @Test
     void quotesTheProgressOfARebuildAndDoesNotBlameTheImageOrTheCpu() {
-        change("gold-0", one -> withHealth(one, new Health.Starting("35 % of the rebuild")));
+        change("gold-0", one -> withHealth(one, new Health.Starting("35 % of the rebuild", Optional.empty())));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
 

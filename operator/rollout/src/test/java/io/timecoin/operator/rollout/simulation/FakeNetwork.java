@@ -344,7 +344,7 @@ public final class FakeNetwork {
     /** Stops a masternode as {@code timenet stop} does. */
     public void stopByOwner(String name) {
         stop(name);
-        node(name).stopReason = ContainerState.STOPPED_BY_OWNER;
+        node(name).stop = ContainerState.Stopped.byOwner();
     }
 
     public void start(String name) {

@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.status.DiskSpace;
+import io.timecoin.node.status.StartStep;
 import io.timecoin.operator.rollout.network.ContainerState;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,7 @@ final class FakeNode {
     int instances;
     int restarts;
     boolean stopped = true;
-    String stopReason = "stopped";
+    ContainerState.Stopped stop = new ContainerState.Stopped("stopped");
     boolean hibernated;
     boolean hidden;
     boolean imageMissing;
@@ -176,12 +177,12 @@ final class FakeNode {
     }
 
     /** What it answers during a rebuild. */
-    Optional<String> progress(Instant now) {
+    Optional<StartStep> progress(Instant now) {
         if (!isRebuilding(now)) {
             return Optional.empty();
         }
         long percent = rebuildLength.minus(rebuildLeft).multipliedBy(100).dividedBy(rebuildLength);
-        return Optional.of(percent + " % of the rebuild from the blocks");
+        return Optional.of(new StartStep("the rebuild from the blocks", (int) percent));
     }
 
     private boolean isRebuilding(Instant now) {
@@ -237,7 +238,7 @@ final class FakeNode {
 
     ContainerState container(Instant now) {
         if (stopped || hostBroken) {
-            return new ContainerState.Stopped(stopReason);
+            return stop;
         }
         if (unschedulable) {
             return new ContainerState.Waiting("Unschedulable: no host has enough memory");

@@ -3,6 +3,7 @@ package io.timecoin.operator.rollout.simulation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
+import io.timecoin.node.status.StartStep;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
@@ -60,9 +61,9 @@ record FakeObserver(
         if (node.isUp(now) && node.behaviour == Behaviour.ANSWERS_SOMETHING_ELSE) {
             return new Health.NotAMasternode("GET /status answers HTTP 404");
         }
-        Optional<String> progress = node.progress(now).filter(_ -> !node.hidden);
+        Optional<StartStep> progress = node.progress(now).filter(_ -> !node.hidden);
         if (progress.isPresent()) {
-            return new Health.Starting(progress.get());
+            return new Health.Starting(progress.get().percent() + " % of " + progress.get().name(), progress);
         }
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");
@@ -98,11 +99,12 @@ record FakeObserver(
 
     private NodeStatus.Payments payments(FakeNode node) {
         if (node.behaviour == Behaviour.NEVER_APPROVES || seats.withoutLocks.contains(node.name)) {
-            return new NodeStatus.Payments(false, "has lost its store", false);
+            return new NodeStatus.Payments(false, "has lost its store", false, NodeStatus.Payments.Code.OTHER);
         }
         return node.abstains || node.height < node.abstainsUntil
-                ? new NodeStatus.Payments(false, NodeStatus.Payments.ABSTAINS, false)
-                : new NodeStatus.Payments(true, "approves", false);
+                ? new NodeStatus.Payments(
+                        false, NodeStatus.Payments.ABSTAINS, false, NodeStatus.Payments.Code.STORE_INCOMPLETE)
+                : new NodeStatus.Payments(true, "approves", false, NodeStatus.Payments.Code.APPROVES);
     }
 
     private NodeStatus.Handshakes handshakes(FakeNode node, int completed) {

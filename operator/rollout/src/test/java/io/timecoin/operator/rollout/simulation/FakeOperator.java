@@ -155,13 +155,17 @@ public final class FakeOperator {
     /** Keeps of the status only what a platform's checkpoint has of a rollout in progress, as after a restore. */
     void loseStatus() {
         replaceStatus(TimeNetworkStatus.builder().stable(stored.stable()).history(stored.history()).build());
+        // The rollout begins again, and may do so on a halted chain.
+        halts.end();
     }
 
     /** Leaves the status as operator 1.6.0 would have stored it. */
     void forgetWhat16DoesNotStore() {
         RolloutStatus rollout = Objects.requireNonNull(stored.rollout());
         ProofStatus proof =
-                Objects.requireNonNull(rollout.proof()).withRestarted(List.of()).withAwaitsFirstBlock(false);
+                Optional.ofNullable(rollout.proof())
+                        .map(known -> known.withRestarted(List.of()).withAwaitsFirstBlock(false))
+                        .orElse(null);
         replaceStatus(
                 stored.toBuilder().processes(List.of()).rollout(rollout.toBuilder().proof(proof).build()).build());
     }

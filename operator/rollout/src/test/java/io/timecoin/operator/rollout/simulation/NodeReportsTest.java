@@ -21,6 +21,7 @@ import io.timecoin.operator.rollout.status.UnhealthyConditions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,7 @@ class NodeReportsTest {
         scenario.network.breakHost("gold-0", true);
         scenario.run(Duration.ofMinutes(1));
 
-        Decision decision = decideWhere("gold-0", new Health.Starting("35 % of the rebuild"));
+        Decision decision = decideWhere("gold-0", new Health.Starting("35 % of the rebuild", Optional.empty()));
 
         assertThat(UnhealthyConditions.of(decision.status()))
                 .extracting(Condition::getType, Condition::getMessage)

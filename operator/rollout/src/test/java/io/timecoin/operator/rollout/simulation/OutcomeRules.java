@@ -11,8 +11,10 @@ import io.timecoin.operator.rollout.simulation.FakeRevisions.Template;
 import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks how rollouts end: a good change is not failed, a bad one does not complete, and one that stops the blocks
@@ -30,6 +32,11 @@ final class OutcomeRules {
     private final Ledger ledger;
     private final Halts halts;
     private final Downtime downtime;
+
+    /**
+     * Masternodes that were rebuilding when the change reached them. A rollback cannot tell that it was not their cure.
+     */
+    private final Set<String> changedInRebuild = new HashSet<>();
 
     private boolean isAtRest = true;
     private boolean hasFailed;
@@ -64,6 +71,7 @@ final class OutcomeRules {
         if (isNewRollout) {
             if (isAtRest) {
                 downtime.reset();
+                changedInRebuild.clear();
             }
             isAtRest = false;
             hasFailed = false;
@@ -82,6 +90,9 @@ final class OutcomeRules {
 
     void restarting(List<Restart> restarts) {
         downtime.restarting(restarts);
+        restarts.stream()
+                .filter(one -> one.node().mustRebuild() && downtime.isExcused(one.node()))
+                .forEach(one -> changedInRebuild.add(one.name()));
         hasRestartedAny |= restarts.stream().anyMatch(one -> !ledger.isStable(one.to(), one.node().pool));
     }
 
@@ -183,7 +194,12 @@ final class OutcomeRules {
                 assertThat(scenario.revisions.assignedTo(node))
                         .as("%s after the rollback", node.name)
                         .isEqualTo(stable);
-                assertThat(ledger.isLive(node) || node.wasDisturbed || node.isAiling || node.mustRebuild())
+                assertThat(
+                                ledger.isLive(node)
+                                        || node.wasDisturbed
+                                        || node.isAiling
+                                        || node.mustRebuild()
+                                        || changedInRebuild.contains(node.name))
                         .as("whether %s is back from its restart after the rollback", node.name)
                         .isTrue();
                 aCoveredRestartIsServed(node);

@@ -3,7 +3,10 @@ package io.timecoin.operator.rollout.simulation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.crds.v1alpha1.spec.BlockGateSpec;
+import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
@@ -13,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +25,9 @@ import java.util.stream.Collectors;
  * towards one of them, on a network of any size and settings.
  */
 final class Perils {
+    /** The time that the final gate has beyond its blocks. */
+    private static final Duration FINAL_MARGIN = Duration.ofMinutes(5);
+
     private final Dice dice;
     private final World world;
     private final Scenario scenario;
@@ -132,9 +139,12 @@ final class Perils {
     }
 
     private void shrinkBesideABadImage() {
-        rollOut(Fault.NEVER_SIGNS).untilFirstWaveIsUp();
         boolean corrects = dice.oneIn(2);
-        int removals = Math.min(1 + dice.below(4), network.quorum().members() - DeregistrationChecks.MIN_VOTERS);
+        if (!corrects) {
+            owner.edit("onFailure", tree -> tree.withObject("/rollout").put("onFailure", "Pause"));
+        }
+        rollOut(Fault.NEVER_SIGNS).untilFirstWaveIsUp();
+        int removals = Math.min(2 + dice.below(5), network.quorum().members() - DeregistrationChecks.MIN_VOTERS);
         if (!corrects) {
             untilAtRest();
         }
@@ -166,7 +176,10 @@ final class Perils {
     private void addABadPool() {
         String name = "extra" + owner.edits();
         int replicas = Math.min(network.quorum().members() / 2 + 1, 5);
-        Fault fault = dice.oneIn(3) ? Fault.of(Behaviour.NEVER_APPROVES) : Fault.NEVER_SIGNS;
+        BlockGateSpec gate = scenario.spec().rollout().gates().blocks();
+        // Where the spec waives signatures, such a pool may halt the chain, and then cannot leave.
+        boolean demandsSignatures = gate.signedByUpgraded() && gate.when() != BlockGateTiming.FINAL;
+        Fault fault = dice.oneIn(3) || !demandsSignatures ? Fault.of(Behaviour.NEVER_APPROVES) : Fault.NEVER_SIGNS;
         owner.edit(
                 "a bad pool",
                 tree ->
@@ -202,18 +215,31 @@ final class Perils {
         untilAtRest();
     }
 
+    /** Only a reboot after blocks that took longer than the gate's margin can outlast the deadline. */
     private void rebootInTheFinalGate() {
+        BlockGateSpec gate = scenario.spec().rollout().gates().blocks();
+        boolean isLong = !Gates.requiresBlocksInEveryWave(scenario.spec()) && Gates.areBlocksRare(scenario.spec());
+        int minAdvance = isLong ? 5 + (int) FINAL_MARGIN.dividedBy(network.interval()) : gate.minAdvance();
+        setMinAdvance(minAdvance);
         if (dice.oneIn(2)) {
             owner.edit("restartAt", owner::restartAt);
         } else {
             owner.edit("a new image", owner::newImage);
         }
-        world.passUntil(longWait(), () -> isAtRest() || scenario.rollout().step() == RolloutStep.FINAL_GATE);
+        untilAtRestOr(() -> scenario.rollout().step() == RolloutStep.FINAL_GATE);
+        long height = network.height() + minAdvance - 2;
+        world.passUntil(blocks(minAdvance), () -> isAtRest() || network.height() >= height);
         world.passUntil(
-                network.interval().multipliedBy(dice.below(16)).dividedBy(10).truncatedTo(ChronoUnit.SECONDS),
+                network.interval().multipliedBy(dice.below(8)).dividedBy(10).truncatedTo(ChronoUnit.SECONDS),
                 this::isAtRest);
         reboot();
+        world.passUntil(blocks(minAdvance), this::isAtRest);
         untilAtRest();
+        setMinAdvance(gate.minAdvance());
+    }
+
+    private void setMinAdvance(int blocks) {
+        owner.edit("minAdvance", tree -> tree.withObject("/rollout/gates/blocks").put("minAdvance", blocks));
     }
 
     /** The checkpoint has a rollout that has failed, so only one on its way forward is lost. */
@@ -273,13 +299,17 @@ final class Perils {
 
     /** Promotes canaries, so that a hold does not hide how far the change would spread. */
     private void untilAtRest() {
+        untilAtRestOr(() -> false);
+    }
+
+    private void untilAtRestOr(BooleanSupplier condition) {
         world.passUntil(
                 longWait(),
                 () -> {
                     if (world.leaders.areUpToDate()) {
                         owner.promote();
                     }
-                    return isAtRest();
+                    return isAtRest() || condition.getAsBoolean();
                 });
     }
 

@@ -170,6 +170,18 @@ class ProofTest {
     }
 
     @Test
+    void aChangeThatHasStoppedTheBlocksFailsSoonAfterALostStatusToo() {
+        ObservedRollout rollout = inFirstWave(running(4), Behaviour.NEVER_SIGNS);
+
+        rollout.network.breakHost("gold-3", true);
+        rollout.scenario.operator.loseStatus();
+        rollout.scenario.tick();
+
+        rollout.until(() -> rollout.scenario.rollout().failure() != null);
+        assertThat(rollout.scenario.rollout().failure()).contains("a live quorum has not decided it in 2m");
+    }
+
+    @Test
     void anOldSignatureOnTheChangeIsNoProof() {
         ObservedRollout rollout = running(4).upgrade(Behaviour.GOOD);
         rollout.network.define(Revision.of(rollout.scenario.spec()), Defect.SIGNS_ONCE);
@@ -223,15 +235,27 @@ class ProofTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 200, 700})
-    void aRebootInTheFinalGateDoesNotUndoAGoodChange(int seconds) {
+    @ValueSource(ints = {0, 3})
+    void aRebootInTheFinalGateDoesNotUndoAGoodChange(int blocksBefore) {
         ObservedRollout rollout =
-                start(Networks.withRollout(spec(4), tree -> tree.withObject("/gates/blocks").put("minAdvance", 3)));
-        rollout.upgrade(Behaviour.GOOD).until(() -> rollout.scenario.rollout().step() == RolloutStep.FINAL_GATE);
+                start(Networks.withRollout(spec(4), tree -> tree.withObject("/gates/blocks").put("minAdvance", 5)));
+        long height = inFinalGate(rollout.upgrade(Behaviour.GOOD)).network.height();
 
-        reboot(rollout.run(Duration.ofSeconds(seconds)), "gold-1");
+        reboot(rollout.until(() -> rollout.network.height() >= height + blocksBefore), "gold-1");
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+    }
+
+    @Test
+    void norDoesItBringBackTheImageThatTheOwnerFled() {
+        ObservedRollout rollout = running(4);
+        rollout.upgrade(Behaviour.GOOD).toEnd();
+        rollout.scenario.upgrade("time-node:1.0.0", Behaviour.GOOD);
+
+        reboot(inFinalGate(rollout).run(Duration.ofSeconds(200)), "gold-1");
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(rollout.network.node("gold-1").version).isEqualTo("1.0.0");
     }
 
     @Test
@@ -289,6 +313,10 @@ class ProofTest {
 
     private static ObservedRollout inFirstWave(ObservedRollout rollout, Behaviour image) {
         return rollout.upgrade(image).untilChanged(1).run(Duration.ofSeconds(10));
+    }
+
+    private static ObservedRollout inFinalGate(ObservedRollout rollout) {
+        return rollout.until(() -> rollout.scenario.rollout().step() == RolloutStep.FINAL_GATE);
     }
 
     private static void restart(ObservedRollout rollout, boolean bySpec) {

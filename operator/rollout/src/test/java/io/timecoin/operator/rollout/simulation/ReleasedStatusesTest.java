@@ -122,6 +122,7 @@ class ReleasedStatusesTest {
             RolloutStatus current = rollout.scenario.rollout();
             if (phases.add(RolloutPhase.of(current).getClass().getSimpleName())) {
                 rollout.scenario.operator.replaceRollout(release.store(current));
+                rollout.scenario.operator.forgetWhat16DoesNotStore();
             }
             return !RolloutPhase.isActive(current);
         });

@@ -184,7 +184,7 @@ public final class LocalDriver implements AutoCloseable {
             return new ContainerState.Running();
         }
         if (facts.stopped()) {
-            return new ContainerState.Stopped(node.isHibernated() ? "hibernated" : ContainerState.STOPPED_BY_OWNER);
+            return node.isHibernated() ? new ContainerState.Stopped("hibernated") : ContainerState.Stopped.byOwner();
         }
         if (facts.wanted().isEmpty()) {
             return new ContainerState.Stopped("never started");

@@ -138,7 +138,7 @@ class LocalDriverTest {
 
         driver.reconcileHibernation(status(HibernationStep.WAKING));
         assertThat(await("gold-0", Masternode::ready).runs(revision)).isTrue();
-        assertThat(look("silver-0").container()).isEqualTo(new ContainerState.Stopped("stopped by timenet stop"));
+        assertThat(look("silver-0").container()).isEqualTo(new ContainerState.Stopped("stopped by timenet stop", true));
     }
 
     private static TimeNetworkStatus status(HibernationStep step) {
