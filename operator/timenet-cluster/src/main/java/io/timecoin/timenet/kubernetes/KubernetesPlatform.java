@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The platform that runs networks in one namespace of a Kubernetes cluster. */
 public final class KubernetesPlatform implements Platform {
+    private static final String FIELD_MANAGER = "timenet";
+
     private final CliContext context;
     private final Cluster cluster;
     private final String namespace;
@@ -150,7 +153,8 @@ public final class KubernetesPlatform implements Platform {
     public ProposedChange propose(TimeNetwork applied, String source) {
         String name = applied.getMetadata().getName();
         Optional<TimeNetwork> known = resource(name);
-        TimeNetwork wanted = wanted(known, applied, source, context.terminal()::printErr);
+        TimeNetwork toApply = wanted(known, applied, source, context.terminal()::printErr);
+        TimeNetwork wanted = known.map(stored -> withOthersEndorsements(stored, toApply)).orElse(toApply);
         ChangePlan plan =
                 known.map(_ -> named(name).forecast(wanted))
                         .orElseGet(() -> {
@@ -163,6 +167,22 @@ public final class KubernetesPlatform implements Platform {
                                     false);
                         });
         return ProposedChange.of(known, wanted, plan);
+    }
+
+    /**
+     * Server-side apply keeps a field that the manifest omits if another manager, such as timenet endorse, has set it.
+     */
+    private static TimeNetwork withOthersEndorsements(TimeNetwork known, TimeNetwork applied) {
+        boolean isKept =
+                applied.getSpec().endorse().isEmpty()
+                        && known.getMetadata().getManagedFields().stream()
+                                .filter(entry ->
+                                        !FIELD_MANAGER.equals(entry.getManager()) && entry.getFieldsV1() != null)
+                                .anyMatch(entry ->
+                                        entry.getFieldsV1().getAdditionalProperties().get("f:spec")
+                                                        instanceof Map<?, ?> spec
+                                                && spec.containsKey("f:endorse"));
+        return isKept ? new ManifestLoader().withEndorsed(applied, known.getSpec().endorse()) : applied;
     }
 
     /** Whether images can be loaded from this machine, instead of being pulled. */
@@ -286,7 +306,7 @@ public final class KubernetesPlatform implements Platform {
                         .build());
         // The response may still hold an unreadable field that another manager owns.
         StoredNetwork stored = client().getKubernetesSerialization().convertValue(toApply(wanted), StoredNetwork.class);
-        client().resource(stored).fieldManager("timenet").forceConflicts().serverSideApply();
+        client().resource(stored).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
     }
 
     /** Omits {@code soak} and {@code promotion} at their defaults, because the CRD of 1.1.0 refuses both fields. */

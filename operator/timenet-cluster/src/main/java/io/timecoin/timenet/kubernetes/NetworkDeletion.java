@@ -1,5 +1,6 @@
 package io.timecoin.timenet.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -14,10 +15,12 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
+import io.timecoin.timenet.platform.ImageOverride;
 import io.timecoin.wallet.SafeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -82,7 +86,14 @@ record NetworkDeletion(NetworkObjects objects, TimeNetwork network, CliContext c
     /** The user's own manifest lacks what commands have set since, such as the image and accepted recoveries. */
     private Path saveManifest() {
         TimeNetwork manifest = new TimeNetwork();
-        manifest.setSpec(network.getSpec());
+        // Without its status, the resumed network would start every masternode with an image that has failed.
+        String image =
+                ImageOverride.current(
+                        network,
+                        Objects.requireNonNullElseGet(network.getStatus(), () -> TimeNetworkStatus.builder().build()));
+        JsonNode tree = TimeNetworkCodec.toTree(network);
+        tree.withObject("/spec").put("image", image);
+        manifest.setSpec(TimeNetworkCodec.fromTree(tree).getSpec());
         manifest.setMetadata(
                 new ObjectMetaBuilder()
                         .withName(name())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.cli.PrintedCommand;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -54,6 +55,43 @@ class OnAClusterTest {
         assertThat(places.run(suggested.replaceFirst("timenet ", "") + " --timeout 1ms").changed())
                 .containsExactly(NETWORK);
         assertThat(storedSpec()).isEqualTo(spec);
+    }
+
+    @Test
+    void theSavedManifestDoesNotResumeWithAnImageThatWasRolledBack() throws IOException {
+        places.create(NETWORK, false);
+        places.prod.edit(
+                Places.keyOf(NETWORK),
+                network ->
+                        network.withObject("/status/rollout")
+                                .put("step", TimeNetworkCodec.text(RolloutStep.ROLLED_BACK)));
+
+        String suggested =
+                String.join(" ", PrintedCommand.in(places.run("down --on current").output()).getLast().words());
+        places.run(suggested.replaceFirst("timenet ", "") + " --timeout 1ms");
+
+        assertThat(storedSpec().image()).isEqualTo(Places.STABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"timenet, true", "another, false"})
+    void aPlanRemovesOnlyTheEndorsementsOfAnEarlierManifest(String manager, boolean isRemoved) {
+        places.run(UP + " ~/net.yaml");
+        places.prod.edit(
+                Places.keyOf(NETWORK),
+                network -> {
+                    network.withArray("/spec/endorse").add("a".repeat(64));
+                    network.withArray("/metadata/managedFields")
+                            .add(
+                                    FakeApiServer.parse(
+                                            "{manager: %s, fieldsV1: {'f:spec': {'f:endorse': {}}}}"
+                                                    .formatted(manager)));
+                });
+
+        Places.Run plan = places.run("plan --on current ~/net.yaml");
+
+        assertThat(plan.code()).as(plan.output()).isIn(0, 2);
+        assertThat(plan.output().contains("spec.endorse")).as(plan.output()).isEqualTo(isRemoved);
     }
 
     private TimeNetworkSpec storedSpec() {
