@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Masternode owners use their wallets on a real network. */
 abstract class WalletScenarios {
     private static final JsonMapper JSON = new JsonMapper();
+    private static final String SOMEBODY = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
 
     private final Timenet timenet;
 
@@ -28,7 +29,8 @@ abstract class WalletScenarios {
     @Test
     void anOwnerChangesAMasternodeAndGetsTheCollateralBackWithoutItsKey() throws IOException {
         Path key = Files.writeString(timenet.file("key.pem"), PrivateKeyText.format(Bytes.fromHex("07".repeat(32))));
-        String join = "masternode join --name mine --key " + key + " --tier ";
+        // Rewards would otherwise go to the wallet, and hide a wrong fee.
+        String join = "masternode join --name mine --reward " + SOMEBODY + " --key " + key + " --tier ";
 
         faucet(owner("wallet create"), "5000");
         Eventually.await(

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +25,29 @@ public final class RpcClient implements AutoCloseable {
     /** Longer than the node's own request timeout. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
 
-    private final NodeAccess node;
+    /** Finds another way to a node when a request has not got through. */
+    @FunctionalInterface
+    public interface Reconnect {
+        /**
+         * Returns the access with which to repeat the request once, and to send later ones: a new cookie, or another
+         * node. The first request may have taken effect unless it was {@link RpcException#UNAUTHORIZED}. The client
+         * keeps its certificate authorities.
+         */
+        Optional<NodeAccess> after(NodeAccess failed, RpcException failure) throws InterruptedException;
+    }
+
+    private final Reconnect reconnect;
     private final HttpClient http;
+    private volatile NodeAccess node;
 
     public RpcClient(NodeAccess node) {
+        this(node, (_, _) -> Optional.empty());
+    }
+
+    /** Creates a client that can outlast a restart of its node. */
+    public RpcClient(NodeAccess node, Reconnect reconnect) {
         this.node = node;
+        this.reconnect = reconnect;
         this.http = node.client().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build();
     }
 
@@ -95,7 +114,7 @@ public final class RpcClient implements AutoCloseable {
      * @throws RpcException if the node returns an error or a malformed status, or does not respond
      */
     public NodeStatus status() throws RpcException, InterruptedException {
-        String body = send(node.request().uri(node.resolve("/status")));
+        String body = send(to -> to.request().uri(to.resolve("/status")));
         try {
             return StatusCodec.parse(body);
         } catch (IllegalArgumentException e) {
@@ -104,18 +123,30 @@ public final class RpcClient implements AutoCloseable {
     }
 
     private String post(String body) throws RpcException, InterruptedException {
-        return send(node.request().header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
+        return send(to -> to.request().header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
     }
 
-    private String send(HttpRequest.Builder request) throws RpcException, InterruptedException {
+    private String send(Function<NodeAccess, HttpRequest.Builder> request) throws RpcException, InterruptedException {
+        NodeAccess first = node;
+        try {
+            return send(first, request.apply(first));
+        } catch (RpcException failure) {
+            NodeAccess next =
+                    reconnect.after(first, failure).filter(other -> !other.equals(first)).orElseThrow(() -> failure);
+            node = next;
+            return send(next, request.apply(next));
+        }
+    }
+
+    private String send(NodeAccess to, HttpRequest.Builder request) throws RpcException, InterruptedException {
         try {
             HttpResponse<String> response = http.send(request.timeout(ANSWER_TIMEOUT).build(), BodyHandlers.ofString());
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-                throw RpcException.ofStatus(node, response);
+                throw RpcException.ofStatus(to, response);
             }
             return response.body();
         } catch (IOException e) {
-            throw RpcException.unreachable(node, e);
+            throw RpcException.unreachable(to, e);
         }
     }
 

@@ -4,14 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -205,6 +210,28 @@ public final class WalletCalls {
     }
 
     /**
+     * A transaction in the mempool that pays one of the requested addresses.
+     *
+     * @param fee empty while it waits for a parent
+     */
+    public record MempoolPayment(
+            Hash txid, boolean isFinal, Optional<Long> fee, List<Address> senders, List<Received> received) {
+        public MempoolPayment {
+            senders = List.copyOf(senders);
+            received = List.copyOf(received);
+        }
+
+        static MempoolPayment of(JsonNode json) {
+            return new MempoolPayment(
+                    Results.hash(json.path("txid")),
+                    json.path("final").booleanValue(),
+                    field(json, "fee").map(Results::units),
+                    Results.list(json.path("senders"), WalletCalls::address),
+                    Results.list(json.path("received"), Received::of));
+        }
+    }
+
+    /**
      * A page of transfers.
      *
      * @param cursor the cursor for the next call
@@ -253,6 +280,41 @@ public final class WalletCalls {
     public static Call<TransferPage> transfers(
             Collection<Address> owners, Optional<Cursor> after, int limit, boolean newestFirst) {
         return new Call<>("listtransfers", List.of(texts(owners), orNull(after), limit, newestFirst), TransferPage::of);
+    }
+
+    /** The transactions in the mempool that pay up to {@link #MAX_ADDRESSES} addresses, from release 1.7.0 on. */
+    public static Call<List<MempoolPayment>> mempool(Collection<Address> recipients) {
+        return new Call<>(
+                "getaddressmempool", List.of(texts(recipients)), list -> Results.list(list, MempoolPayment::of));
+    }
+
+    /** The fee of each transaction in the mempool, oldest first; empty while it waits for a parent. */
+    public static Call<Map<Hash, Optional<Long>>> mempoolFees() {
+        return new Call<>(
+                "getrawmempool",
+                List.of(true),
+                byId -> {
+                    Map<Hash, Optional<Long>> fees = new LinkedHashMap<>();
+                    byId.forEachEntry((txid, entry) ->
+                            fees.put(
+                                    Hash.fromHex(txid),
+                                    field(entry, "fee").map(Results::units).filter(fee -> fee > 0)));
+                    return fees;
+                });
+    }
+
+    /** A transaction. From release 1.7.0 on, a node also returns one that has expired and still holds its coins. */
+    public static Call<Transaction> rawTransaction(Hash txid) {
+        return new Call<>(
+                "getrawtransaction",
+                List.of(txid.toHex()),
+                hex -> Bincode.decodeTransaction(Bytes.fromHex(hex.asText())));
+    }
+
+    /** The height of a transaction's block; empty while it is in none. */
+    public static Call<Optional<Long>> heightOf(Hash txid) {
+        return new Call<>(
+                "gettransaction", List.of(txid.toHex()), json -> field(json, "blockheight").map(Results::number));
     }
 
     /** The registration of a key. Fails with {@link RpcException#NOT_FOUND} if the key is not registered. */

@@ -34,6 +34,7 @@ public final class TimeCli {
         List<String> words = CommandTree.withHelpAsOption(List.of(arguments));
         return terminal.execute(
                 TimeCliCommand.commandLine(context, words)
+                        .setExpandAtFiles(false)
                         .setExecutionStrategy(typed -> {
                             terminal.completeHints(new Hints(context, typed));
                             return new CommandLine.RunLast().execute(typed);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class LargeWalletTest {
+    private static final String SHORT_SCAN = "--gap=20";
     private static final String OTHER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
     private static final long DAY = 86_400;
     private static final int REWARDS = 1_200;
@@ -95,18 +96,29 @@ class LargeWalletTest {
     void csvHasEveryRowAndDatesSelectWholeDays() {
         shell.node().answerWith("listtransfers", this::dailyRewards);
 
-        assertThat(shell.run("wallet", "history", "-o", "csv")).isZero();
+        assertThat(shell.run("wallet", "history", SHORT_SCAN, "-o", "csv")).isZero();
         assertThat(shell.out().lines()).hasSize(1 + REWARDS).doesNotHaveDuplicates();
 
-        assertThat(shell.run("wallet", "history", "-o", "csv", "--from", "1970-01-03", "--to", "1970-01-04")).isZero();
+        assertThat(
+                        shell.run(
+                                "wallet",
+                                "history",
+                                SHORT_SCAN,
+                                "-o",
+                                "csv",
+                                "--from",
+                                "1970-01-03",
+                                "--to",
+                                "1970-01-04"))
+                .isZero();
         assertThat(shell.out().lines().skip(1).map(line -> line.substring(0, 10)))
                 .containsExactly("1970-01-04", "1970-01-03");
 
-        assertThat(shell.run("wallet", "history")).isZero();
+        assertThat(shell.run("wallet", "history", SHORT_SCAN)).isZero();
         assertThat(shell.out().lines()).hasSize(1 + 50);
         assertThat(shell.err()).contains("the newest 50 rows");
 
-        assertThat(shell.run("wallet", "history", "--from", "yesterday")).isEqualTo(2);
+        assertThat(shell.run("wallet", "history", SHORT_SCAN, "--from", "yesterday")).isEqualTo(2);
     }
 
     @Test
@@ -120,7 +132,7 @@ class LargeWalletTest {
                             return dailyRewards(parameters);
                         });
 
-        assertThat(shell.run("wallet", "history", "-o", "csv")).isZero();
+        assertThat(shell.run("wallet", "history", SHORT_SCAN, "-o", "csv")).isZero();
 
         assertThat(printed).endsWith(0L, 1L + WalletCalls.MAX_TRANSFERS);
     }
@@ -132,9 +144,9 @@ class LargeWalletTest {
                         "listtransfers",
                         parameters -> dailyRewards(parameters).replace("from\":0", "from\":" + (REWARDS - 10)));
 
-        assertThat(shell.run("wallet", "history", "--limit", "5")).isZero();
+        assertThat(shell.run("wallet", "history", SHORT_SCAN, "--limit", "5")).isZero();
         assertThat(shell.err()).isEmpty();
-        assertThat(shell.run("wallet", "history", "--limit", "20")).isZero();
+        assertThat(shell.run("wallet", "history", SHORT_SCAN, "--limit", "20")).isZero();
         assertThat(shell.err()).contains("has pruned the blocks below " + (REWARDS - 10));
     }
 
@@ -173,12 +185,12 @@ class LargeWalletTest {
                                 .toString());
         shell.node().answerWith("listtransfers", this::dailyRewards);
 
-        assertThat(shell.run("wallet", "balance")).isZero();
+        assertThat(shell.run("wallet", "balance", SHORT_SCAN)).isZero();
         assertThat(shell.out())
                 .contains("balance    1023.0", "spendable  3.0", "locked     1000.0", "frozen     20.0")
                 .contains("collateral of the masternode mine", "abc has had no quorum");
 
-        assertThat(shell.run("wallet", "history")).isZero();
+        assertThat(shell.run("wallet", "history", SHORT_SCAN)).isZero();
         assertThat(shell.out()).contains("1000 TIME locked: collateral of the masternode mine", "20 TIME frozen: ");
     }
 

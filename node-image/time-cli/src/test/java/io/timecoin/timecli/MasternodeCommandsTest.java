@@ -3,12 +3,14 @@ package io.timecoin.timecli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PrivateKeyText;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.MembershipRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +70,21 @@ class MasternodeCommandsTest {
 
         assertThat(join()).isZero();
         assertThat(shell.err()).doesNotContain("warning");
+    }
+
+    @Test
+    void theRewardsOfANewMasternodeGoToTheWallet() throws IOException {
+        chain(3, 4, 1, 2, 3, 4, NEWCOMER);
+
+        assertThat(join()).isZero();
+
+        assertThat(shell.node().submitted().getFirst().outputs())
+                .flatExtracting(
+                        output -> MembershipRecord.parse(output.scriptPubkey(), NetworkType.TESTNET).stream().toList())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        MembershipRecord.Join.class,
+                        join -> assertThat(join.member().rewardAddress()).isEqualTo(shell.address()));
     }
 
     @Test

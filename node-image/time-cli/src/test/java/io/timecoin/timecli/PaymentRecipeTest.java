@@ -39,7 +39,7 @@ class PaymentRecipeTest {
                 """
                 #!/bin/sh
                 case $1 in
-                    send) echo "tx-of-$5" ;;
+                    send) [ "$5" != stuck ] || exit 4; echo "tx-of-$5" ;;
                     wallet) [ "$4" = 7:0 ] || echo '7:0 tx:0 address 1250' ;;
                 esac
                 """);
@@ -125,6 +125,26 @@ class PaymentRecipeTest {
 
         assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1 TIME0a 15\n");
         assertThat(folder.resolve("errors")).content().contains("line 2", "another address or amount");
+    }
+
+    @Test
+    void aPaymentThatFailsEndsTheCallAndThoseBeforeItAreRecorded() throws Exception {
+        Files.writeString(folder.resolve("withdrawals"), "w-1 TIME0a 5\nstuck TIME0a 5\nw-3 TIME0a 5\n");
+
+        assertThat(run("pay_withdrawals")).isEqualTo(4);
+
+        assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1 TIME0a 5\n");
+    }
+
+    @Test
+    void aCallGoesThroughTheFileOfPaidLinesTwiceHoweverManyLinesThereAre() throws Exception {
+        Files.writeString(folder.resolve("withdrawals"), "w-1 TIME0a 5\nw-2 TIME0a 5\nw-3 TIME0a 5\n");
+        String counting =
+                "awk() { echo >> passes; command awk \"$@\"; }; cp() { echo >> passes; command cp \"$@\"; }; ";
+
+        assertThat(run(counting + "pay_withdrawals")).isZero();
+
+        assertThat(Files.readAllLines(folder.resolve("passes"))).hasSize(2);
     }
 
     @Test

@@ -172,6 +172,15 @@ class SendTest {
     }
 
     @Test
+    void anIdThatNamesAFileWithAnAtSignIsTakenAsTyped() {
+        String id = "@" + shell.wallet().resolveSibling("passphrase");
+
+        assertThat(shell.run("send", RECEIVER, "1", "--id", id, "-o", "json")).isZero();
+
+        assertThat(shell.out()).contains(id);
+    }
+
+    @Test
     void anInvalidPaymentIsGone() {
         refuseWith("INVALID");
 

@@ -42,6 +42,7 @@ final class StubNode implements AutoCloseable {
     private final Map<String, Function<JsonNode, String>> results = new ConcurrentHashMap<>();
     private final Map<String, String> errors = new ConcurrentHashMap<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
+    private volatile String secret = SECRET;
     private volatile Supplier<String> status = () -> SYNCED;
 
     StubNode() throws IOException {
@@ -54,6 +55,7 @@ final class StubNode implements AutoCloseable {
                         "listtransfers",
                         "getmasternode",
                         "getrecovery",
+                        "getaddressmempool",
                         "getaddresssummary",
                         "getregistration")) {
             refuse(method, "{\"code\":-32601,\"message\":\"no such method\"}");
@@ -63,6 +65,8 @@ final class StubNode implements AutoCloseable {
         answer("getblockchaininfo", "{\"pruned\":false}");
         answer("getaddresshistory", "[]");
         answer("listunspent", "[]");
+        answer("getrawmempool[true]", "{}");
+        refuse("getrawtransaction", NOT_FOUND);
     }
 
     String url() {
@@ -95,6 +99,11 @@ final class StubNode implements AutoCloseable {
 
     void status(Supplier<String> json) {
         status = json;
+    }
+
+    /** Accepts only this token from now on, as after a restart. */
+    void changeSecret(String changed) {
+        secret = changed;
     }
 
     /** Accepts every transaction and reports it in this state. */
@@ -134,7 +143,7 @@ final class StubNode implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
-        if (("Bearer " + SECRET).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+        if (("Bearer " + secret).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
             JsonRpcStub.serve(exchange, this::call);
         } else {
             StubServer.respond(exchange, 401, "");

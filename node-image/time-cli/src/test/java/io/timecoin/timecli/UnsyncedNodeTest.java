@@ -52,7 +52,7 @@ class UnsyncedNodeTest {
         shell.node().status(() -> polls.incrementAndGet() < 3 ? SYNCING : StubNode.SYNCED);
 
         assertThat(shell.run("send", RECEIVER, "1")).isZero();
-        assertThat(polls).hasValue(3);
+        assertThat(polls).as("three for the sync, and two for the quorum").hasValue(5);
     }
 
     @Test

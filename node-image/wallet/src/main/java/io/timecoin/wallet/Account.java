@@ -31,6 +31,13 @@ public final class Account {
      */
     private static final Duration STEP_PAUSE = Duration.ofSeconds(1);
 
+    /** The longest that a step of a merge holds a shared wallet while there is no quorum. */
+    private static final Duration HOLD_FOR_QUORUM = Duration.ofSeconds(30);
+
+    private static final SpendOutcome NOT_RETURNED =
+            new SpendOutcome.Pending(
+                    "another copy of this wallet has signed it, and this node does not return it; resend it from that copy, or through a node of release 1.7.0 or later");
+
     private final WalletFile file;
     private final WalletNode node;
     private final Pace pace;
@@ -39,6 +46,8 @@ public final class Account {
     private final Outbox outbox;
     private final Pauses pauses;
     private final Map<Address, OwnedKey> keys;
+    private final OtherCopies copies;
+    private final QuorumWait quorum;
     private Consumer<List<Hash>> beforeSending = _ -> {};
 
     /**
@@ -83,6 +92,8 @@ public final class Account {
         this.outbox = new Outbox(file, node, pace, progress);
         this.pauses = new Pauses(file, pace, progress);
         this.keys = file.keys();
+        this.copies = new OtherCopies(file, node, keys.keySet(), pace, progress);
+        this.quorum = new QuorumWait(node, pace, notices);
     }
 
     /** Returns the derived addresses in order, then the imported ones. */
@@ -149,12 +160,12 @@ public final class Account {
     }
 
     /**
-     * Plans a payment without side effects, and reads only as many coins as it needs. If the wallet knows the request's
-     * ID, only the unpaid part is planned.
+     * Plans a payment, and reads only as many coins as it needs. If the request's ID has been paid, only the unpaid
+     * part is planned. It stores nothing but the transactions with which another copy of the wallet has paid that ID.
      *
      * @throws WalletException if the ID belongs to another payment, an address is on another network, funds are
-     *     insufficient, the wallet file has no room for it, or the node does not confirm a previously final transaction
-     *     of this ID
+     *     insufficient, the wallet file has no room for it, the node does not confirm a previously final transaction of
+     *     this ID, or it cannot tell whether another copy has paid it
      */
     public Prepared prepare(Order request) throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : request.recipients()) {
@@ -164,16 +175,13 @@ public final class Account {
                         recipient.address() + " is an address of the " + recipient.address().network().wireName());
             }
         }
-        Order order = request.id().flatMap(file.wallet()::order).orElse(request);
-        if (!order.isSameRequestAs(request)) {
-            throw new WalletException(
-                    WalletException.Reason.BAD_INPUT,
-                    "the id "
-                            + request.id().orElseThrow()
-                            + " belongs to a payment with other recipients or amounts; nothing was sent");
+        Order stored = request.id().flatMap(file.wallet()::order).orElse(request);
+        if (!stored.isSameRequestAs(request)) {
+            throw request.idTaken("");
         }
-        requireStillFinal(order);
-        requireRoomForId(order);
+        requireStillFinal(stored);
+        requireRoomForId(stored);
+        Order order = copies.recognize(stored);
         CoinSearch search = search();
         PaymentPlan plan = plan(order, search);
         requireRoomForCoins(plan);
@@ -297,8 +305,9 @@ public final class Account {
      * Signs and stores a payment's transactions, then submits every pending transaction of the order. If this throws
      * anything other than an {@link InterruptedException}, nothing was submitted.
      *
-     * @param timeout how long to wait for each transaction to become final
-     * @throws WalletException if another transaction has spent one of the coins since it was planned
+     * @param timeout how long to wait for a quorum before signing, and for each transaction to become final
+     * @throws WalletException if there is no quorum, or another transaction has spent one of the coins since it was
+     *     planned
      */
     public Receipt send(Prepared payment, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
@@ -307,36 +316,90 @@ public final class Account {
 
     private Receipt send(Order earlier, PaymentPlan plan, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
+        if (!plan.drafts().isEmpty() && quorum.await(timeout) && !copies.recognize(earlier).equals(earlier)) {
+            throw new WalletException(
+                    WalletException.Reason.IN_USE,
+                    "another copy of this wallet has just sent this id; nothing was signed. Repeat the command");
+        }
+        if (plan.drafts().isEmpty() && !pendingOf(earlier).isEmpty()) {
+            quorum.awaitResending();
+        }
         requireNoConflict(plan.coins());
+        Map<Hash, SpendOutcome> delivered = new LinkedHashMap<>(copies.superseded(pendingOf(earlier)));
+        PaymentTag tag = PaymentTag.of(file.wallet(), earlier, earlier.parts().size() + plan.drafts().size() > 1);
         List<PendingSpend> signed = new ArrayList<>();
         List<Order.Part> parts = new ArrayList<>(earlier.parts());
         for (PaymentPlan.Draft draft : plan.drafts()) {
             if (!signed.isEmpty()) {
                 progress.accept("signing transaction " + (signed.size() + 1) + " of " + plan.drafts().size());
             }
-            signed.add(sign(draft.coins(), draft.outputs()));
+            signed.add(sign(draft.coins(), draft.outputs(), tag));
             parts.add(new Order.Part(signed.getLast().txid(), draft.paid(), draft.fee()));
         }
         Order order = earlier.withParts(parts);
         beforeSending.accept(order.txids());
-        Wallet wallet = file.update(content -> content.withOrder(order, signed));
-        List<PendingSpend> pending = order.txids().stream().flatMap(txid -> wallet.pending(txid).stream()).toList();
-        Map<Hash, SpendOutcome> delivered = outbox.deliver(pending, timeout, pending.equals(signed));
+        file.update(content -> content.withOrder(order, signed));
+        List<PendingSpend> pending =
+                pendingOf(order).stream().filter(one -> !delivered.containsKey(one.txid())).toList();
+        delivered.putAll(outbox.deliver(pending, timeout, pending.equals(signed)));
         Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>();
         order.txids().forEach(txid -> outcomes.put(txid, delivered.getOrDefault(txid, new SpendOutcome.Final())));
         return new Receipt(order, Collections.unmodifiableMap(outcomes));
+    }
+
+    private List<PendingSpend> pendingOf(Order order) {
+        return order.txids().stream().flatMap(txid -> file.wallet().pending(txid).stream()).toList();
+    }
+
+    /**
+     * Waits while the node sees no quorum, as every method does before it signs. Call it before planning, because the
+     * end of an outage may free coins.
+     *
+     * @throws WalletException if there is still none after the timeout
+     */
+    public void awaitQuorum(Duration timeout) throws WalletException, NodeException, InterruptedException {
+        quorum.await(timeout);
+    }
+
+    /**
+     * Submits the pending transactions again, and also those of other copies of the wallet that hold its coins. It
+     * leaves out one whose ID another copy has paid meanwhile.
+     *
+     * @param timeout how long to wait for each transaction to become final
+     * @return the outcome of each
+     */
+    public Map<Hash, SpendOutcome> resend(Duration timeout)
+            throws WalletException, NodeException, InterruptedException {
+        quorum.awaitResending();
+        Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(copies.superseded(file.wallet().pending()));
+        List<PendingSpend> spends = new ArrayList<>(file.wallet().pending());
+        spends.removeIf(spend -> outcomes.containsKey(spend.txid()));
+        Set<OutPoint> claimed =
+                spends.stream().flatMap(spend -> spend.transaction().spends().stream()).collect(Collectors.toSet());
+        for (HeldPayments.Held held : HeldPayments.of(node, file.wallet(), keys.keySet(), pace.now(), progress)) {
+            // Sending both sides of a conflict could split the voters that have locked neither.
+            if (held.coins().stream().map(Coin::outpoint).noneMatch(claimed::contains)) {
+                held.spend().ifPresentOrElse(spends::add, () -> outcomes.put(held.txid(), NOT_RETURNED));
+            }
+        }
+        if (!spends.isEmpty()) {
+            beforeSending.accept(spends.stream().map(PendingSpend::txid).toList());
+        }
+        outcomes.putAll(outbox.deliver(spends, timeout, false));
+        return outcomes;
     }
 
     /**
      * Signs, stores and submits one transaction with arbitrary outputs, such as a {@link Registration}.
      *
      * @return its ID and outcome
-     * @throws WalletException if another transaction spends one of the coins
+     * @throws WalletException if there is no quorum, or another transaction spends one of the coins
      */
     public Map<Hash, SpendOutcome> send(List<Coin> coins, List<TxOutput> outputs, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
+        quorum.await(timeout);
         requireNoConflict(coins);
-        PendingSpend spend = sign(coins, outputs);
+        PendingSpend spend = sign(coins, outputs, PaymentTag.WITHOUT_ID);
         beforeSending.accept(List.of(spend.txid()));
         file.update(content -> content.withPending(spend));
         return outbox.deliver(List.of(spend), timeout, true);
@@ -349,6 +412,7 @@ public final class Account {
         if (!pauses.shares() || timeout.compareTo(HOLD_FOR_STEP) <= 0) {
             return send(draft.coins(), draft.outputs(), timeout);
         }
+        quorum.await(Collections.min(List.of(timeout, HOLD_FOR_QUORUM)));
         Instant deadline = pace.now().plus(timeout);
         Map.Entry<Hash, SpendOutcome> sent =
                 send(draft.coins(), draft.outputs(), HOLD_FOR_STEP).entrySet().iterator().next();
@@ -401,12 +465,13 @@ public final class Account {
         }
     }
 
-    private PendingSpend sign(List<Coin> coins, List<TxOutput> outputs) {
+    private PendingSpend sign(List<Coin> coins, List<TxOutput> outputs, PaymentTag tag) {
         return Spending.sign(
                 file.wallet().chainId(),
                 coins,
                 outputs,
                 owner -> Objects.requireNonNull(keys.get(owner), "a coin of this wallet").signer(),
-                pace.now());
+                pace.now(),
+                tag);
     }
 }

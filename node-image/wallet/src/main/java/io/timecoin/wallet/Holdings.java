@@ -64,7 +64,7 @@ public record Holdings(List<Entry> entries) {
                             coin,
                             State.FROZEN,
                             txid,
-                            "%s has had no quorum since %s: a conflicting transaction spends the same coins, or too few masternodes are running"
+                            "%s has had no quorum since %s: a conflicting transaction spends the same coins, or too few masternodes were running. time-cli wallet resend sends it again"
                                     .formatted(txid, since))
                     : pending(coin, txid);
         }

@@ -1,6 +1,9 @@
 package io.timecoin.wallet;
 
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.OutputOwner;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,6 +98,52 @@ public record Order(Optional<String> id, List<Recipient> recipients, boolean swe
             }
         }
         return unpaid;
+    }
+
+    boolean paysAnyRecipient(Transaction transaction) {
+        Map<Address, Long> owed = byAddress(recipients);
+        return transaction.outputs().stream().anyMatch(output -> payee(output).filter(owed::containsKey).isPresent());
+    }
+
+    /** Returns what a transaction pays as a part of this order, without its change; empty if it cannot be one. */
+    List<Recipient> paidBy(Transaction transaction) {
+        Map<Address, Long> owed = byAddress(recipients);
+        List<TxOutput> outputs = transaction.outputs();
+        List<Recipient> paid = new ArrayList<>();
+        for (TxOutput output : outputs) {
+            Optional<Address> to =
+                    payee(output)
+                            .filter(owed::containsKey)
+                            .filter(address -> sweep || output.value() <= owed.getOrDefault(address, 0L));
+            if (to.isEmpty()) {
+                break;
+            }
+            owed.merge(to.get(), -output.value(), Long::sum);
+            paid.add(new Recipient(to.get(), output.value()));
+        }
+        // Change is the last output, and a sweep has none.
+        return paid.size() >= outputs.size() - (sweep ? 0 : 1) ? paid : List.of();
+    }
+
+    /** Whether these amounts are all that the order asks for. */
+    boolean isCoveredBy(List<Recipient> paid) {
+        return sweep ? !paid.isEmpty() : byAddress(paid).equals(byAddress(recipients));
+    }
+
+    private Optional<Address> payee(TxOutput output) {
+        return OutputOwner.of(output.scriptPubkey(), recipients.getFirst().address().network());
+    }
+
+    /**
+     * Returns the refusal of a request that reuses this ID.
+     *
+     * @param where names the other payment, or is empty
+     */
+    WalletException idTaken(String where) {
+        return new WalletException(
+                WalletException.Reason.BAD_INPUT,
+                "the id %s belongs to a payment with other recipients or amounts%s; nothing was sent"
+                        .formatted(id.orElseThrow(), where));
     }
 
     Order withParts(List<Part> changed) {

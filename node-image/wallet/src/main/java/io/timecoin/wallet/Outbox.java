@@ -161,6 +161,48 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         return false;
     }
 
+    /**
+     * Drops a pending transaction that the network does not have, so that its coins and its ID can be used again.
+     *
+     * @throws WalletException if it is or may become final, or the node cannot tell
+     */
+    public void forget(PendingSpend spend) throws WalletException, NodeException, InterruptedException, IOException {
+        Optional<String> danger = whyMayBePaid(spend);
+        if (danger.isPresent()) {
+            throw new WalletException(
+                    WalletException.Reason.IN_USE,
+                    "%s was not forgotten, because %s, and a retry would pay twice. Settle it with time-cli wallet resend"
+                            .formatted(spend.txid(), danger.get()));
+        }
+        file.update(wallet -> wallet.withoutFailed(spend.txid()));
+    }
+
+    private Optional<String> whyMayBePaid(PendingSpend spend) throws NodeException, InterruptedException {
+        Quorum quorum = new QuorumWait(node, pace, progress).awaitResending();
+        WalletNode.Status status = node.status(spend.txid());
+        if (status != WalletNode.Status.UNKNOWN) {
+            return Optional.of(status == WalletNode.Status.FINAL ? "it is final" : "the node holds it");
+        }
+        List<WalletNode.Output> inputs =
+                OutputScan.find(node, PendingSpend.inputs(List.of(spend), file.wallet().network()));
+        Optional<SpendOutcome> outcome =
+                outcomeFromInputs(spend, inputs.stream().map(one -> one.coin().outpoint()).collect(Collectors.toSet()));
+        if (outcome.isPresent()) {
+            return switch (outcome.get()) {
+                case SpendOutcome.Failed _ -> Optional.empty();
+                case SpendOutcome.Final _ -> Optional.of("it is final");
+                case SpendOutcome.Pending(String reason) -> Optional.of("its state is " + reason);
+            };
+        }
+        // Other voters may have locked this transaction, even if the node has locked a conflicting one.
+        if (inputs.stream().anyMatch(input -> input.hold().orElse(null) instanceof WalletNode.Hold.Spend)) {
+            return Optional.of("voters have locked its coins");
+        }
+        return quorum instanceof Quorum.Missing(String reason)
+                ? Optional.of("other voters may hold it (" + reason + ")")
+                : Optional.empty();
+    }
+
     /** Whether all inputs of a pending transaction are still unspent, which shows that it is not final. */
     public boolean isUnspent(PendingSpend spend) throws NodeException, InterruptedException {
         return unspent(List.of(spend)).containsAll(spend.transaction().spends());

@@ -47,13 +47,21 @@ public final class Spending {
      */
     public static PendingSpend sign(
             Hash chainId, List<Coin> coins, List<TxOutput> outputs, Function<Address, Signer> owners, Instant now) {
-        Transaction unsigned =
-                new Transaction(
-                        TransactionRules.VERSION,
-                        coins.stream().map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0)).toList(),
-                        outputs,
-                        0,
-                        now.getEpochSecond());
+        return sign(chainId, coins, outputs, owners, now, PaymentTag.NONE);
+    }
+
+    static PendingSpend sign(
+            Hash chainId,
+            List<Coin> coins,
+            List<TxOutput> outputs,
+            Function<Address, Signer> owners,
+            Instant now,
+            PaymentTag tag) {
+        List<TxInput> inputs = new ArrayList<>();
+        for (Coin coin : coins) {
+            inputs.add(new TxInput(coin.outpoint(), Bytes.EMPTY, inputs.isEmpty() ? tag.sequence() : 0));
+        }
+        Transaction unsigned = new Transaction(TransactionRules.VERSION, inputs, outputs, 0, now.getEpochSecond());
         List<Signer> signers = coins.stream().map(Coin::owner).map(owners).toList();
         return new PendingSpend(SpendProof.sign(chainId, unsigned, signers), now.getEpochSecond());
     }

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param pending signed transactions that are not yet known to be final, oldest first
  * @param book labels and watch-only addresses
  * @param orders payments that have an ID or a pending transaction, oldest first
+ * @param reconciliation how far {@code orders} can be trusted to list every ID that was paid
  */
 public record Wallet(
         NetworkType network,
@@ -35,7 +36,8 @@ public record Wallet(
         List<Bytes> imported,
         List<PendingSpend> pending,
         AddressBook book,
-        List<Order> orders) {
+        List<Order> orders,
+        Reconciliation reconciliation) {
     /** Maximum number of derived addresses. Each command derives all their keys, which takes seconds at this limit. */
     public static final int MAX_ADDRESSES = 100_000;
 
@@ -60,42 +62,10 @@ public record Wallet(
         orders = List.copyOf(orders);
     }
 
-    /**
-     * Creates a wallet without orders.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public Wallet(
-            NetworkType network,
-            Hash chainId,
-            Mnemonic mnemonic,
-            int derived,
-            List<Bytes> imported,
-            List<PendingSpend> pending,
-            AddressBook book) {
-        this(network, chainId, mnemonic, derived, imported, pending, book, List.of());
-    }
-
-    /**
-     * Creates a wallet with an empty address book and no orders.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public Wallet(
-            NetworkType network,
-            Hash chainId,
-            Mnemonic mnemonic,
-            int derived,
-            List<Bytes> imported,
-            List<PendingSpend> pending) {
-        this(network, chainId, mnemonic, derived, imported, pending, AddressBook.EMPTY);
-    }
-
     /** Creates a wallet with one address. */
     public static Wallet create(NetworkType network, Hash chainId, Mnemonic mnemonic) {
-        return new Wallet(network, chainId, mnemonic, 1, List.of(), List.of(), AddressBook.EMPTY, List.of());
+        return new Wallet(
+                network, chainId, mnemonic, 1, List.of(), List.of(), AddressBook.EMPTY, List.of(), Reconciliation.NONE);
     }
 
     /** Returns every key by address: the derived ones in order, then the imported ones. */
@@ -135,7 +105,7 @@ public record Wallet(
 
     /** Returns a copy with {@code count} derived addresses. */
     public Wallet withDerived(int count) {
-        return new Wallet(network, chainId, mnemonic, count, imported, pending, book, orders);
+        return new Wallet(network, chainId, mnemonic, count, imported, pending, book, orders, reconciliation);
     }
 
     /** The order with this id. */
@@ -152,8 +122,8 @@ public record Wallet(
     }
 
     /**
-     * Returns a copy without the IDs of the oldest payments, which can then be paid again. A payment that is pending or
-     * only partly paid keeps its ID.
+     * Returns a copy without the IDs of the oldest payments, which only the chain can then show to be paid. A payment
+     * that is pending or only partly paid keeps its ID.
      *
      * @param kept the number of newest IDs to keep
      */
@@ -185,7 +155,8 @@ public record Wallet(
                 more,
                 pending,
                 book.withoutWatched(OwnedKey.of(seed).address(network)),
-                orders);
+                orders,
+                reconciliation);
     }
 
     /**
@@ -199,9 +170,11 @@ public record Wallet(
 
     /** Returns a copy with an order, replacing any with the same ID, and with its newly signed transactions. */
     Wallet withOrder(Order order, List<PendingSpend> signed) {
-        if (signed.isEmpty()) {
-            return this;
-        }
+        return signed.isEmpty() ? this : withRecognized(order, signed);
+    }
+
+    /** Like {@link #withOrder}, for transactions of another copy of the wallet, which may all be final. */
+    Wallet withRecognized(Order order, List<PendingSpend> signed) {
         Stream<Order> others = orders.stream().filter(other -> other.id().isEmpty() || !other.id().equals(order.id()));
         return with(pendingWith(signed), Stream.concat(others, Stream.of(order)).toList());
     }
@@ -241,12 +214,17 @@ public record Wallet(
                 known.stream()
                         .filter(order -> order.id().isPresent() || order.txids().stream().anyMatch(open::contains))
                         .toList();
-        return new Wallet(network, chainId, mnemonic, derived, imported, spends, book, kept);
+        return new Wallet(network, chainId, mnemonic, derived, imported, spends, book, kept, reconciliation);
     }
 
     /** Returns a copy with another address book. */
     public Wallet withBook(AddressBook changed) {
-        return new Wallet(network, chainId, mnemonic, derived, imported, pending, changed, orders);
+        return new Wallet(network, chainId, mnemonic, derived, imported, pending, changed, orders, reconciliation);
+    }
+
+    /** Returns a copy with another state of reconciliation. */
+    public Wallet withReconciliation(Reconciliation changed) {
+        return new Wallet(network, chainId, mnemonic, derived, imported, pending, book, orders, changed);
     }
 
     /** Omits the secrets. */

@@ -27,6 +27,7 @@ import java.util.function.Function;
  */
 final class WalletCodec {
     private static final JsonMapper JSON = new JsonMapper();
+    private static final String RECONCILIATION = "reconciliation";
 
     private WalletCodec() {}
 
@@ -43,6 +44,11 @@ final class WalletCodec {
         wallet.book().labels().forEach((address, label) -> labels.put(address.toString(), label));
         var watched = root.putArray("watched");
         wallet.book().watched().forEach(address -> watched.add(address.toString()));
+        Reconciliation books = wallet.reconciliation();
+        root.putObject(RECONCILIATION)
+                .put("restored", books.isRestored())
+                .put("height", books.height())
+                .put("lastUntagged", books.lastUntagged().map(Hash::toHex).orElse(null));
         try (ByteArrayBuilder bytes = new ByteArrayBuilder()) {
             try (JsonGenerator json = JSON.createGenerator(bytes)) {
                 json.writeStartObject();
@@ -99,7 +105,20 @@ final class WalletCodec {
                 texts(root.path("imported")).stream().map(Bytes::fromHex).toList(),
                 pending,
                 book(root),
-                orders);
+                orders,
+                reconciliation(root.path(RECONCILIATION), orders));
+    }
+
+    /** A file without the field was last written by a release that did not tag its payments. */
+    private static Reconciliation reconciliation(JsonNode json, List<Order> orders) {
+        Optional<Hash> lastUntagged =
+                json.isMissingNode()
+                        ? orders.reversed().stream()
+                                .filter(order -> order.id().isPresent())
+                                .flatMap(order -> order.txids().stream())
+                                .findFirst()
+                        : Optional.ofNullable(json.path("lastUntagged").textValue()).map(Hash::fromHex);
+        return new Reconciliation(json.path("restored").asBoolean(), json.path("height").asLong(), lastUntagged);
     }
 
     private static <T> List<T> elements(JsonParser array, Function<JsonNode, T> reader) throws IOException {

@@ -18,7 +18,10 @@ public final class WalletException extends Exception {
         /** The recovery phrase, passphrase, key, address or amount is invalid. */
         BAD_INPUT,
         INSUFFICIENT_FUNDS,
-        /** The node cannot confirm a payment or a cursor: it is behind or pruned, or a rewind has dropped it. */
+        /**
+         * The node cannot confirm a payment or a cursor: it is behind or pruned, sees no quorum, or a rewind has
+         * dropped it.
+         */
         UNCONFIRMED,
         /** A cursor names a block that a rewind has dropped. */
         DROPPED_BRANCH

@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 
 /** The node operations that a wallet needs. The wallet library opens no connections itself. */
 public interface WalletNode {
@@ -39,6 +41,42 @@ public interface WalletNode {
     record Summary(long coins, long total, List<Output> held) {
         public Summary {
             held = List.copyOf(held);
+        }
+    }
+
+    /**
+     * A transaction that involves some addresses.
+     *
+     * @param height of its block; empty while it is in none
+     * @param fee units of 10^-8 TIME; empty if the node lacks an input
+     * @param senders the owners of its inputs
+     * @param recipients those of its outputs. It may leave out others than the addresses, unless one of these is a
+     *     sender
+     * @param received its outputs to the addresses
+     */
+    record Transfer(
+            Hash txid,
+            OptionalLong height,
+            Optional<Long> fee,
+            List<Address> senders,
+            Set<Address> recipients,
+            List<Recipient> received) {
+        public Transfer {
+            senders = List.copyOf(senders);
+            recipients = Set.copyOf(recipients);
+            received = List.copyOf(received);
+        }
+    }
+
+    /**
+     * A part of the transfers in blocks, newest first.
+     *
+     * @param next where the older ones continue; empty at the end
+     * @param isComplete false if the node lacks old blocks, or cannot list them
+     */
+    record TransferPage(List<Transfer> transfers, Optional<DepositCursor> next, boolean isComplete) {
+        public TransferPage {
+            transfers = List.copyOf(transfers);
         }
     }
 
@@ -104,6 +142,41 @@ public interface WalletNode {
     /** Whether blocks are so crowded that a transaction may be refused unless it pays for its size. */
     default boolean needsFeeBySize() throws NodeException, InterruptedException {
         return false;
+    }
+
+    /** Says whether a new transaction could become final now, as far as the node can tell. */
+    default Quorum quorum() throws NodeException, InterruptedException {
+        return Quorum.STEADY;
+    }
+
+    /**
+     * Returns a transaction from a block or the mempool, or one that has left the mempool and still holds its coins.
+     * Without this method, {@link #unconfirmedTo} and {@link #transfersBefore}, a wallet knows only the payment IDs in
+     * its file.
+     */
+    default Optional<Transaction> transaction(Hash txid) throws NodeException, InterruptedException {
+        return Optional.empty();
+    }
+
+    /** Returns the height of the block that has a transaction, if the node has that block. */
+    default OptionalLong heightOf(Hash txid) throws NodeException, InterruptedException {
+        return OptionalLong.empty();
+    }
+
+    /** Returns the transactions in the mempool that pay any of up to {@link #MAX_OWNERS} addresses. */
+    default List<Transfer> unconfirmedTo(Set<Address> recipients) throws NodeException, InterruptedException {
+        return List.of();
+    }
+
+    /**
+     * Returns a page of the transactions in blocks that spend from or pay any number of addresses.
+     *
+     * @param before {@link TransferPage#next} of the previous page; empty for the newest
+     * @param limit about the most to return, up to 1,000
+     */
+    default TransferPage transfersBefore(Collection<Address> addresses, Optional<DepositCursor> before, int limit)
+            throws NodeException, InterruptedException {
+        return new TransferPage(List.of(), Optional.empty(), false);
     }
 
     /** Submits or resubmits a transaction. Returns the rejection, or empty if the node accepts it. */

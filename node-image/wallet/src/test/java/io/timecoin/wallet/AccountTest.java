@@ -168,7 +168,15 @@ class AccountTest {
                 .forEach(i -> orders.add(new Order(Optional.of("old-" + i), many, false, List.of(part))));
         file.update(old ->
                 new Wallet(
-                        old.network(), old.chainId(), old.mnemonic(), 1, List.of(), old.pending(), old.book(), orders));
+                        old.network(),
+                        old.chainId(),
+                        old.mnemonic(),
+                        1,
+                        List.of(),
+                        old.pending(),
+                        old.book(),
+                        orders,
+                        old.reconciliation()));
 
         assertThatThrownBy(() -> account.prepare(order("new", 1))).hasMessageContaining("wallet forget-ids");
         assertThat(account.prepare(order("pending", 5)).plan().drafts()).isEmpty();

@@ -24,16 +24,20 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +50,8 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     static final long TIME = TxOutput.UNITS_PER_TIME;
     static final NetworkType NETWORK = NetworkType.TESTNET;
     static final Hash CHAIN = Hash.fromHex("5f".repeat(32));
+
+    private static final Duration UNTIL_RESENT = Duration.ofSeconds(4);
 
     /** The fault injected into one call. */
     enum Fault {
@@ -71,12 +77,21 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     private final TransactionRules rules;
     private final List<Block> blocks = new ArrayList<>(List.of(new Block(CHAIN, Optional.empty(), List.of())));
     private final Map<OutPoint, Utxo> unspent = new LinkedHashMap<>();
+    private final Map<OutPoint, Long> values = new HashMap<>();
     private final Map<OutPoint, Hash> spentBy = new HashMap<>();
     private final Map<OutPoint, Hold> holds = new HashMap<>();
     private final Map<Hash, Transaction> mempool = new LinkedHashMap<>();
     private final Map<Hash, Transaction> finals = new LinkedHashMap<>();
     private final Deque<Transaction> delayed = new ArrayDeque<>();
     private final Map<Address, Long> received = new HashMap<>();
+    private final Map<Hash, Transaction> expired = new HashMap<>();
+
+    /** The payments of an outage, which a voter that has returned does not know yet. */
+    private final Map<Hash, Transaction> unseen = new LinkedHashMap<>();
+
+    private final Set<OutPoint> split = new HashSet<>();
+    private boolean seesOutage;
+    private Instant outageEnd = Instant.EPOCH;
     private Supplier<Fault> faults = () -> Fault.NONE;
     private boolean quorum = true;
     private Instant crowdedUntil = Instant.MIN;
@@ -101,9 +116,43 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         faults = next;
     }
 
-    /** Without a quorum, transactions are accepted and stay pending. */
+    /** Without a quorum, transactions are accepted and stay pending. The node does not notice its loss. */
     void quorum(boolean present) {
         quorum = present;
+    }
+
+    /** Loses the quorum, and lets the node notice it. */
+    void beginOutage() {
+        resendUnseen();
+        quorum = false;
+        seesOutage = true;
+    }
+
+    /** From now on a voter answers that has just returned, and that learns of the pending payments a little later. */
+    void endOutage() {
+        quorum = true;
+        seesOutage = false;
+        outageEnd = now;
+        unseen.putAll(mempool);
+        mempool.values().forEach(transaction -> transaction.spends().forEach(holds::remove));
+        mempool.clear();
+    }
+
+    private void resendUnseen() {
+        List<Transaction> resent = List.copyOf(unseen.values());
+        unseen.clear();
+        resent.forEach(this::accept);
+    }
+
+    /** Empties the mempool. Its transactions keep their coins locked. */
+    void expire() {
+        expired.putAll(mempool);
+        mempool.clear();
+    }
+
+    /** The coins that voters have locked for two transactions, and that are lost therefore. */
+    Set<OutPoint> split() {
+        return split;
     }
 
     /** From now on, a transaction that does not pay for its size is refused. */
@@ -148,6 +197,9 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     void advance() {
         while (!delayed.isEmpty()) {
             accept(delayed.remove());
+        }
+        if (!now.isBefore(outageEnd.plus(UNTIL_RESENT))) {
+            resendUnseen();
         }
         if (quorum) {
             mempool.values().forEach(this::makeFinal);
@@ -204,6 +256,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
 
     private void create(Utxo utxo) {
         unspent.put(utxo.outpoint(), utxo);
+        values.put(utxo.outpoint(), utxo.value());
         received.merge(owner(utxo), utxo.value(), Long::sum);
         if (MembershipRecord.parse(utxo.scriptPubkey(), NETWORK).orElse(null) instanceof MembershipRecord.Join join) {
             holds.put(utxo.outpoint(), new Hold.Collateral(join.member()));
@@ -216,7 +269,10 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
             return Optional.empty();
         }
         if (transaction.spends().stream()
-                .anyMatch(input -> !unspent.containsKey(input) || holds.get(input) instanceof Hold.Spend)) {
+                .anyMatch(input ->
+                        !unspent.containsKey(input)
+                                || (holds.get(input) instanceof Hold.Spend hold
+                                        && !hold.txid().equals(transaction.txid())))) {
             return Optional.of(new Refusal(Refusal.Kind.INPUT, "an input is taken"));
         }
         if (rules.check(transaction, input -> Optional.ofNullable(unspent.get(input)))
@@ -229,6 +285,12 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         if (needsFeeBySize() && fee < Fees.forSize(Bincode.size(transaction))) {
             return Optional.of(new Refusal(Refusal.Kind.TEMPORARY, "no space is left"));
         }
+        expired.remove(transaction.txid());
+        unseen.remove(transaction.txid());
+        unseen.values().stream()
+                .flatMap(other -> other.spends().stream())
+                .filter(transaction.spends()::contains)
+                .forEach(split::add);
         mempool.put(transaction.txid(), transaction);
         transaction.spends().forEach(input -> holds.put(input, new Hold.Spend(transaction.txid(), now)));
         return Optional.empty();
@@ -346,11 +408,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         List<Received> found = new ArrayList<>();
         for (long height = start + 1; height <= height(); height++) {
             Block block = blocks.get((int) height);
-            List<Address> senders =
-                    block.transaction().stream()
-                            .flatMap(transaction -> transaction.inputs().stream())
-                            .map(input -> Address.of(SpendProof.parse(input.scriptSig()).orElseThrow().key(), NETWORK))
-                            .toList();
+            List<Address> senders = block.transaction().map(MemoryNode::senders).orElse(List.of());
             for (Utxo utxo : block.outputs()) {
                 if (owners.contains(owner(utxo))) {
                     Coin coin = new Coin(utxo.outpoint(), utxo.value(), owner(utxo));
@@ -359,6 +417,70 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
             }
         }
         return new Page(found, new DepositCursor(Math.max(start, height()), 0, Optional.empty()));
+    }
+
+    private static List<Address> senders(Transaction transaction) {
+        return transaction.inputs().stream()
+                .map(input -> Address.of(SpendProof.parse(input.scriptSig()).orElseThrow().key(), NETWORK))
+                .toList();
+    }
+
+    @Override
+    public Quorum quorum() {
+        return seesOutage
+                ? new Quorum.Missing("no quorum")
+                : new Quorum.Present(Optional.of(Duration.between(outageEnd, now)));
+    }
+
+    @Override
+    public Optional<Transaction> transaction(Hash txid) {
+        return Optional.ofNullable(isKept(txid) ? finals.get(txid) : mempool.getOrDefault(txid, expired.get(txid)));
+    }
+
+    @Override
+    public OptionalLong heightOf(Hash txid) {
+        return LongStream.rangeClosed(prunedBelow, height())
+                .filter(height ->
+                        blocks.get((int) height).transaction().filter(one -> one.txid().equals(txid)).isPresent())
+                .findFirst();
+    }
+
+    @Override
+    public List<Transfer> unconfirmedTo(Set<Address> recipients) {
+        return mempool.values().stream()
+                .map(transaction -> transfer(transaction, OptionalLong.empty(), recipients))
+                .filter(transfer -> !transfer.received().isEmpty())
+                .toList();
+    }
+
+    @Override
+    public TransferPage transfersBefore(Collection<Address> addresses, Optional<DepositCursor> before, int limit) {
+        List<Transfer> found = new ArrayList<>();
+        long height = before.map(DepositCursor::height).orElse(height() + 1);
+        while (height > prunedBelow && found.size() < limit) {
+            OptionalLong at = OptionalLong.of(--height);
+            blocks.get((int) height)
+                    .transaction()
+                    .map(transaction -> transfer(transaction, at, addresses))
+                    .filter(one -> !one.received().isEmpty() || !Collections.disjoint(one.senders(), addresses))
+                    .ifPresent(found::add);
+        }
+        Optional<DepositCursor> next = Optional.of(new DepositCursor(height, 0, Optional.empty()));
+        return new TransferPage(found, height > prunedBelow ? next : Optional.empty(), !isPruned());
+    }
+
+    private Transfer transfer(Transaction transaction, OptionalLong height, Collection<Address> addresses) {
+        List<Recipient> paid =
+                Utxo.createdBy(transaction).stream().map(utxo -> new Recipient(owner(utxo), utxo.value())).toList();
+        return new Transfer(
+                transaction.txid(),
+                height,
+                Optional.of(
+                        transaction.spends().stream().mapToLong(input -> values.getOrDefault(input, 0L)).sum()
+                                - Recipient.total(paid)),
+                senders(transaction),
+                paid.stream().map(Recipient::address).collect(Collectors.toSet()),
+                paid.stream().filter(one -> addresses.contains(one.address())).toList());
     }
 
     @Override

@@ -100,6 +100,12 @@ class ReleasedWalletTest {
             assertThat(wallet.wallet()).isEqualTo(changed);
             assertThat(wallet.wallet().book()).isEqualTo(release.book());
             assertThat(wallet.wallet().orders()).isEqualTo(release.orders());
+            assertThat(wallet.wallet().reconciliation())
+                    .isEqualTo(
+                            new Reconciliation(
+                                    false,
+                                    0,
+                                    release.orders().stream().map(one -> one.txids().getFirst()).findFirst()));
         }
     }
 }

@@ -72,7 +72,8 @@ class WalletFileTest {
                         seeds,
                         List.of(),
                         AddressBook.EMPTY,
-                        List.of());
+                        List.of(),
+                        Reconciliation.NONE);
         WalletFile.create(file(), large, PASSPHRASE, MemoryNode.CHEAP).close();
 
         assertThat(Files.size(file())).isGreaterThan(StreamReadConstraints.DEFAULT_MAX_STRING_LEN);

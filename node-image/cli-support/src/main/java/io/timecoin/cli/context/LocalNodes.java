@@ -40,18 +40,19 @@ public record LocalNodes(CliContext context, Path containerCookie) {
         }
     }
 
-    /** Returns the URL of a running node of the named network. */
-    public URI of(String name) {
+    /** Returns the URLs of the running nodes of the named network: at least one. */
+    public List<URI> of(String name) {
         NetworkSelector.checkName(name);
         String chosen = new NetworkSelector(networks(), "this machine").choose(Optional.of(name));
-        return running(folderOf(chosen)).stream()
-                .findFirst()
-                .orElseThrow(
-                        () -> CommandException.notFound("no masternode of " + name + " runs; timenet up brings it up"));
+        List<URI> running = running(folderOf(chosen));
+        if (running.isEmpty()) {
+            throw CommandException.notFound("no masternode of " + name + " runs; timenet up brings it up");
+        }
+        return running;
     }
 
-    /** Returns the URL of a running node of this chain; empty if no local network has that chain. */
-    public Optional<URI> of(Hash chainId) {
+    /** Returns the URLs of the running nodes of this chain; empty if no local network has that chain. */
+    public Optional<List<URI>> of(Hash chainId) {
         return networks().stream().filter(network -> hasChainId(chainId, network)).findFirst().map(this::of);
     }
 
@@ -62,18 +63,18 @@ public record LocalNodes(CliContext context, Path containerCookie) {
     }
 
     /**
-     * Returns the URL of a node of the only running network, or the default URL if none runs.
+     * Returns the URLs of the nodes of the only running network, or the default URL if none runs.
      *
      * @throws CommandException if several networks run
      */
-    public URI only() {
+    public List<URI> only() {
         List<String> networks = networks().stream().filter(network -> !running(folderOf(network)).isEmpty()).toList();
         if (networks.size() > 1) {
             throw CommandException.badInput(
                     "several networks run on this machine; choose one: "
                             + networks.stream().map(network -> "-n " + network).collect(Collectors.joining(", ")));
         }
-        return networks.isEmpty() ? DEFAULT_URI : running(folderOf(networks.getFirst())).getFirst();
+        return networks.isEmpty() ? List.of(DEFAULT_URI) : of(networks.getFirst());
     }
 
     /** Whether a node of any local network runs. */

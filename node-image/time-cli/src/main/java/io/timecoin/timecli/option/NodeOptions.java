@@ -15,7 +15,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** Defines the options that select a node and its credentials. */
@@ -54,10 +56,11 @@ public final class NodeOptions {
                     "PEM certificates of the CAs to trust for an https URL. Default: those of the JDK; also TIME_RPC_CA.")
     private Optional<Path> ca = Optional.empty();
 
-    /** Creates a client for the selected node. */
-    public RpcClient client(CliContext context) {
+    /** Creates a client for the selected node. It stays with that node, because some calls act on the node itself. */
+    public RpcClient client(CliContext context) throws InterruptedException {
         LocalNodes nodes = new LocalNodes(context);
-        return client(nodes, named(nodes).orElseGet(nodes::only));
+        URI chosen = AnsweringNode.of(named(nodes).orElseGet(nodes::only));
+        return client(nodes, chosen, () -> List.of(chosen));
     }
 
     /** Sends one call to the selected node. */
@@ -67,16 +70,43 @@ public final class NodeOptions {
         }
     }
 
-    /** Creates a client for the selected node, which defaults to a local node of the wallet's chain. */
-    public RpcClient client(CliContext context, Wallet wallet) {
+    /**
+     * Creates a client for the selected node, which defaults to a local node of the wallet's chain. If a local node
+     * fails, the client moves to another of its network; every call of a wallet may be repeated.
+     */
+    public RpcClient client(CliContext context, Wallet wallet) throws InterruptedException {
         LocalNodes nodes = new LocalNodes(context);
-        return client(nodes, named(nodes).or(() -> nodes.of(wallet.chainId())).orElseGet(nodes::only));
+        Supplier<Optional<List<URI>>> candidates = () -> named(nodes).or(() -> nodes.of(wallet.chainId()));
+        URI chosen = AnsweringNode.of(candidates.get().orElseGet(nodes::only));
+        return client(nodes, chosen, () -> candidates.get().orElse(List.of(chosen)));
     }
 
-    private RpcClient client(LocalNodes nodes, URI uri) {
+    private RpcClient client(LocalNodes nodes, URI first, Supplier<List<URI>> candidates) {
+        return new RpcClient(
+                access(nodes, first),
+                (failed, failure) -> {
+                    try {
+                        if (failure.reason().equals(RpcException.UNAUTHORIZED)) {
+                            // A restart replaces the cookie. A pipe cannot be read again.
+                            return cookie.filter(file -> !Files.isRegularFile(file)).isPresent()
+                                    ? Optional.empty()
+                                    : Optional.of(access(nodes, failed.uri()));
+                        }
+                        List<URI> others = candidates.get().stream().filter(uri -> !uri.equals(failed.uri())).toList();
+                        return others.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(access(nodes, AnsweringNode.of(others)));
+                    } catch (CommandException noNodeOrCookie) {
+                        // The caller gets the first failure, and knows whether a payment is under way.
+                        return Optional.empty();
+                    }
+                });
+    }
+
+    private NodeAccess access(LocalNodes nodes, URI uri) {
         Optional<Path> file = cookie.or(() -> hasPassword(uri) ? Optional.empty() : nodes.cookie(uri));
         NodeAccess access = new NodeAccess(uri, file.map(NodeOptions::read));
-        return new RpcClient(ca.map(authorities -> trusting(access, authorities)).orElse(access));
+        return ca.map(authorities -> trusting(access, authorities)).orElse(access);
     }
 
     private static boolean hasPassword(URI uri) {
@@ -93,7 +123,7 @@ public final class NodeOptions {
         }
     }
 
-    private Optional<URI> named(LocalNodes nodes) {
+    private Optional<List<URI>> named(LocalNodes nodes) {
         if (network.isPresent() && url.isPresent()) {
             throw CommandException.badInput("-n and --rpc-url both choose a node; give one of them");
         }
@@ -101,7 +131,7 @@ public final class NodeOptions {
                 .or(() ->
                         url.or(() -> Optional.ofNullable(System.getenv(URL_VARIABLE)))
                                 .filter(text -> !text.isEmpty())
-                                .map(RpcInput::url));
+                                .map(text -> List.of(RpcInput.url(text))));
     }
 
     private static String read(Path file) {

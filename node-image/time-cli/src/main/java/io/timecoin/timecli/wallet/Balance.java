@@ -9,6 +9,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.GapOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Holdings;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Mixin;
         description = "Shows what the wallet holds: in total, and what is spendable, pending, locked or frozen.")
 final class Balance extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
+    @Mixin private final GapOption gap = new GapOption();
     @Mixin private final OutputOption output = new OutputOption();
 
     Balance(CliContext context) {
@@ -36,7 +38,7 @@ final class Balance extends WalletSubcommand {
     public Integer call() throws Exception {
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             boolean synced = online.sync().check();
-            online.discoverUsedAddresses(0);
+            online.discoverAllAddresses(gap.addresses());
             WalletBalance balances = online.account().balances();
             Holdings holdings = balances.unspendable();
             ObjectNode result = JsonNodeFactory.instance.objectNode();

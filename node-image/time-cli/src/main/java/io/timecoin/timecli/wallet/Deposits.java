@@ -7,6 +7,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.GapOption;
 import io.timecoin.timecli.wallet.session.NodeSync;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;

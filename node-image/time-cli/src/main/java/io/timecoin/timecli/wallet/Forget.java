@@ -11,6 +11,7 @@ import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.PendingSpend;
+import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -22,13 +23,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "forget",
         description =
-                "Forgets a pending transaction, so that its coins and its --id can be used again. Only"
-                        + " for one that no node can have: otherwise its coins may freeze, or it may be paid"
-                        + " twice. If a node answers, it must show that the coins are unspent.")
+                "Forgets a pending transaction, so that its coins and its --id can be used again. A node"
+                        + " that sees a quorum must show that it does not have the transaction, and that its coins are"
+                        + " free.")
 final class Forget extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
 
-    @Option(names = "--force", description = "Does not ask a node whether the transaction may have been paid.")
+    @Option(
+            names = "--force",
+            description =
+                    "Does not ask a node. If any node has the transaction, its coins may freeze, or it may be paid twice.")
     private boolean force;
 
     @Parameters(paramLabel = "TXID", description = "The transaction ID.")
@@ -46,26 +50,26 @@ final class Forget extends WalletSubcommand {
                     file.wallet()
                             .pending(id)
                             .orElseThrow(() -> CommandException.notFound("the wallet has no pending spend " + txid));
-            if (!force && mayBePaid(file, spend)) {
-                throw CommandException.failed(
-                        "the node does not have the coins of "
-                                + txid
-                                + ", so it may be paid, and a retry would pay twice. Settle it with time-cli wallet resend --rpc-url URL, on a node"
-                                + " that keeps all blocks; --force forgets it anyway");
-            }
             beforeSaving("time-cli wallet pending lists the transaction if it was not");
-            file.update(content -> content.withoutFailed(id));
+            if (force) {
+                file.update(content -> content.withoutFailed(id));
+            } else {
+                forgetIfUnknown(file, spend);
+            }
         }
         return ExitCode.OK.number();
     }
 
-    private boolean mayBePaid(WalletFile file, PendingSpend spend) throws IOException, InterruptedException {
+    private void forgetIfUnknown(WalletFile file, PendingSpend spend) throws IOException, InterruptedException {
         try (OnlineWallet online = OnlineWallet.connect(context, file, node)) {
-            online.sync().check();
-            return !online.outbox().isUnspent(spend);
+            online.sync().require();
+            online.outbox().forget(spend);
+        } catch (WalletException e) {
+            throw CommandException.failed(e.getMessage() + "; --force forgets it anyway");
         } catch (RpcException | NodeException | CommandException e) {
-            context.terminal().printErr("warning: not checked against the chain, so it may be paid: " + e.getMessage());
-            return false;
+            throw CommandException.notFound(
+                    "%s was not forgotten, because no node can say whether it is paid: %s. --force forgets it unchecked"
+                            .formatted(txid, e.getMessage()));
         }
     }
 }

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "forget-ids",
         description =
-                "Forgets the oldest ids of send --id, to make room for new ones. A forgotten id pays again if it is"
-                        + " repeated. Payments that are pending or only partly paid keep their ids.")
+                "Forgets the oldest ids of send --id, to make room for new ones. If a forgotten id is repeated, only"
+                        + " a node that still has its block can show that it is paid. Payments that are pending or only partly paid keep their ids.")
 final class ForgetIds extends WalletSubcommand {
     @Option(
             names = "--keep",

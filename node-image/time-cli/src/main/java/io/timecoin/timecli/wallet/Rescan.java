@@ -5,6 +5,7 @@ import io.timecoin.cli.Plural;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.session.GapOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.NodeException;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "rescan",
         description =
-                "Looks for paid addresses of the recovery phrase beyond those that the wallet has, and adds them.")
+                "Looks for paid addresses of the recovery phrase beyond those that the wallet has, and adds them. Run it on a wallet file that comes from a backup.")
 final class Rescan extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final GapOption gap = new GapOption();
@@ -32,7 +33,9 @@ final class Rescan extends WalletSubcommand {
             int before = online.wallet().derived();
             int count = online.scan().count(online.wallet(), gap.addresses());
             beforeSaving();
-            online.file().update(content -> content.withDerived(count));
+            online.file()
+                    .update(content ->
+                            content.withDerived(count).withReconciliation(content.reconciliation().restored()));
             context.terminal().printErr(Plural.of(count - before, "more address") + " found");
             warnIfPruned(online.node(), context.terminal());
         }

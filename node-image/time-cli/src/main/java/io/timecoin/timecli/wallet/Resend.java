@@ -6,7 +6,6 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.payment.SpendReport;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
-import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.SpendOutcome;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -20,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "resend",
         description =
-                "Sends the pending transactions again, byte for byte, and waits until they are final. This is"
-                        + " always safe.")
+                "Sends the pending transactions again, byte for byte, and waits until they are final. It also"
+                        + " resends those of another copy of the wallet that hold its coins. This is always safe.")
 final class Resend extends WalletSubcommand {
     private static final int DEFAULT_TIMEOUT_SECONDS = 30;
 
@@ -47,10 +46,8 @@ final class Resend extends WalletSubcommand {
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node, given)) {
             online.sync().await(timeout);
             Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(online.outbox().settle());
-            if (!online.wallet().pending().isEmpty()) {
-                online.reportOnInterrupt(online.wallet().pending().stream().map(PendingSpend::txid).toList());
-            }
-            outcomes.putAll(online.outbox().deliver(online.wallet().pending(), timeout, false));
+            online.discoverUsedAddresses(0);
+            outcomes.putAll(online.account().resend(timeout));
             if (outcomes.isEmpty()) {
                 context.terminal().printErr("no payment is pending");
             }

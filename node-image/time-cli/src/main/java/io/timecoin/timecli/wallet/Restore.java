@@ -7,6 +7,7 @@ import io.timecoin.cli.Plural;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.session.GapOption;
 import io.timecoin.timecli.wallet.session.NodeSync;
 import io.timecoin.timecli.wallet.session.ProgressReporter;
 import io.timecoin.timecli.wallet.session.RpcWalletNode;
@@ -14,6 +15,7 @@ import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.NodeException;
+import io.timecoin.wallet.Reconciliation;
 import io.timecoin.wallet.Wallet;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -47,8 +49,11 @@ final class Restore extends WalletSubcommand {
             Wallet first = Wallet.create(network.type(), network.hash(), Mnemonic.parse(words()));
             try (NewWallet restored = new NewWallet(context, wallet)) {
                 int used = scan(client, first, unused);
-                restored.store(network, first.withDerived(used));
+                restored.store(network, first.withDerived(used).withReconciliation(Reconciliation.NONE.restored()));
                 context.terminal().printErr(Plural.of(used, "address") + " found");
+                context.terminal()
+                        .printErr(
+                                "the recovery phrase restores no imported keys; time-cli wallet import adds them again");
             }
         }
         return ExitCode.OK.number();

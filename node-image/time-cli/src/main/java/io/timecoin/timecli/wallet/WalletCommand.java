@@ -36,6 +36,7 @@ public final class WalletCommand {
                         new Pending(context),
                         new Resend(context),
                         new Forget(context),
-                        new ForgetIds(context)));
+                        new ForgetIds(context),
+                        new MarkReconciled(context)));
     }
 }

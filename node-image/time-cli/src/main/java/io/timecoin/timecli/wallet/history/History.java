@@ -5,6 +5,7 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.session.GapOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.TimeRange;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
@@ -25,6 +26,7 @@ public final class History extends WalletSubcommand {
     private static final int DEFAULT_ROWS = 50;
 
     @Mixin private final NodeOptions node = new NodeOptions();
+    @Mixin private final GapOption gap = new GapOption();
 
     @Option(
             names = {"-o", "--output"},
@@ -63,7 +65,7 @@ public final class History extends WalletSubcommand {
         TimeRange period = TimeRange.parse(from, to);
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().check();
-            online.discoverUsedAddresses(0);
+            online.discoverAllAddresses(gap.addresses());
             Wallet content = online.wallet();
             Set<Address> own = watched ? Set.copyOf(content.book().watched()) : content.keys().keySet();
             List<PendingSpend> signed = watched ? List.of() : content.pending();

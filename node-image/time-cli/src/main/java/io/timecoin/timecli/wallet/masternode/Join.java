@@ -50,7 +50,8 @@ final class Join extends MembershipRequest {
     @Option(
             names = "--reward",
             paramLabel = "ADDRESS",
-            description = "The address that receives its rewards. Default: as registered, or the address of its key.")
+            description =
+                    "The address that receives its rewards. Default: as registered, or else the wallet's first address.")
     private Optional<String> reward = Optional.empty();
 
     Join(CliContext context) {
@@ -128,7 +129,7 @@ final class Join extends MembershipRequest {
         Address receiver =
                 reward.or(() -> present.map(Member::rewardAddress))
                         .map(InputParser::address)
-                        .orElseGet(() -> Address.of(masternode.publicKey(), wallet.network()));
+                        .orElseGet(() -> wallet.addresses(0, 1).getFirst());
         if (receiver.network() != wallet.network()) {
             throw CommandException.badInput(receiver + " is an address of the " + receiver.network().wireName());
         }

@@ -76,6 +76,7 @@ abstract class MembershipRequest extends WalletSubcommand {
             if (!spending.isDryRun()) {
                 online.settle();
             }
+            online.discoverUsedAddresses(0);
             Account account = online.account();
             Change change = decision.decide(online, account.balances().unspendable());
             // An imported key may be the one on the masternode's host, so it never owns collateral.

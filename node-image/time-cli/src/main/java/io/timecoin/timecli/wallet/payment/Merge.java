@@ -9,6 +9,7 @@ import io.timecoin.cli.Plural;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.TxOutput;
@@ -20,6 +21,7 @@ import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.CoinMerge;
 import io.timecoin.wallet.NodeException;
+import io.timecoin.wallet.PaymentPlan;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.SpendOutcome;
 import io.timecoin.wallet.Spending;
@@ -81,15 +83,16 @@ public final class Merge extends WalletSubcommand {
             if (!spending.isDryRun()) {
                 online.settle();
             }
+            online.discoverUsedAddresses(0);
             Account account = online.account();
             account.shareWhileMerging(spending.givenTimeout());
             Map<Hash, SpendOutcome> earlier = spending.isDryRun() ? Map.of() : completeLastStep(online, account);
             if (!approve(account, target)) {
                 return ExitCode.OK.number();
             }
+            Duration interval = Duration.ofSeconds(online.genesis().blockIntervalSeconds());
             Duration timeout =
-                    spending.timeoutWith(
-                            Duration.ofSeconds(online.genesis().blockIntervalSeconds()).multipliedBy(BLOCKS_TO_WAIT));
+                    spending.timeoutWith(interval.multipliedBy(BLOCKS_TO_WAIT).plus(EarlySlots.lead(interval)));
             CoinMerge.Tally done = merge(online, account, target, timeout);
             if (done.transactions() == 0 && stop.isEmpty()) {
                 earlier.forEach(this::note);
@@ -166,10 +169,24 @@ public final class Merge extends WalletSubcommand {
                                     .onInterrupt(
                                             "%s, and %s may still become final. All coins stay in this wallet. %s"
                                                     .formatted(describe(before), txids.getFirst(), CONTINUE)));
-                    Map<Hash, SpendOutcome> outcome = account.send(draft, timeout);
+                    Map<Hash, SpendOutcome> outcome = sendStep(account, draft, timeout);
                     outcome.forEach(this::note);
                     return outcome.keySet().stream().findFirst().filter(_ -> stop.isEmpty());
                 });
+    }
+
+    /** Ends the merge without a quorum, so that the steps before are still reported. */
+    private Map<Hash, SpendOutcome> sendStep(Account account, PaymentPlan.Draft draft, Duration timeout)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        try {
+            return account.send(draft, timeout);
+        } catch (WalletException e) {
+            if (e.reason() != WalletException.Reason.UNCONFIRMED) {
+                throw e;
+            }
+            stop = Optional.of(new Stop(ExitCode.NOT_FOUND, String.valueOf(e.getMessage())));
+            return Map.of();
+        }
     }
 
     private Optional<String> exceededLimit(long fees) {

@@ -15,12 +15,15 @@ import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.AddressBook;
+import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.Holdings;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Order;
 import io.timecoin.wallet.PaymentPlan;
 import io.timecoin.wallet.Recipient;
 import io.timecoin.wallet.SpendOutcome;
+import io.timecoin.wallet.WalletException;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,7 +71,7 @@ public final class Send extends WalletSubcommand {
             names = "--id",
             paramLabel = "KEY",
             description =
-                    "Makes the command idempotent: this wallet file pays each KEY once, however often it is repeated.")
+                    "Makes the command idempotent: the wallet pays each KEY once, however often it is repeated, also after a restore.")
     private Optional<String> id = Optional.empty();
 
     public Send(CliContext context) {
@@ -80,36 +83,58 @@ public final class Send extends WalletSubcommand {
         Order request = CommandException.validate(this::request);
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
             online.sync().await(spending.timeout());
-            Account account = online.account();
             boolean repeated = id.flatMap(online.wallet()::order).isPresent();
+            if (!repeated && request.sweep()) {
+                online.discoverAllAddresses(AddressScan.GAP);
+            } else if (!repeated && id.isPresent()) {
+                online.discoverUsedAddresses(0);
+            }
+            Account account = online.account();
             id.flatMap(online.wallet()::order).map(Order::txids).ifPresent(online::reportOnInterrupt);
             List<Hash> equal = repeated ? List.of() : account.pendingLike(request);
+            if (!repeated && equal.isEmpty() && !spending.isDryRun()) {
+                account.awaitQuorum(spending.timeout());
+            }
             Map<Hash, SpendOutcome> decided = spending.isDryRun() ? Map.of() : online.settle();
             checkForDuplicate(equal, decided);
-            Account.Prepared payment = account.prepare(request);
-            // A repeated request that leaves nothing to sign costs nothing, so skip the prompt.
-            boolean signs = !payment.plan().drafts().isEmpty();
-            if ((signs || spending.isDryRun())
-                    && !spending.approve(
-                            cost(payment, account, online.wallet().book()),
-                            payment.plan().fee(),
-                            context.terminal(),
-                            output,
-                            wallet)) {
-                return ExitCode.OK.number();
+            Account.Prepared payment;
+            try {
+                payment = account.prepare(request);
+            } catch (WalletException e) {
+                // An old copy of the file may have the coins at addresses that it lacks.
+                if (e.reason() != WalletException.Reason.INSUFFICIENT_FUNDS
+                        || !online.discoverAllAddresses(AddressScan.GAP)) {
+                    throw e;
+                }
+                account = online.account();
+                payment = account.prepare(request);
             }
-            String remark = signs ? unsentRemark(payment, account) : "; signed by an earlier command with this id";
-            Instant start = context.clock().instant();
-            Account.Receipt receipt = account.send(payment, spending.timeout());
-            ObjectNode details =
-                    JsonNodeFactory.instance.objectNode().put("amount", Amounts.decimal(receipt.order().amount()));
-            id.ifPresent(key -> details.put("id", key).put("repeated", !signs));
-            return new SpendReport(
-                            receipt.outcomes(),
-                            receipt.order().fee(),
-                            Duration.between(start, context.clock().instant()))
-                    .print(online, output, details, remark);
+            return send(online, account, payment);
         }
+    }
+
+    private int send(OnlineWallet online, Account account, Account.Prepared payment)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        // A repeated request that leaves nothing to sign costs nothing, so skip the prompt.
+        boolean signs = !payment.plan().drafts().isEmpty();
+        if ((signs || spending.isDryRun())
+                && !spending.approve(
+                        cost(payment, account, online.wallet().book()),
+                        payment.plan().fee(),
+                        context.terminal(),
+                        output,
+                        wallet)) {
+            return ExitCode.OK.number();
+        }
+        String remark = signs ? unsentRemark(payment, account) : "; signed by an earlier command with this id";
+        Instant start = context.clock().instant();
+        Account.Receipt receipt = account.send(payment, spending.timeout());
+        ObjectNode details =
+                JsonNodeFactory.instance.objectNode().put("amount", Amounts.decimal(receipt.order().amount()));
+        id.ifPresent(key -> details.put("id", key).put("repeated", !signs));
+        return new SpendReport(
+                        receipt.outcomes(), receipt.order().fee(), Duration.between(start, context.clock().instant()))
+                .print(online, output, details, remark);
     }
 
     private Order request() {

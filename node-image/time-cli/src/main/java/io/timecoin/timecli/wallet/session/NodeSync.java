@@ -41,11 +41,14 @@ public record NodeSync(CliContext context, RpcClient client, Genesis genesis) {
         }
     }
 
-    /** Warns at once if the node may be behind, and returns whether it has caught up. */
+    /**
+     * Warns at once if the node may be behind, and returns whether it has caught up. One that sees no quorum may be cut
+     * off from voters that continue.
+     */
     public boolean check() throws RpcException, InterruptedException {
         Optional<NodeStatus> status = status();
         status.ifPresent(this::warnOfLag);
-        Optional<String> problem = status.flatMap(NodeSync::problem);
+        Optional<String> problem = status.flatMap(known -> problem(known).or(new QuorumView(known)::missing));
         problem.ifPresent(this::warn);
         return problem.isEmpty();
     }
@@ -77,7 +80,7 @@ public record NodeSync(CliContext context, RpcClient client, Genesis genesis) {
                 .ifPresent(context.terminal()::printErr);
     }
 
-    private static Optional<String> problem(NodeStatus status) {
+    static Optional<String> problem(NodeStatus status) {
         long height = status.chain().height();
         if (!status.synced()) {
             return Optional.of(
@@ -93,12 +96,16 @@ public record NodeSync(CliContext context, RpcClient client, Genesis genesis) {
         try {
             return Optional.of(client.status());
         } catch (RpcException e) {
-            if (!e.reason().startsWith("HTTP_") && !e.reason().equals(RpcException.MALFORMED)) {
+            if (!servesNoStatus(e)) {
                 throw e;
             }
             warn("cannot tell whether the node is synced, because GET /status failed with " + e.reason());
             return Optional.empty();
         }
+    }
+
+    static boolean servesNoStatus(RpcException failure) {
+        return failure.reason().startsWith("HTTP_") || failure.reason().equals(RpcException.MALFORMED);
     }
 
     private void warn(String problem) {

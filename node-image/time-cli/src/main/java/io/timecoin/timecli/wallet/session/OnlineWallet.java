@@ -114,8 +114,27 @@ public record OnlineWallet(
      * @param wanted the number of addresses that are about to be issued
      */
     public void discoverUsedAddresses(int wanted) throws NodeException, InterruptedException, IOException {
+        addAddresses(scan().countIfOutdated(wallet(), wanted));
+    }
+
+    /**
+     * Like {@link #discoverUsedAddresses}, but also past many unused addresses, which takes about a second. Every
+     * figure that claims to cover the whole wallet needs that. A node of release 1.0.0 would need a request for each
+     * address, so it gets the quick check.
+     *
+     * @param gap the number of consecutive unused addresses that ends the scan
+     * @return whether it has found any
+     */
+    public boolean discoverAllAddresses(int gap) throws NodeException, InterruptedException, IOException {
+        int known = wallet().derived();
+        return addAddresses(
+                node.searchesInBatches(wallet().addresses(known, known + 1))
+                        ? scan().count(wallet(), gap)
+                        : scan().countIfOutdated(wallet(), 0));
+    }
+
+    private boolean addAddresses(int count) throws IOException {
         int before = wallet().derived();
-        int count = scan().countIfOutdated(wallet(), wanted);
         if (count > before) {
             file.learn(content -> content.withDerived(count));
             context.terminal()
@@ -123,6 +142,7 @@ public record OnlineWallet(
                             "added %s that another copy of this wallet has handed out"
                                     .formatted(Plural.of(count - before, "address")));
         }
+        return count > before;
     }
 
     /** Derives every key, so a command calls this once. Once it signs, an interrupt reports the transactions. */

@@ -13,15 +13,19 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.wallet.ChainHistory;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.NodeException;
+import io.timecoin.wallet.Quorum;
 import io.timecoin.wallet.WalletNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -145,6 +149,12 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
         return query(() -> hasHistory(addresses) || !page(addresses, Optional.empty(), 1).isEmpty());
     }
 
+    /** Whether {@link #anyUsed} takes one request for many addresses, found by asking for the history of these. */
+    boolean searchesInBatches(List<Address> sample) throws NodeException, InterruptedException {
+        return query(
+                () -> client.callIfSupported(WalletCalls.transfers(sample, Optional.empty(), 1, true)).isPresent());
+    }
+
     private boolean hasHistory(List<Address> addresses) throws RpcException, InterruptedException {
         Optional<WalletCalls.TransferPage> newest =
                 client.callIfSupported(WalletCalls.transfers(addresses, Optional.empty(), 1, true));
@@ -167,6 +177,48 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     @Override
     public boolean needsFeeBySize() throws NodeException, InterruptedException {
         return findIfServed(Calls.needsFeeBySize()).orElse(false);
+    }
+
+    @Override
+    public Quorum quorum() throws NodeException, InterruptedException {
+        try {
+            NodeStatus status = client.status();
+            return status.synced()
+                    ? new QuorumView(status).quorum()
+                    : new Quorum.Missing(NodeSync.problem(status).orElseThrow());
+        } catch (RpcException e) {
+            if (NodeSync.servesNoStatus(e)) {
+                return Quorum.STEADY;
+            }
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public Optional<Transaction> transaction(Hash txid) throws NodeException, InterruptedException {
+        Optional<Results.KnownTransaction> known = query(() -> client.find(Calls.transaction(txid)));
+        return known.isPresent()
+                ? known.map(Results.KnownTransaction::transaction)
+                : findIfServed(WalletCalls.rawTransaction(txid));
+    }
+
+    @Override
+    public OptionalLong heightOf(Hash txid) throws NodeException, InterruptedException {
+        return query(() -> client.find(WalletCalls.heightOf(txid)))
+                .flatMap(height -> height)
+                .map(OptionalLong::of)
+                .orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public List<Transfer> unconfirmedTo(Set<Address> recipients) throws NodeException, InterruptedException {
+        return query(() -> new RpcTransfers(client).unconfirmedTo(recipients));
+    }
+
+    @Override
+    public TransferPage transfersBefore(Collection<Address> addresses, Optional<DepositCursor> before, int limit)
+            throws NodeException, InterruptedException {
+        return query(() -> new RpcTransfers(client).before(addresses, before, limit));
     }
 
     @Override
@@ -259,7 +311,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
                                 output.masternode().isPresent()));
     }
 
-    private static DepositCursor cursor(WalletCalls.Cursor place) {
+    static DepositCursor cursor(WalletCalls.Cursor place) {
         return new DepositCursor(place.height(), place.position(), Optional.empty());
     }
 

@@ -25,7 +25,13 @@ public record TransferReader(RpcClient node, Collection<Address> addresses) {
      */
     public WalletCalls.TransferPage before(WalletCalls.Cursor start, int pageSize)
             throws RpcException, InterruptedException {
-        return page(Optional.of(start), pageSize, true);
+        return before(Optional.of(start), pageSize);
+    }
+
+    /** Like {@link #before(WalletCalls.Cursor, int)}, from the newest block if there is no cursor. */
+    WalletCalls.TransferPage before(Optional<WalletCalls.Cursor> start, int pageSize)
+            throws RpcException, InterruptedException {
+        return page(start, pageSize, true);
     }
 
     /** Returns the transfers after a cursor, oldest first, with the cursor to continue from. */

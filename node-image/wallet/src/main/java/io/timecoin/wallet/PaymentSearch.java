@@ -1,0 +1,182 @@
+package io.timecoin.wallet;
+
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Searches a node for transactions that pay an order's ID and that the wallet file does not know, because it is an old
+ * copy or comes from the recovery phrase. An instance serves one search.
+ */
+final class PaymentSearch {
+    /** Most recipients have fewer transactions, and a node reads a block for each. */
+    private static final int FIRST_PAGE = 100;
+
+    private static final int FULL_PAGE = 1_000;
+
+    /**
+     * The most payments from unknown addresses to look at. One of them may be the wallet's own, from an address or an
+     * imported key that the file lacks, but a shop gets the same amount from all its customers.
+     */
+    private static final int MAX_OF_STRANGERS = 100;
+
+    /** A transaction with the order's {@link PaymentTag}. */
+    record Tagged(Transaction transaction, Order.Part part) {}
+
+    /**
+     * What a search has found.
+     *
+     * @param doubtful transactions that may or may not belong to the order
+     * @param isComplete false if the node lacks transactions that could belong to it
+     */
+    record Result(List<Tagged> tagged, List<Hash> doubtful, boolean isComplete) {}
+
+    private final WalletNode node;
+    private final Wallet wallet;
+    private final Set<Address> own;
+    private final Order order;
+    private final Consumer<String> progress;
+    private final PaymentTag tag;
+    private final Set<Address> recipients;
+    private final Set<Hash> seen = new HashSet<>();
+    private final List<Tagged> tagged = new ArrayList<>();
+    private final List<Hash> doubtful = new ArrayList<>();
+    private boolean isComplete = true;
+    private int ofStrangers;
+    private long read;
+
+    /**
+     * @param own the wallet's addresses
+     * @param order must have an ID
+     */
+    PaymentSearch(WalletNode node, Wallet wallet, Set<Address> own, Order order, Consumer<String> progress) {
+        this.node = node;
+        this.wallet = wallet;
+        this.own = new HashSet<>(own);
+        this.order = order;
+        this.progress = progress;
+        this.tag = PaymentTag.of(wallet, order, false);
+        this.recipients = order.recipients().stream().map(Recipient::address).collect(Collectors.toSet());
+        wallet.orders().forEach(known -> seen.addAll(known.txids()));
+        wallet.pending().forEach(known -> seen.add(known.txid()));
+    }
+
+    /**
+     * Reads the locks, the mempool and the blocks. A transaction moves in that direction, so none slips through.
+     *
+     * @throws WalletException if the ID has paid these recipients other amounts
+     */
+    Result run(Instant now) throws WalletException, NodeException, InterruptedException {
+        for (HeldPayments.Held held : HeldPayments.of(node, wallet, own, now, progress)) {
+            isComplete &= held.transaction().isPresent();
+            if (held.transaction().filter(order::paysAnyRecipient).isPresent() && seen.add(held.txid())) {
+                judge(held.transaction().get(), held.fee(), OptionalLong.empty());
+            }
+        }
+        for (WalletNode.Transfer transfer : node.unconfirmedTo(recipients)) {
+            examine(transfer);
+        }
+        readBlocks();
+        return new Result(List.copyOf(tagged), List.copyOf(doubtful), isComplete);
+    }
+
+    /** A payment is in the history of both sides, so they are read in turn until the shorter one ends. */
+    private void readBlocks() throws WalletException, NodeException, InterruptedException {
+        Optional<DepositCursor> theirs = readPage(recipients, Optional.empty());
+        if (theirs.isPresent()) {
+            // The wallet's history may end first, so it must be that of all its addresses.
+            own.addAll(
+                    wallet.addresses(wallet.derived(), new AddressScan(node, progress).count(wallet, AddressScan.GAP)));
+        }
+        Optional<DepositCursor> ours = Optional.empty();
+        while (theirs.isPresent()) {
+            ours = readPage(own, ours);
+            theirs = ours.isPresent() ? readPage(recipients, theirs) : Optional.empty();
+        }
+    }
+
+    private Optional<DepositCursor> readPage(Collection<Address> addresses, Optional<DepositCursor> before)
+            throws WalletException, NodeException, InterruptedException {
+        WalletNode.TransferPage page =
+                node.transfersBefore(addresses, before, before.isEmpty() ? FIRST_PAGE : FULL_PAGE);
+        isComplete &= page.isComplete();
+        for (WalletNode.Transfer transfer : page.transfers()) {
+            progress.accept("looking for an earlier payment with this id: " + read++ + " transactions so far");
+            examine(transfer);
+        }
+        return page.next();
+    }
+
+    private void examine(WalletNode.Transfer transfer) throws WalletException, NodeException, InterruptedException {
+        if (Collections.disjoint(transfer.recipients(), recipients) || seen.contains(transfer.txid())) {
+            return;
+        }
+        if (transfer.senders().stream().anyMatch(own::contains)) {
+            seen.add(transfer.txid());
+            Optional<Transaction> transaction = node.transaction(transfer.txid());
+            if (transaction.isPresent()) {
+                judge(transaction.get(), transfer.fee(), transfer.height());
+            } else {
+                doubtful.add(transfer.txid());
+            }
+        } else if (mayBeOfLostKey(transfer) && ofStrangers++ < MAX_OF_STRANGERS) {
+            seen.add(transfer.txid());
+            Optional<Transaction> transaction = node.transaction(transfer.txid()).filter(this::hasTag);
+            if (transaction.isPresent()) {
+                // The file cannot keep a pending transaction whose coins are not its own.
+                boolean isFinal = node.status(transfer.txid()) == WalletNode.Status.FINAL;
+                judge(transaction.get(), transfer.fee().filter(_ -> isFinal), transfer.height());
+            }
+        }
+    }
+
+    private boolean mayBeOfLostKey(WalletNode.Transfer transfer) {
+        return !transfer.senders().isEmpty() && (order.sweep() || transfer.received().containsAll(order.recipients()));
+    }
+
+    private boolean hasTag(Transaction transaction) {
+        return PaymentTag.of(transaction).hasSameIdAs(tag);
+    }
+
+    /**
+     * @param fee without it, the transaction cannot be recorded
+     * @param height empty if it is in no block
+     */
+    private void judge(Transaction transaction, Optional<Long> fee, OptionalLong height)
+            throws WalletException, NodeException, InterruptedException {
+        List<Recipient> paid = order.paidBy(transaction);
+        boolean isWhole = order.isCoveredBy(paid);
+        if (hasTag(transaction)) {
+            if (paid.isEmpty() || !(isWhole || PaymentTag.of(transaction).isSplit())) {
+                throw order.idTaken(", " + transaction.txid());
+            }
+            fee.ifPresentOrElse(
+                    known -> tagged.add(new Tagged(transaction, new Order.Part(transaction.txid(), paid, known))),
+                    () -> doubtful.add(transaction.txid()));
+        } else if (PaymentTag.of(transaction).equals(PaymentTag.NONE)
+                && (isWhole || (!paid.isEmpty() && transaction.inputs().size() >= CoinSelection.MAX_INPUTS))
+                && !isAccountedFor(height)) {
+            doubtful.add(transaction.txid());
+        }
+    }
+
+    private boolean isAccountedFor(OptionalLong height) throws NodeException, InterruptedException {
+        Reconciliation books = wallet.reconciliation();
+        if (height.isEmpty() || height.getAsLong() <= books.height()) {
+            return height.isPresent();
+        }
+        return books.lastUntagged().isPresent()
+                && height.getAsLong() < node.heightOf(books.lastUntagged().get()).orElse(0);
+    }
+}

@@ -1,0 +1,28 @@
+package io.timecoin.wallet;
+
+import io.timecoin.node.crypto.Hash;
+import java.util.Optional;
+
+/**
+ * How far a wallet file can vouch for payments that the chain does not identify: those that a release before 1.7.0 or
+ * another program signed, and those that a node has pruned. A new payment ID may be one of the others.
+ *
+ * @param isRestored whether the file comes from a backup or the recovery phrase, and has not been reconciled since
+ * @param height the owner has compared the payments up to this block with the books; 0 for none
+ * @param lastUntagged the newest payment with an ID that an earlier release made from this file, which therefore knows
+ *     the IDs of older blocks
+ */
+public record Reconciliation(boolean isRestored, long height, Optional<Hash> lastUntagged) {
+    /** The state of a new wallet. */
+    public static final Reconciliation NONE = new Reconciliation(false, 0, Optional.empty());
+
+    /** Returns the state after a restore. */
+    public Reconciliation restored() {
+        return new Reconciliation(true, height, lastUntagged);
+    }
+
+    /** Returns the state after the owner has compared the payments up to a block with the books. */
+    public static Reconciliation through(long height) {
+        return new Reconciliation(false, height, Optional.empty());
+    }
+}

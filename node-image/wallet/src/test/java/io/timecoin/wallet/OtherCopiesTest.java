@@ -1,0 +1,187 @@
+package io.timecoin.wallet;
+
+import static io.timecoin.wallet.MemoryNode.TIME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Signer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a wallet file makes of the payments that it did not sign. */
+class OtherCopiesTest {
+    private static final Address SHOP = MemoryNode.outsider(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    private final MemoryNode node = new MemoryNode(RuleSet.NEWEST);
+    private final Address first = MemoryNode.newWallet().addresses(0, 1).getFirst();
+    private final List<WalletFile> files = new ArrayList<>();
+    private final Path folder;
+
+    OtherCopiesTest(@TempDir Path folder) {
+        this.folder = folder;
+        node.mint(first, 100 * TIME);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        for (WalletFile file : files) {
+            file.close();
+        }
+    }
+
+    @Test
+    void aCopyReportsThePaymentOfAnIdWithItsFee() throws Exception {
+        Order paid = pay(copy(), "w-1", 10);
+
+        assertThat(pay(copy(), "w-1", 10)).isEqualTo(paid);
+        assertThat(node.received(SHOP)).isEqualTo(10 * TIME);
+    }
+
+    @Test
+    void equalPaymentsWithOtherIdsOrNoneAreAllMade() throws Exception {
+        pay(copy(), "w-1", 10);
+        Account account = copy();
+        account.send(account.prepare(Order.pay(Optional.empty(), List.of(new Recipient(SHOP, 10 * TIME)))), TIMEOUT);
+        pay(account, "w-2", 10);
+
+        assertThat(node.received(SHOP)).isEqualTo(30 * TIME);
+    }
+
+    @Test
+    void anIdThatPaidAnotherAmountIsRefused() throws Exception {
+        Hash txid = pay(copy(), "w-1", 10).txids().getFirst();
+
+        assertThatThrownBy(() -> pay(copy(), "w-1", 11))
+                .hasMessageContainingAll("other recipients or amounts", txid.toHex());
+    }
+
+    @Test
+    void anEqualPaymentWithoutATagIsNamedUntilTheOwnerHasReconciled() throws Exception {
+        Hash txid = payWithoutTag(ownKey(), first, 10);
+
+        assertThatThrownBy(() -> pay(copy(), "w-1", 10)).hasMessageContainingAll("may be paid already", txid.toHex());
+        pay(copy(), "w-2", 7);
+        pay(copy(Reconciliation.through(node.height()), node), "w-1", 10);
+
+        assertThat(node.received(SHOP)).isEqualTo(27 * TIME);
+    }
+
+    @Test
+    void aFileOfAnEarlierReleaseVouchesForThePaymentsBeforeItsLastId() throws Exception {
+        payWithoutTag(ownKey(), first, 10);
+        Reconciliation upgraded = new Reconciliation(false, 0, Optional.of(payWithoutTag(ownKey(), first, 3)));
+
+        pay(copy(upgraded, node), "w-1", 10);
+
+        assertThat(node.received(SHOP)).isEqualTo(23 * TIME);
+    }
+
+    @Test
+    void onlyARestoredWalletStopsForPrunedBlocks() throws Exception {
+        pay(copy(), "w-1", 10);
+        node.mint(first, TIME);
+        MemoryNode pruned = node.replica((int) node.height(), (int) node.height());
+
+        assertThatThrownBy(() -> copy(Reconciliation.NONE.restored(), pruned).prepare(order("w-1", 10)))
+                .hasMessageContaining("pruned");
+        assertThat(copy(Reconciliation.NONE, pruned).prepare(order("w-2", 10)).plan().drafts()).hasSize(1);
+    }
+
+    @Test
+    void aCopyResendsTheExpiredPaymentThatHoldsItsCoin() throws Exception {
+        node.quorum(false);
+        Hash txid = pay(copy(), "w-1", 10).txids().getFirst();
+        node.expire();
+        node.quorum(true);
+
+        assertThat(copy().resend(TIMEOUT)).containsOnlyKeys(txid).containsValue(new SpendOutcome.Final());
+    }
+
+    @Test
+    void aPaymentIsNotForgottenWhileVotersHoldIt() throws Exception {
+        Account account = copy();
+        node.quorum(false);
+        pay(account, "w-1", 10);
+        PendingSpend spend = files.getLast().wallet().pending().getFirst();
+
+        assertThatThrownBy(() -> account.outbox().forget(spend)).hasMessageContaining("the node holds it");
+        node.expire();
+        assertThatThrownBy(() -> account.outbox().forget(spend)).hasMessageContaining("locked its coins");
+        node.rewind((int) node.height());
+        node.beginOutage();
+        assertThatThrownBy(() -> account.outbox().forget(spend)).hasMessageContaining("other voters may hold it");
+
+        node.endOutage();
+        account.outbox().forget(spend);
+        assertThat(files.getLast().wallet().pending()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aPaymentFromANewerAddressIsFoundInTheLongHistoryOfItsRecipient() throws Exception {
+        copy();
+        Address newer = files.getLast().update(wallet -> wallet.withDerived(50)).addresses(49, 50).getFirst();
+        node.mint(newer, 1_000 * TIME);
+        Order paid = pay(new Account(files.getLast(), node, node, _ -> {}), "w-1", 500);
+        OwnedKey customer = OwnedKey.of(Bytes.fromHex("01".repeat(32)));
+        for (int i = 0; i < 101; i++) {
+            payWithoutTag(customer.signer(), customer.address(MemoryNode.NETWORK), 1);
+        }
+
+        assertThat(pay(copy(), "w-1", 500).txids()).isEqualTo(paid.txids());
+    }
+
+    private Account copy() throws WalletException, IOException {
+        return copy(Reconciliation.NONE, node);
+    }
+
+    private Account copy(Reconciliation books, MemoryNode asked) throws WalletException, IOException {
+        Wallet wallet = MemoryNode.newWallet().withReconciliation(books);
+        files.add(
+                WalletFile.create(
+                        folder.resolve("copy-" + files.size()), wallet, MemoryNode.PASSPHRASE, MemoryNode.CHEAP));
+        return new Account(files.getLast(), asked, asked, _ -> {});
+    }
+
+    private static Order order(String id, long amount) {
+        return Order.pay(Optional.of(id), List.of(new Recipient(SHOP, amount * TIME)));
+    }
+
+    private static Order pay(Account account, String id, long amount) throws Exception {
+        return account.send(account.prepare(order(id, amount)), TIMEOUT).order();
+    }
+
+    private Signer ownKey() {
+        return Objects.requireNonNull(MemoryNode.newWallet().keys().get(first)).signer();
+    }
+
+    private Hash payWithoutTag(Signer key, Address from, long amount) {
+        List<Coin> coins = List.of(node.mint(from, (amount + 1) * TIME));
+        Transaction transaction =
+                Spending.sign(
+                                MemoryNode.CHAIN,
+                                coins,
+                                List.of(Spending.output(amount * TIME, SHOP)),
+                                _ -> key,
+                                node.now())
+                        .transaction();
+        assertThat(node.accept(transaction)).isEmpty();
+        node.advance();
+        return transaction.txid();
+    }
+}

@@ -1,0 +1,83 @@
+package io.timecoin.wallet;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs a {@link WalletStory} for each seed, and shows that each of its invariants catches a defect. */
+class WalletStoriesTest {
+    private static final int SEEDS = 12;
+
+    /** A wallet that leaves out one question to its node, and assumes the harmless answer. */
+    private enum Defect {
+        IGNORES_BLOCKS(WalletStory.PAID_TWICE),
+        IGNORES_OUTAGES(WalletStory.COIN_LOST),
+        IGNORES_NEWER_ADDRESSES(WalletStory.WRONG_FIGURE);
+
+        private final String invariant;
+
+        Defect(String invariant) {
+            this.invariant = invariant;
+        }
+
+        WalletNode plantedIn(MemoryNode node) {
+            return switch (this) {
+                case IGNORES_BLOCKS ->
+                        answering(
+                                node,
+                                "transfersBefore",
+                                new WalletNode.TransferPage(List.of(), Optional.empty(), true));
+                case IGNORES_OUTAGES -> answering(node, "quorum", Quorum.STEADY);
+                case IGNORES_NEWER_ADDRESSES -> answering(node, "anyUsed", false);
+            };
+        }
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("seeds", SEEDS));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void noIdIsPaidTwiceNoCoinIsLostAndNoFigureIsWrong(int seed, @TempDir Path folder) throws Exception {
+        new WalletStory(seed, folder, node -> node).run();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource
+    void eachInvariantCatchesItsDefect(Defect defect, @TempDir Path folder) {
+        assertThatThrownBy(
+                        () -> {
+                            for (int seed = 0; seed < SEEDS; seed++) {
+                                new WalletStory(seed, folder, defect::plantedIn).run();
+                            }
+                        })
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining(defect.invariant);
+    }
+
+    private static WalletNode answering(WalletNode node, String name, Object answer) {
+        return (WalletNode)
+                Proxy.newProxyInstance(
+                        WalletNode.class.getClassLoader(),
+                        new Class<?>[] {WalletNode.class},
+                        (_, method, arguments) -> {
+                            try {
+                                return method.getName().equals(name) ? answer : method.invoke(node, arguments);
+                            } catch (InvocationTargetException e) {
+                                throw e.getCause();
+                            }
+                        });
+    }
+}
