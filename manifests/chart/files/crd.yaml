@@ -2843,7 +2843,7 @@ spec:
                       type: integer
                     longestGap:
                       description: Most blocks in a row that it has missed while live,
-                        if more than one. Its successor begins with one less.
+                        if more than one. Its successors forget that slowly.
                       type: integer
                     name:
                       description: Name of the masternode, or the node ID of another
@@ -3068,6 +3068,11 @@ spec:
                       1.6.0 do not set it, and the waves that they have passed count
                       as proof.
                     properties:
+                      awaitsFirstBlock:
+                        description: Internal; do not rely on it. True if the last
+                          sample of the gates lacked only a block that is signed with
+                          the change.
+                        type: boolean
                       downOnStable:
                         description: Internal; do not rely on it. Masternodes that
                           were down when the rollout began, and have not been live
@@ -3087,17 +3092,22 @@ spec:
                           answered when the rollout began, and none of them approved
                           payments.
                         type: boolean
+                      restarted:
+                        description: Internal; do not rely on it. Masternodes that
+                          this rollout has restarted. Only they lend and borrow signatures.
+                        items:
+                          type: string
+                        type: array
                       seatedAt:
                         additionalProperties:
                           type: integer
                         description: Internal; do not rely on it. Height at which
-                          each masternode was seated during the rollout. Only its
-                          signature of a later block proves the change.
+                          each masternode was seated during the rollout.
                         type: object
                       unproven:
-                        description: Masternodes that were given the change, and have
-                          yet to pass the gates while live or to show a signed block.
-                          Waves count such voters as down.
+                        description: Masternodes that have the change and must pass
+                          the gates on it, for the first time or because they have
+                          lost their proof. Waves count such voters as down.
                         items:
                           type: string
                         type: array

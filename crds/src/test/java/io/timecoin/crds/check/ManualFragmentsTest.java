@@ -49,7 +49,8 @@ class ManualFragmentsTest {
     @MethodSource("fragments")
     void isAccepted(String fragment) {
         ObjectNode network = Documents.valid();
-        JsonNode fields = Documents.yaml(SHORT_HASH.matcher(fragment).replaceAll("ab".repeat(32)));
+        String withKey = fragment.replace("age1…", "age1" + "q".repeat(58));
+        JsonNode fields = Documents.yaml(SHORT_HASH.matcher(withKey).replaceAll("ab".repeat(32)));
         String parent =
                 switch (fields.fieldNames().next()) {
                     case "spec" -> "";
@@ -57,7 +58,8 @@ class ManualFragmentsTest {
                     default -> "/spec/masternodes/0";
                 };
 
-        if (!fields.at("/spec/chain").isMissingNode()) {
+        // A block shows the whole chain, and inline code one of its fields.
+        if (!fields.at("/spec/chain").isMissingNode() && !fragment.startsWith("{")) {
             network.withObject("/spec").remove("chain");
         }
         merge(fields, (ObjectNode) network.at(parent));

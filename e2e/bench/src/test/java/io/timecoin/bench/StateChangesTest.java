@@ -76,6 +76,7 @@ class StateChangesTest {
                     Map.entry("masternodelist", READS),
                     Map.entry("masternodestatus", READS),
                     Map.entry("rpc.discover", READS),
+                    Map.entry("searchhashes", READS),
                     Map.entry("uptime", READS),
                     Map.entry("validateaddress", READS));
 

@@ -9,8 +9,8 @@ import io.timecoin.operator.controller.console.ManagedConsole;
 import io.timecoin.operator.controller.identity.FundingKey;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.jobs.BackupHealth;
-import io.timecoin.operator.controller.jobs.KeyBackup;
 import io.timecoin.operator.controller.jobs.ScheduledBackups;
+import io.timecoin.operator.controller.jobs.SealedKeys;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.Placement;
 import io.timecoin.operator.controller.resources.NodeEnvironment;
@@ -72,7 +72,7 @@ record AuxiliaryResources(
         PlaceholderAddress.warning(network.getSpec()).ifPresent(results::add);
         Optional<RevisionContent> stable =
                 Optional.ofNullable(stored.stable()).map(StableRevision::revision).flatMap(revisions::find);
-        KeyBackup.State keys = new KeyBackup(network, cluster, applier).reconcile(members);
+        SealedKeys.State keys = new SealedKeys(network, cluster, applier).reconcile(members);
         report(backups().reconcile(stable, keys.fingerprint())).ifPresent(results::add);
         keys.condition().ifPresent(results::add);
         new ManagedConsole(network, cluster, applier, operator.ownImage())

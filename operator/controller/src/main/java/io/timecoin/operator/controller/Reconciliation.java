@@ -18,9 +18,9 @@ import io.timecoin.operator.controller.identity.KeySecrets;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.identity.Provenance;
 import io.timecoin.operator.controller.jobs.BackupRestore;
-import io.timecoin.operator.controller.jobs.KeyBackup;
 import io.timecoin.operator.controller.jobs.PreflightChecks;
 import io.timecoin.operator.controller.jobs.Repair;
+import io.timecoin.operator.controller.jobs.SealedKeys;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.Informers;
@@ -207,7 +207,7 @@ final class Reconciliation {
         RpcExposure rpc = new RpcExposure(network, cluster, provenance);
         rpc.requireTls();
         if (provenance == Provenance.NOT_CREATED) {
-            KeyBackup.requireRecipient(network.getSpec());
+            SealedKeys.requireRecipient(network.getSpec());
         }
         NetworkMembers members = identities.ensure();
         history().permitScheduledLaunch(operator.clock().instant());

@@ -86,7 +86,7 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
 
     /** Prepares the Pod, and starts a container that copies the encrypted keys into the new backup. */
     private ContainerBuilder addingKeys(PodTemplateSpec template, Container node, String image, String keys) {
-        template.getMetadata().getAnnotations().put(KeyBackup.FINGERPRINT, keys);
+        template.getMetadata().getAnnotations().put(SealedKeys.FINGERPRINT, keys);
         template.getSpec()
                 .getVolumes()
                 .add(

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * Job copies into its backup. The operator encrypts it, so no Job sees a key, and no private key of the owner's enters
  * the cluster. Keys that the user supplied stay where the user keeps them.
  */
-public record KeyBackup(TimeNetwork network, ClusterView cluster, Applier applier) {
+public record SealedKeys(TimeNetwork network, ClusterView cluster, Applier applier) {
     /** Annotation of the ConfigMap, and of the Pods that copy it: the bundle's fingerprint. */
     static final String FINGERPRINT = "time-coin.io/keys";
 
@@ -85,7 +85,7 @@ public record KeyBackup(TimeNetwork network, ClusterView cluster, Applier applie
             live.ifPresent(applier::deleteIfOwned);
             return new State(Optional.empty(), withoutRecipient(members));
         }
-        Optional<String> stored = live.flatMap(KeyBackup::fingerprintOf);
+        Optional<String> stored = live.flatMap(SealedKeys::fingerprintOf);
         // The last bundle may be the only copy of that key, and no masternode joins without it.
         if (stored.isPresent() && hasLostFundingKey(members)) {
             return failed(

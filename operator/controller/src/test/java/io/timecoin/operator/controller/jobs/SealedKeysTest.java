@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class KeyBackupTest {
+class SealedKeysTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -37,7 +37,7 @@ class KeyBackupTest {
         String join = "join: {genesisHash: %1$s, trusted: {height: 3, hash: %1$s}}".formatted("ab".repeat(32));
         TimeNetworkSpec spec = network(chain.replace("JOIN", join), pool).getSpec();
 
-        Throwable refusal = catchThrowable(() -> KeyBackup.requireRecipient(spec));
+        Throwable refusal = catchThrowable(() -> SealedKeys.requireRecipient(spec));
 
         assertThat(refusal instanceof IncidentException).isEqualTo(isRefused);
     }
