@@ -95,7 +95,7 @@ final class NodeComponents {
                         settings,
                         chain,
                         found.finality(),
-                        new FinalityPeers(peers, chain, step),
+                        new FinalityPeers(peers, chain, presence, step),
                         relay,
                         buffers,
                         signatures,

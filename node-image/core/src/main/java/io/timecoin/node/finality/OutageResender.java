@@ -96,8 +96,11 @@ final class OutageResender {
     /** Decides whether a quorum is approving. Call it periodically, before payments expire. */
     void observe(Instant now) {
         lastApprovals.keySet().removeIf(voter -> !chain.members().contains(voter));
+        // Approvals carry no time, so any peer can repeat those of a voter that is down.
         lastQuorum =
-                lastApprovals.values().stream()
+                lastApprovals.entrySet().stream()
+                        .filter(last -> chain.isReachable(last.getKey()))
+                        .map(Map.Entry::getValue)
                         .sorted(Comparator.reverseOrder())
                         .skip(chain.members().quorum() - 1L)
                         .findFirst()

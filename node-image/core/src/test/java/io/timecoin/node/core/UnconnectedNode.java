@@ -126,12 +126,13 @@ public final class UnconnectedNode {
         PeerTable peers = new PeerTable(settings.peers(), settings.local(), keys, List.of());
         MessageRelay relay = new MessageRelay(own, chain, peers, step);
         BufferAccounts buffers = new BufferAccounts(_ -> true, _ -> false);
+        PresenceTracker presence = new PresenceTracker(own, chain, peers, step);
         finality =
                 new FinalityDriver(
                         settings,
                         chain,
                         found.finality(),
-                        new FinalityPeers(peers, chain, step),
+                        new FinalityPeers(peers, chain, presence, step),
                         relay,
                         buffers,
                         keys,
@@ -140,7 +141,6 @@ public final class UnconnectedNode {
                         () -> KeyState.caughtUp(false),
                         step);
         finality.recheck(Standing.CURRENT);
-        PresenceTracker presence = new PresenceTracker(own, chain, peers, step);
         MemberNotices notices =
                 new MemberNotices(key(3), keys, chain, peers, relay, presence, _ -> Optional.empty(), step);
         HeartbeatDriver heartbeats = new HeartbeatDriver(settings, keys, chain, peers, relay, activity, step);

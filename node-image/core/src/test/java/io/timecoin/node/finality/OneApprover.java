@@ -73,6 +73,9 @@ final class OneApprover {
     /** Whether the masternode has caught up and lost none of its locks. */
     KeyState keyState = KeyState.caughtUp(true);
 
+    /** The voters that are down or cut off. */
+    List<PublicKey> unreachable = List.of();
+
     Standing standing = Standing.CURRENT;
     boolean followsRecovery;
 
@@ -343,6 +346,11 @@ final class OneApprover {
                             .map(signers::get)
                             .map(signer -> new Member(signer.publicKey(), MasternodeTier.FREE, "", "member"))
                             .toList());
+        }
+
+        @Override
+        public boolean isReachable(PublicKey voter) {
+            return !unreachable.contains(voter);
         }
 
         @Override

@@ -56,6 +56,21 @@ class OutageResenderTest extends ScriptedPayers {
     }
 
     @Test
+    void repeatedApprovalsOfVotersThatAreDownHideNoOutage() {
+        world.unreachable = List.of(world.key(2), world.key(3));
+        approvedAfter(payment);
+        for (int minute = 0; minute < 11; minute++) {
+            now = now.plus(Duration.ofMinutes(1));
+            quorumApproves();
+        }
+        assertThat(pending()).isEmpty();
+
+        world.unreachable = List.of();
+
+        assertThat(quorumApproves()).containsExactly(payment.txid());
+    }
+
+    @Test
     void aPaymentThatWasOnItsWayWhenTheQuorumEndedIsResent() {
         now = now.plus(Duration.ofMinutes(1));
         approvedAfter(payment);
@@ -147,6 +162,24 @@ class OutageResenderTest extends ScriptedPayers {
         contest(later);
 
         assertThat(quorumApproves()).isEmpty();
+    }
+
+    /** Only a restart brings the other side back, and that voter then sends it again. So one side at most remains. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartedVoterResendsAContestedPaymentOnlyIfTheOtherSideStaysAway(boolean otherSideReturns) {
+        approvedAfter(payment);
+        contest(payment);
+        tick(EXPIRY);
+        restart();
+        assertThat(relayed(tick(Duration.ofMinutes(1)))).as("tells the other side").containsExactly(payment.txid());
+        tick(EXPIRY);
+
+        if (otherSideReturns) {
+            contest(payment);
+        }
+
+        assertThat(quorumApproves()).isEqualTo(otherSideReturns ? List.of() : List.of(payment.txid()));
     }
 
     @Test

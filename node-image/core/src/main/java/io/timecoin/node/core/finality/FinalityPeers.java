@@ -4,6 +4,7 @@ import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.peers.PresenceTracker;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -24,6 +25,7 @@ import java.util.Set;
 public final class FinalityPeers {
     private final PeerTable table;
     private final LocalChain chain;
+    private final PresenceTracker presence;
     private final Step<NodeEffect> step;
     private final ReferenceRelayLimiter pace;
     private int asked;
@@ -33,15 +35,20 @@ public final class FinalityPeers {
 
     private long probedSet;
 
-    public FinalityPeers(PeerTable table, LocalChain chain, Step<NodeEffect> step) {
+    public FinalityPeers(PeerTable table, LocalChain chain, PresenceTracker presence, Step<NodeEffect> step) {
         this.table = table;
         this.chain = chain;
+        this.presence = presence;
         this.step = step;
         this.pace = new ReferenceRelayLimiter(step);
     }
 
     boolean isMember(ConnectionId connection) {
         return key(connection).filter(chain::isVoter).isPresent();
+    }
+
+    boolean isReachable(PublicKey voter) {
+        return presence.isReachable(voter, step.now());
     }
 
     boolean supportsFinality(ConnectionId connection) {

@@ -148,6 +148,11 @@ public final class PresenceTracker {
                 .isPresent();
     }
 
+    /** Whether a voter is this node, has a connection, or keeps sending notices through relays. */
+    public boolean isReachable(PublicKey voter, Instant now) {
+        return voter.equals(own) || connection(voter).isPresent() || isRelayed(voter, now);
+    }
+
     /** Whether a voter is present and not known to be behind. A lag of one block may be just a vote in transit. */
     public boolean isAtHead(PublicKey voter, Instant now) {
         return voter.equals(own)

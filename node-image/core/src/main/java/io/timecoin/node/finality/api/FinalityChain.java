@@ -5,6 +5,7 @@ import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MemberSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,11 @@ public interface FinalityChain {
 
     /** Returns the current voter set. */
     MemberSet members();
+
+    /** Whether a voter is running and can be reached, directly or through relays. */
+    default boolean isReachable(PublicKey voter) {
+        return true;
+    }
 
     /** Returns the number of the current voter set; the genesis set is 0. */
     long set();
