@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The wallet's commands while voters are down, and while its own node restarts. */
 class OutageTest {
@@ -107,6 +109,20 @@ class OutageTest {
         assertThat(shell.run("wallet", "balance", "--gap", "60", "-o", "json")).isZero();
 
         assertThat(shell.out()).contains("\"balance\" : 3.0", "\"complete\" : false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pending", "resend"})
+    void anOldCopyLooksForHeldCoinsFarPastItsAddresses(String command) throws Exception {
+        try (WalletFile file = shell.open()) {
+            shell.node()
+                    .answer("listunspent", StubNode.coins(file.wallet().addresses(50, 51).getFirst().toString(), 3));
+        }
+        shell.node().answer("listtransfers", "{\"transfers\":[],\"complete_from\":0}");
+
+        assertThat(shell.run("wallet", command)).isZero();
+
+        assertThat(shell.err()).contains("added 50 addresses");
     }
 
     private void restartWith(String secret) {

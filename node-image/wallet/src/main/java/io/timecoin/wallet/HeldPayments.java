@@ -1,6 +1,7 @@
 package io.timecoin.wallet;
 
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
@@ -11,9 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Finds the transactions that hold a wallet's coins without being final, and that its file does not have. */
+/** Finds the transactions that hold a wallet's coins without being final, and that its file does not have. It leaves out those that can never become final. */
 public final class HeldPayments {
     private HeldPayments() {}
 
@@ -57,8 +60,23 @@ public final class HeldPayments {
         wallet.pending().forEach(own -> bySpender.remove(own.txid()));
         List<Held> held = new ArrayList<>();
         for (Map.Entry<Hash, List<Coin>> one : bySpender.entrySet()) {
-            held.add(new Held(one.getKey(), one.getValue(), node.transaction(one.getKey())));
+            Held payment = new Held(one.getKey(), one.getValue(), node.transaction(one.getKey()));
+            if (!hasFailed(payment, node)) {
+                held.add(payment);
+            }
         }
         return held;
+    }
+
+    /** A transaction that has lost one coin to another may still hold the rest. */
+    private static boolean hasFailed(Held payment, WalletNode node) throws NodeException, InterruptedException {
+        Set<OutPoint> kept = payment.coins().stream().map(Coin::outpoint).collect(Collectors.toSet());
+        for (OutPoint input : payment.transaction().map(Transaction::spends).orElse(List.of())) {
+            if (!kept.contains(input)
+                    && node.finalSpender(input).filter(spender -> !spender.equals(payment.txid())).isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -125,6 +125,12 @@ public record Order(Optional<String> id, List<Recipient> recipients, boolean swe
         return paid.size() >= outputs.size() - (sweep ? 0 : 1) ? paid : List.of();
     }
 
+    /** Whether one of its transactions could have these outputs to its recipients. */
+    boolean mayInclude(List<Recipient> outputs) {
+        Map<Address, Long> owed = byAddress(recipients);
+        return sweep || outputs.stream().anyMatch(one -> one.amount() <= owed.getOrDefault(one.address(), 0L));
+    }
+
     /** Whether these amounts are all that the order asks for. */
     boolean isCoveredBy(List<Recipient> paid) {
         return sweep ? !paid.isEmpty() : byAddress(paid).equals(byAddress(recipients));

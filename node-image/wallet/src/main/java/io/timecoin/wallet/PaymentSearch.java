@@ -27,7 +27,8 @@ final class PaymentSearch {
 
     /**
      * The most payments from unknown addresses to look at. One of them may be the wallet's own, from an address or an
-     * imported key that the file lacks, but a shop gets the same amount from all its customers.
+     * imported key that the file lacks, but a shop gets similar amounts from all its customers. Beyond this, it is
+     * quicker to find the wallet's newer addresses.
      */
     private static final int MAX_OF_STRANGERS = 100;
 
@@ -42,6 +43,9 @@ final class PaymentSearch {
      */
     record Result(List<Tagged> tagged, List<Hash> doubtful, boolean isComplete) {}
 
+    /** A transaction with the order's tag, from addresses that the file does not know as its own. */
+    private record Suspect(Transaction transaction, WalletNode.Transfer transfer) {}
+
     private final WalletNode node;
     private final Wallet wallet;
     private final Set<Address> own;
@@ -52,7 +56,9 @@ final class PaymentSearch {
     private final Set<Hash> seen = new HashSet<>();
     private final List<Tagged> tagged = new ArrayList<>();
     private final List<Hash> doubtful = new ArrayList<>();
+    private final List<Suspect> suspects = new ArrayList<>();
     private boolean isComplete = true;
+    private boolean hasAllAddresses;
     private int ofStrangers;
     private long read;
 
@@ -88,6 +94,7 @@ final class PaymentSearch {
             examine(transfer);
         }
         readBlocks();
+        judgeSuspects();
         return new Result(List.copyOf(tagged), List.copyOf(doubtful), isComplete);
     }
 
@@ -96,13 +103,20 @@ final class PaymentSearch {
         Optional<DepositCursor> theirs = readPage(recipients, Optional.empty());
         if (theirs.isPresent()) {
             // The wallet's history may end first, so it must be that of all its addresses.
-            own.addAll(
-                    wallet.addresses(wallet.derived(), new AddressScan(node, progress).count(wallet, AddressScan.GAP)));
+            addNewerAddresses();
         }
         Optional<DepositCursor> ours = Optional.empty();
         while (theirs.isPresent()) {
             ours = readPage(own, ours);
             theirs = ours.isPresent() ? readPage(recipients, theirs) : Optional.empty();
+        }
+    }
+
+    private void addNewerAddresses() throws NodeException, InterruptedException {
+        if (!hasAllAddresses) {
+            hasAllAddresses = true;
+            own.addAll(
+                    wallet.addresses(wallet.derived(), new AddressScan(node, progress).count(wallet, AddressScan.GAP)));
         }
     }
 
@@ -122,7 +136,10 @@ final class PaymentSearch {
         if (Collections.disjoint(transfer.recipients(), recipients) || seen.contains(transfer.txid())) {
             return;
         }
-        if (transfer.senders().stream().anyMatch(own::contains)) {
+        if (ofStrangers == MAX_OF_STRANGERS) {
+            addNewerAddresses();
+        }
+        if (isOwn(transfer)) {
             seen.add(transfer.txid());
             Optional<Transaction> transaction = node.transaction(transfer.txid());
             if (transaction.isPresent()) {
@@ -130,19 +147,36 @@ final class PaymentSearch {
             } else {
                 doubtful.add(transfer.txid());
             }
-        } else if (mayBeOfLostKey(transfer) && ofStrangers++ < MAX_OF_STRANGERS) {
+        } else if (ofStrangers < MAX_OF_STRANGERS && !transfer.senders().isEmpty() && order.mayInclude(transfer.received())) {
+            ofStrangers++;
             seen.add(transfer.txid());
-            Optional<Transaction> transaction = node.transaction(transfer.txid()).filter(this::hasTag);
-            if (transaction.isPresent()) {
-                // The file cannot keep a pending transaction whose coins are not its own.
-                boolean isFinal = node.status(transfer.txid()) == WalletNode.Status.FINAL;
-                judge(transaction.get(), transfer.fee().filter(_ -> isFinal), transfer.height());
-            }
+            node.transaction(transfer.txid())
+                    .filter(this::hasTag)
+                    .ifPresent(transaction -> suspects.add(new Suspect(transaction, transfer)));
         }
     }
 
-    private boolean mayBeOfLostKey(WalletNode.Transfer transfer) {
-        return !transfer.senders().isEmpty() && (order.sweep() || transfer.received().containsAll(order.recipients()));
+    private boolean isOwn(WalletNode.Transfer transfer) {
+        return transfer.senders().stream().anyMatch(own::contains);
+    }
+
+    /**
+     * Anybody can copy a tag from the chain. So a transaction from an unknown key, which may be an imported one, counts
+     * only if it is the whole payment and there is no other.
+     */
+    private void judgeSuspects() throws WalletException, NodeException, InterruptedException {
+        for (Suspect suspect : suspects) {
+            addNewerAddresses();
+            WalletNode.Transfer transfer = suspect.transfer();
+            boolean isOnlyOne = tagged.isEmpty() && suspects.size() == 1 && order.parts().isEmpty();
+            if (isOwn(transfer) || (isOnlyOne && order.isCoveredBy(order.paidBy(suspect.transaction())))) {
+                // The file cannot keep a pending transaction whose coins are not its own.
+                boolean isFinal = node.status(transfer.txid()) == WalletNode.Status.FINAL;
+                judge(suspect.transaction(), transfer.fee().filter(_ -> isFinal), transfer.height());
+            } else {
+                doubtful.add(transfer.txid());
+            }
+        }
     }
 
     private boolean hasTag(Transaction transaction) {

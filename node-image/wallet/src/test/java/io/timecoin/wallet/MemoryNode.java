@@ -180,6 +180,11 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         holds.putIfAbsent(coin.outpoint(), new Hold.Spend(Hash.ZERO, now));
     }
 
+    /** Makes a transaction final that the other voters have approved, whatever this node has locked. */
+    void outvote(Transaction transaction) {
+        makeFinal(transaction);
+    }
+
     /** The total that final transactions have paid to an address. */
     long received(Address address) {
         return received.getOrDefault(address, 0L);

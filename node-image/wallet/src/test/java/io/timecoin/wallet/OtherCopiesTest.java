@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
@@ -113,6 +114,68 @@ class OtherCopiesTest {
     }
 
     @Test
+    void anIdIsPaidAgainIfItsTransactionHasLostOneCoinAndStillHoldsAnother() throws Exception {
+        Coin lost = node.mint(first, 100 * TIME);
+        Account account = copy();
+        node.quorum(false);
+        pay(account, "w-1", 150);
+        node.expire();
+        node.quorum(true);
+        node.outvote(sign(ownKey(), lost, Spending.output(99 * TIME, MemoryNode.outsider(2)), PaymentTag.WITHOUT_ID));
+        node.mint(first, 200 * TIME);
+        assertThat(account.outbox().settle().values()).singleElement().isInstanceOf(SpendOutcome.Failed.class);
+
+        pay(account, "w-1", 150);
+
+        assertThat(node.received(SHOP)).isEqualTo(150 * TIME);
+        assertThat(copy().resend(TIMEOUT)).isEmpty();
+    }
+
+    @Test
+    void aStrangerWhoCopiesATagChangesNoFigure() throws Exception {
+        Order paid = pay(copy(), "w-1", 10);
+        node.outvote(signAsStranger(10, PaymentTag.of(MemoryNode.newWallet(), paid, false)));
+
+        assertThat(pay(copy(), "w-1", 10)).isEqualTo(paid);
+    }
+
+    @Test
+    void aPaymentFromAnImportedKeyThatTheFileLacksIsReportedAndAPartOfOneIsNamed() throws Exception {
+        Transaction whole = signAsStranger(10, PaymentTag.of(MemoryNode.newWallet(), order("w-1", 10), false));
+        Transaction part = signAsStranger(4, PaymentTag.of(MemoryNode.newWallet(), order("w-2", 10), true));
+        List.of(whole, part).forEach(node::outvote);
+
+        assertThat(pay(copy(), "w-1", 10).txids()).containsExactly(whole.txid());
+        assertThatThrownBy(() -> pay(copy(), "w-2", 10))
+                .hasMessageContainingAll("may be paid already", part.txid().toHex());
+    }
+
+    @Test
+    void aPartFromANewerAddressIsNotPaidAgain() throws Exception {
+        Wallet newer = MemoryNode.newWallet().withDerived(50);
+        Address from = newer.addresses(49, 50).getFirst();
+        node.outvote(
+                sign(
+                        Objects.requireNonNull(newer.keys().get(from)).signer(),
+                        node.mint(from, 5 * TIME),
+                        Spending.output(4 * TIME, SHOP),
+                        PaymentTag.of(newer, order("w-1", 10), true)));
+
+        assertThat(pay(copy(), "w-1", 10).txids()).hasSize(2);
+
+        assertThat(node.received(SHOP)).isEqualTo(10 * TIME);
+    }
+
+    @Test
+    void theTagDependsOnTheRecoveryPhraseAndNeverChanges() {
+        Wallet other = Wallet.create(MemoryNode.NETWORK, MemoryNode.CHAIN, new Mnemonic(Bytes.fromHex("18".repeat(16))));
+        PaymentTag tag = PaymentTag.of(MemoryNode.newWallet(), order("w-1", 10), false);
+
+        assertThat(tag.sequence()).isEqualTo(0x6e2a8f8c);
+        assertThat(PaymentTag.of(other, order("w-1", 10), false).hasSameIdAs(tag)).isFalse();
+    }
+
+    @Test
     void aPaymentIsNotForgottenWhileVotersHoldIt() throws Exception {
         Account account = copy();
         node.quorum(false);
@@ -170,16 +233,19 @@ class OtherCopiesTest {
         return Objects.requireNonNull(MemoryNode.newWallet().keys().get(first)).signer();
     }
 
+    private Transaction signAsStranger(long amount, PaymentTag tag) {
+        OwnedKey key = OwnedKey.of(Bytes.fromHex("01".repeat(32)));
+        Coin coin = node.mint(key.address(MemoryNode.NETWORK), (amount + 1) * TIME);
+        return sign(key.signer(), coin, Spending.output(amount * TIME, SHOP), tag);
+    }
+
+    private Transaction sign(Signer key, Coin coin, TxOutput output, PaymentTag tag) {
+        return Spending.sign(MemoryNode.CHAIN, List.of(coin), List.of(output), _ -> key, node.now(), tag).transaction();
+    }
+
     private Hash payWithoutTag(Signer key, Address from, long amount) {
-        List<Coin> coins = List.of(node.mint(from, (amount + 1) * TIME));
-        Transaction transaction =
-                Spending.sign(
-                                MemoryNode.CHAIN,
-                                coins,
-                                List.of(Spending.output(amount * TIME, SHOP)),
-                                _ -> key,
-                                node.now())
-                        .transaction();
+        Coin coin = node.mint(from, (amount + 1) * TIME);
+        Transaction transaction = sign(key, coin, Spending.output(amount * TIME, SHOP), PaymentTag.NONE);
         assertThat(node.accept(transaction)).isEmpty();
         node.advance();
         return transaction.txid();

@@ -14,6 +14,7 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
+import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.HeldPayments;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.PendingSpend;
@@ -73,7 +74,7 @@ final class Pending extends WalletSubcommand {
         try (OnlineWallet online = OnlineWallet.connect(context, file, node)) {
             online.sync().await(Duration.ZERO);
             online.settle();
-            online.discoverUsedAddresses(0);
+            online.discoverAllAddresses(AddressScan.GAP);
             Wallet content = file.wallet();
             return HeldPayments.of(
                     online.node(), content, content.keys().keySet(), context.clock().instant(), online.progress());

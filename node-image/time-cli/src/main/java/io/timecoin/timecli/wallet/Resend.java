@@ -6,6 +6,7 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.payment.SpendReport;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
+import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.SpendOutcome;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ final class Resend extends WalletSubcommand {
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node, given)) {
             online.sync().await(timeout);
             Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(online.outbox().settle());
-            online.discoverUsedAddresses(0);
+            online.discoverAllAddresses(AddressScan.GAP);
             outcomes.putAll(online.account().resend(timeout));
             if (outcomes.isEmpty()) {
                 context.terminal().printErr("no payment is pending");
