@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Finds the transactions that hold a wallet's coins without being final, and that its file does not have. It leaves out those that can never become final. */
+/**
+ * Finds the transactions that hold a wallet's coins without being final, and that its file does not have. It leaves out
+ * those that can never become final.
+ */
 public final class HeldPayments {
     private HeldPayments() {}
 

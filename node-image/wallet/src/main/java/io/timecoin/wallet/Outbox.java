@@ -178,7 +178,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     }
 
     private Optional<String> whyMayBePaid(PendingSpend spend) throws NodeException, InterruptedException {
-        Quorum quorum = new QuorumWait(node, pace, progress).awaitResending();
+        QuorumStatus quorum = new QuorumWait(node, pace, progress).awaitResending();
         WalletNode.Status status = node.status(spend.txid());
         if (status != WalletNode.Status.UNKNOWN) {
             return Optional.of(status == WalletNode.Status.FINAL ? "it is final" : "the node holds it");
@@ -198,7 +198,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         if (inputs.stream().anyMatch(input -> input.hold().orElse(null) instanceof WalletNode.Hold.Spend)) {
             return Optional.of("voters have locked its coins");
         }
-        return quorum instanceof Quorum.Missing(String reason)
+        return quorum instanceof QuorumStatus.Missing(String reason)
                 ? Optional.of("other voters may hold it (" + reason + ")")
                 : Optional.empty();
     }

@@ -147,7 +147,9 @@ final class PaymentSearch {
             } else {
                 doubtful.add(transfer.txid());
             }
-        } else if (ofStrangers < MAX_OF_STRANGERS && !transfer.senders().isEmpty() && order.mayInclude(transfer.received())) {
+        } else if (ofStrangers < MAX_OF_STRANGERS
+                && !transfer.senders().isEmpty()
+                && order.mayInclude(transfer.received())) {
             ofStrangers++;
             seen.add(transfer.txid());
             node.transaction(transfer.txid())
@@ -206,7 +208,7 @@ final class PaymentSearch {
     }
 
     private boolean isAccountedFor(OptionalLong height) throws NodeException, InterruptedException {
-        Reconciliation books = wallet.reconciliation();
+        ReconciliationMark books = wallet.reconciliation();
         if (height.isEmpty() || height.getAsLong() <= books.height()) {
             return height.isPresent();
         }

@@ -27,8 +27,8 @@ record QuorumWait(WalletNode node, Pace pace, Consumer<String> notices) {
      */
     boolean await(Duration timeout) throws WalletException, NodeException, InterruptedException {
         return switch (node.quorum()) {
-            case Quorum.Present(Optional<Duration> age) -> awaitResending(age.orElse(RESENDING));
-            case Quorum.Missing(String reason) -> {
+            case QuorumStatus.Present(Optional<Duration> age) -> awaitResending(age.orElse(RESENDING));
+            case QuorumStatus.Missing(String reason) -> {
                 if (timeout.isPositive()) {
                     notices.accept("waiting up to %d s before signing: %s".formatted(timeout.toSeconds(), reason));
                 }
@@ -43,9 +43,9 @@ record QuorumWait(WalletNode node, Pace pace, Consumer<String> notices) {
      *
      * @return what the node saw before the wait
      */
-    Quorum awaitResending() throws NodeException, InterruptedException {
-        Quorum seen = node.quorum();
-        if (seen instanceof Quorum.Present(Optional<Duration> age)) {
+    QuorumStatus awaitResending() throws NodeException, InterruptedException {
+        QuorumStatus seen = node.quorum();
+        if (seen instanceof QuorumStatus.Present(Optional<Duration> age)) {
             awaitResending(age.orElse(RESENDING));
         }
         return seen;
@@ -62,16 +62,16 @@ record QuorumWait(WalletNode node, Pace pace, Consumer<String> notices) {
         return left.isPositive();
     }
 
-    private Quorum.Present awaitReturn(String firstReason, Instant deadline)
+    private QuorumStatus.Present awaitReturn(String firstReason, Instant deadline)
             throws WalletException, InterruptedException {
         String reason = firstReason;
         while (pace.now().isBefore(deadline)) {
             pace.sleep(POLL_INTERVAL);
             switch (poll()) {
-                case Quorum.Present present -> {
+                case QuorumStatus.Present present -> {
                     return present;
                 }
-                case Quorum.Missing(String newer) -> reason = newer;
+                case QuorumStatus.Missing(String newer) -> reason = newer;
             }
         }
         throw new WalletException(
@@ -79,11 +79,11 @@ record QuorumWait(WalletNode node, Pace pace, Consumer<String> notices) {
     }
 
     /** The node may restart with the others. */
-    private Quorum poll() throws InterruptedException {
+    private QuorumStatus poll() throws InterruptedException {
         try {
             return node.quorum();
         } catch (NodeException e) {
-            return new Quorum.Missing(String.valueOf(e.getMessage()));
+            return new QuorumStatus.Missing(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -37,7 +37,7 @@ public record Wallet(
         List<PendingSpend> pending,
         AddressBook book,
         List<Order> orders,
-        Reconciliation reconciliation) {
+        ReconciliationMark reconciliation) {
     /** Maximum number of derived addresses. Each command derives all their keys, which takes seconds at this limit. */
     public static final int MAX_ADDRESSES = 100_000;
 
@@ -65,7 +65,15 @@ public record Wallet(
     /** Creates a wallet with one address. */
     public static Wallet create(NetworkType network, Hash chainId, Mnemonic mnemonic) {
         return new Wallet(
-                network, chainId, mnemonic, 1, List.of(), List.of(), AddressBook.EMPTY, List.of(), Reconciliation.NONE);
+                network,
+                chainId,
+                mnemonic,
+                1,
+                List.of(),
+                List.of(),
+                AddressBook.EMPTY,
+                List.of(),
+                ReconciliationMark.NONE);
     }
 
     /** Returns every key by address: the derived ones in order, then the imported ones. */
@@ -223,7 +231,7 @@ public record Wallet(
     }
 
     /** Returns a copy with another state of reconciliation. */
-    public Wallet withReconciliation(Reconciliation changed) {
+    public Wallet withReconciliation(ReconciliationMark changed) {
         return new Wallet(network, chainId, mnemonic, derived, imported, pending, book, orders, changed);
     }
 

@@ -44,7 +44,7 @@ final class WalletCodec {
         wallet.book().labels().forEach((address, label) -> labels.put(address.toString(), label));
         var watched = root.putArray("watched");
         wallet.book().watched().forEach(address -> watched.add(address.toString()));
-        Reconciliation books = wallet.reconciliation();
+        ReconciliationMark books = wallet.reconciliation();
         root.putObject(RECONCILIATION)
                 .put("restored", books.isRestored())
                 .put("height", books.height())
@@ -110,7 +110,7 @@ final class WalletCodec {
     }
 
     /** A file without the field was last written by a release that did not tag its payments. */
-    private static Reconciliation reconciliation(JsonNode json, List<Order> orders) {
+    private static ReconciliationMark reconciliation(JsonNode json, List<Order> orders) {
         Optional<Hash> lastUntagged =
                 json.isMissingNode()
                         ? orders.reversed().stream()
@@ -118,7 +118,7 @@ final class WalletCodec {
                                 .flatMap(order -> order.txids().stream())
                                 .findFirst()
                         : Optional.ofNullable(json.path("lastUntagged").textValue()).map(Hash::fromHex);
-        return new Reconciliation(json.path("restored").asBoolean(), json.path("height").asLong(), lastUntagged);
+        return new ReconciliationMark(json.path("restored").asBoolean(), json.path("height").asLong(), lastUntagged);
     }
 
     private static <T> List<T> elements(JsonParser array, Function<JsonNode, T> reader) throws IOException {

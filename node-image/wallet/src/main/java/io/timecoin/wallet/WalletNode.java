@@ -145,8 +145,8 @@ public interface WalletNode {
     }
 
     /** Says whether a new transaction could become final now, as far as the node can tell. */
-    default Quorum quorum() throws NodeException, InterruptedException {
-        return Quorum.STEADY;
+    default QuorumStatus quorum() throws NodeException, InterruptedException {
+        return QuorumStatus.STEADY;
     }
 
     /**

@@ -431,10 +431,10 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     }
 
     @Override
-    public Quorum quorum() {
+    public QuorumStatus quorum() {
         return seesOutage
-                ? new Quorum.Missing("no quorum")
-                : new Quorum.Present(Optional.of(Duration.between(outageEnd, now)));
+                ? new QuorumStatus.Missing("no quorum")
+                : new QuorumStatus.Present(Optional.of(Duration.between(outageEnd, now)));
     }
 
     @Override

@@ -77,7 +77,7 @@ class OtherCopiesTest {
 
         assertThatThrownBy(() -> pay(copy(), "w-1", 10)).hasMessageContainingAll("may be paid already", txid.toHex());
         pay(copy(), "w-2", 7);
-        pay(copy(Reconciliation.through(node.height()), node), "w-1", 10);
+        pay(copy(ReconciliationMark.through(node.height()), node), "w-1", 10);
 
         assertThat(node.received(SHOP)).isEqualTo(27 * TIME);
     }
@@ -85,7 +85,7 @@ class OtherCopiesTest {
     @Test
     void aFileOfAnEarlierReleaseVouchesForThePaymentsBeforeItsLastId() throws Exception {
         payWithoutTag(ownKey(), first, 10);
-        Reconciliation upgraded = new Reconciliation(false, 0, Optional.of(payWithoutTag(ownKey(), first, 3)));
+        ReconciliationMark upgraded = new ReconciliationMark(false, 0, Optional.of(payWithoutTag(ownKey(), first, 3)));
 
         pay(copy(upgraded, node), "w-1", 10);
 
@@ -98,9 +98,9 @@ class OtherCopiesTest {
         node.mint(first, TIME);
         MemoryNode pruned = node.replica((int) node.height(), (int) node.height());
 
-        assertThatThrownBy(() -> copy(Reconciliation.NONE.restored(), pruned).prepare(order("w-1", 10)))
+        assertThatThrownBy(() -> copy(ReconciliationMark.NONE.restored(), pruned).prepare(order("w-1", 10)))
                 .hasMessageContaining("pruned");
-        assertThat(copy(Reconciliation.NONE, pruned).prepare(order("w-2", 10)).plan().drafts()).hasSize(1);
+        assertThat(copy(ReconciliationMark.NONE, pruned).prepare(order("w-2", 10)).plan().drafts()).hasSize(1);
     }
 
     @Test
@@ -168,7 +168,8 @@ class OtherCopiesTest {
 
     @Test
     void theTagDependsOnTheRecoveryPhraseAndNeverChanges() {
-        Wallet other = Wallet.create(MemoryNode.NETWORK, MemoryNode.CHAIN, new Mnemonic(Bytes.fromHex("18".repeat(16))));
+        Wallet other =
+                Wallet.create(MemoryNode.NETWORK, MemoryNode.CHAIN, new Mnemonic(Bytes.fromHex("18".repeat(16))));
         PaymentTag tag = PaymentTag.of(MemoryNode.newWallet(), order("w-1", 10), false);
 
         assertThat(tag.sequence()).isEqualTo(0x6e2a8f8c);
@@ -210,10 +211,10 @@ class OtherCopiesTest {
     }
 
     private Account copy() throws WalletException, IOException {
-        return copy(Reconciliation.NONE, node);
+        return copy(ReconciliationMark.NONE, node);
     }
 
-    private Account copy(Reconciliation books, MemoryNode asked) throws WalletException, IOException {
+    private Account copy(ReconciliationMark books, MemoryNode asked) throws WalletException, IOException {
         Wallet wallet = MemoryNode.newWallet().withReconciliation(books);
         files.add(
                 WalletFile.create(

@@ -102,7 +102,7 @@ class ReleasedWalletTest {
             assertThat(wallet.wallet().orders()).isEqualTo(release.orders());
             assertThat(wallet.wallet().reconciliation())
                     .isEqualTo(
-                            new Reconciliation(
+                            new ReconciliationMark(
                                     false,
                                     0,
                                     release.orders().stream().map(one -> one.txids().getFirst()).findFirst()));

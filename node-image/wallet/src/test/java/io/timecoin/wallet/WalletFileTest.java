@@ -73,7 +73,7 @@ class WalletFileTest {
                         List.of(),
                         AddressBook.EMPTY,
                         List.of(),
-                        Reconciliation.NONE);
+                        ReconciliationMark.NONE);
         WalletFile.create(file(), large, PASSPHRASE, MemoryNode.CHEAP).close();
 
         assertThat(Files.size(file())).isGreaterThan(StreamReadConstraints.DEFAULT_MAX_STRING_LEN);

@@ -19,7 +19,7 @@ class WalletStoriesTest {
     private static final int SEEDS = 12;
 
     /** A wallet that leaves out one question to its node, and assumes the harmless answer. */
-    private enum Defect {
+    enum Defect {
         IGNORES_BLOCKS(WalletStory.PAID_TWICE),
         IGNORES_OUTAGES(WalletStory.COIN_LOST),
         IGNORES_NEWER_ADDRESSES(WalletStory.WRONG_FIGURE);
@@ -37,7 +37,7 @@ class WalletStoriesTest {
                                 node,
                                 "transfersBefore",
                                 new WalletNode.TransferPage(List.of(), Optional.empty(), true));
-                case IGNORES_OUTAGES -> answering(node, "quorum", Quorum.STEADY);
+                case IGNORES_OUTAGES -> answering(node, "quorum", QuorumStatus.STEADY);
                 case IGNORES_NEWER_ADDRESSES -> answering(node, "anyUsed", false);
             };
         }

@@ -170,7 +170,7 @@ final class WalletStory {
     }
 
     private void restoreFromPhrase() throws Exception {
-        Wallet restored = MemoryNode.newWallet().withReconciliation(Reconciliation.NONE.restored());
+        Wallet restored = MemoryNode.newWallet().withReconciliation(ReconciliationMark.NONE.restored());
         Path path = nextFile();
         WalletFile.create(path, restored, MemoryNode.PASSPHRASE, MemoryNode.CHEAP).close();
         keep(path);

@@ -15,7 +15,7 @@ import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.NodeException;
-import io.timecoin.wallet.Reconciliation;
+import io.timecoin.wallet.ReconciliationMark;
 import io.timecoin.wallet.Wallet;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class Restore extends WalletSubcommand {
             Wallet first = Wallet.create(network.type(), network.hash(), Mnemonic.parse(words()));
             try (NewWallet restored = new NewWallet(context, wallet)) {
                 int used = scan(client, first, unused);
-                restored.store(network, first.withDerived(used).withReconciliation(Reconciliation.NONE.restored()));
+                restored.store(network, first.withDerived(used).withReconciliation(ReconciliationMark.NONE.restored()));
                 context.terminal().printErr(Plural.of(used, "address") + " found");
                 context.terminal()
                         .printErr(

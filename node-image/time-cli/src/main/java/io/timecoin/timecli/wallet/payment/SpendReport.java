@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * @param took the time from before signing to the last outcome
  */
 public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration took) {
-    private record Quorum(int approvals, int masternodes) {}
+    private record QuorumStatus(int approvals, int masternodes) {}
 
     /** Exit code 4 while anything may still become final, and 1 if anything has failed. */
     public static ExitCode exitCode(Collection<SpendOutcome> outcomes) {
@@ -57,7 +57,8 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
                 outcomes.keySet().stream()
                         .filter(txid -> !(outcomes.get(txid) instanceof SpendOutcome.Failed))
                         .toList();
-        Optional<Quorum> quorum = code == ExitCode.OK ? quorum(wallet.client(), alive.getLast()) : Optional.empty();
+        Optional<QuorumStatus> quorum =
+                code == ExitCode.OK ? quorum(wallet.client(), alive.getLast()) : Optional.empty();
         if (output.isText()) {
             alive.forEach(txid -> terminal.print(txid.toHex()));
         } else if (!alive.isEmpty()) {
@@ -82,7 +83,7 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
         return code.number();
     }
 
-    private ObjectNode json(Hash first, ObjectNode details, Optional<Quorum> quorum) {
+    private ObjectNode json(Hash first, ObjectNode details, Optional<QuorumStatus> quorum) {
         boolean allFinal = exitCode(outcomes.values()) == ExitCode.OK;
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("txid", first.toHex());
         json.setAll(details);
@@ -131,14 +132,15 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
     }
 
     /** Empty if the node does not respond; the payment is final regardless. */
-    private static Optional<Quorum> quorum(RpcClient node, Hash txid) throws InterruptedException {
+    private static Optional<QuorumStatus> quorum(RpcClient node, Hash txid) throws InterruptedException {
         try {
             int masternodes =
                     (int)
                             node.call(Calls.masternodes()).stream()
                                     .filter(one -> !one.path("seat").asText().equals("standby"))
                                     .count();
-            return node.find(Calls.finalityProof(txid)).map(proof -> new Quorum(proof.voters().size(), masternodes));
+            return node.find(Calls.finalityProof(txid))
+                    .map(proof -> new QuorumStatus(proof.voters().size(), masternodes));
         } catch (RpcException e) {
             return Optional.empty();
         }

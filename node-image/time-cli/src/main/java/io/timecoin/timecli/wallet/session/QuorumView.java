@@ -3,7 +3,7 @@ package io.timecoin.timecli.wallet.session;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
-import io.timecoin.wallet.Quorum;
+import io.timecoin.wallet.QuorumStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +16,8 @@ record QuorumView(NodeStatus node) {
     /** A node that has just started has yet to get the heartbeat of each voter, which comes once a minute at least. */
     private static final Duration UNTIL_HEARTBEATS = Duration.ofSeconds(70);
 
-    Quorum quorum() {
-        return missing().<Quorum>map(Quorum.Missing::new).orElseGet(() -> new Quorum.Present(age()));
+    QuorumStatus quorum() {
+        return missing().<QuorumStatus>map(QuorumStatus.Missing::new).orElseGet(() -> new QuorumStatus.Present(age()));
     }
 
     /** Returns how long a voter has been connected to a quorum; empty if its connections do not show that. */

@@ -18,7 +18,7 @@ import io.timecoin.wallet.ChainHistory;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.NodeException;
-import io.timecoin.wallet.Quorum;
+import io.timecoin.wallet.QuorumStatus;
 import io.timecoin.wallet.WalletNode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -180,15 +180,15 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     @Override
-    public Quorum quorum() throws NodeException, InterruptedException {
+    public QuorumStatus quorum() throws NodeException, InterruptedException {
         try {
             NodeStatus status = client.status();
             return status.synced()
                     ? new QuorumView(status).quorum()
-                    : new Quorum.Missing(NodeSync.problem(status).orElseThrow());
+                    : new QuorumStatus.Missing(NodeSync.problem(status).orElseThrow());
         } catch (RpcException e) {
             if (NodeSync.servesNoStatus(e)) {
-                return Quorum.STEADY;
+                return QuorumStatus.STEADY;
             }
             throw failure(e);
         }

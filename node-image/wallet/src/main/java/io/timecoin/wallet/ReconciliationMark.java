@@ -12,17 +12,17 @@ import java.util.Optional;
  * @param lastUntagged the newest payment with an ID that an earlier release made from this file, which therefore knows
  *     the IDs of older blocks
  */
-public record Reconciliation(boolean isRestored, long height, Optional<Hash> lastUntagged) {
+public record ReconciliationMark(boolean isRestored, long height, Optional<Hash> lastUntagged) {
     /** The state of a new wallet. */
-    public static final Reconciliation NONE = new Reconciliation(false, 0, Optional.empty());
+    public static final ReconciliationMark NONE = new ReconciliationMark(false, 0, Optional.empty());
 
     /** Returns the state after a restore. */
-    public Reconciliation restored() {
-        return new Reconciliation(true, height, lastUntagged);
+    public ReconciliationMark restored() {
+        return new ReconciliationMark(true, height, lastUntagged);
     }
 
     /** Returns the state after the owner has compared the payments up to a block with the books. */
-    public static Reconciliation through(long height) {
-        return new Reconciliation(false, height, Optional.empty());
+    public static ReconciliationMark through(long height) {
+        return new ReconciliationMark(false, height, Optional.empty());
     }
 }
