@@ -1,9 +1,6 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
-import io.timecoin.operator.rollout.reconcile.Action;
-import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
@@ -12,15 +9,9 @@ import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Objects;
-import java.util.Optional;
 
-/** Ends a rollout that has passed its gates, and finalizes the upgrade on the nodes. */
+/** Ends a rollout that has passed its gates. */
 final class RolloutEnd {
-    /** How long {@code POST /finalize} is repeated, because no response confirms that every node received it. */
-    private static final Duration FINALIZE_FOR = Duration.ofSeconds(10);
-
     private RolloutEnd() {}
 
     static PartialDecision complete(ReconcileContext context) {
@@ -50,24 +41,7 @@ final class RolloutEnd {
     static PartialDecision settle(ReconcileContext context) {
         boolean hasFailed = context.history().hasFailed(context.input().desired().id());
         return PartialDecision.of(context, state -> hasFailed ? state : state.forgetFailure())
-                .then(RolloutEnd::finalizeUpgrade)
+                .then(UpgradeFinalizer::next)
                 .to(new Move.Wait());
-    }
-
-    private static PartialDecision finalizeUpgrade(ReconcileContext context) {
-        Optional<Instant> completed =
-                context.rollout()
-                        .filter(last -> last.step() == RolloutStep.COMPLETE && last.finalizedAt() == null)
-                        .map(last -> Objects.requireNonNullElse(last.completedAt(), last.startedAt()))
-                        .flatMap(at -> EarlyBlocks.finalizableSince(context, at));
-        if (completed.isEmpty()) {
-            return PartialDecision.of(context);
-        }
-        boolean isRepeated = context.now().isBefore(completed.get().plus(FINALIZE_FOR));
-        return PartialDecision.of(context, state -> isRepeated ? state : state.finalizeUpgrade())
-                .act(
-                        context.network().masternodes().stream()
-                                .map(one -> new Action.FinalizeUpgrade(one.name()))
-                                .toList());
     }
 }

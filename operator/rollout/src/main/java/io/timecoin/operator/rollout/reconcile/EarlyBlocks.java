@@ -143,10 +143,14 @@ public final class EarlyBlocks {
         if (lastRequested(context).isPresent()) {
             return Optional.empty();
         }
-        boolean mayHaveWaited = EarlySlots.limit(context.input().blockInterval()) > 0;
         return Optional.ofNullable(context.input().chain().status().advancedAt())
-                .filter(block -> mayHaveWaited && block.isAfter(completed))
+                .filter(block -> mayDelayFinalization(context) && block.isAfter(completed))
                 .or(() -> Optional.of(completed));
+    }
+
+    /** Whether the chain can have early blocks. The spec does not say, because it may have changed since a request. */
+    public static boolean mayDelayFinalization(ReconcileContext context) {
+        return EarlySlots.limit(context.input().blockInterval()) > 0;
     }
 
     /** Returns when the next block is due, if the newest one came early. A wrong clock can put it further ahead. */

@@ -1,0 +1,63 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Tells the nodes that the stable revision is permanent. After early blocks that is due up to three intervals after its
+ * rollout. A masternode may then be away, and a later rollout may have come and been rolled back.
+ */
+final class UpgradeFinalizer {
+    /** How long {@code POST /finalize} is repeated, because no response confirms that every node received it. */
+    private static final Duration FINALIZE_FOR = Duration.ofSeconds(10);
+
+    private UpgradeFinalizer() {}
+
+    /** Runs between rollouts. */
+    static PartialDecision next(ReconcileContext context) {
+        Optional<Instant> since =
+                context.rollout()
+                        .filter(last -> isPending(context, last))
+                        .map(last -> Objects.requireNonNullElse(last.completedAt(), last.startedAt()))
+                        .flatMap(at -> EarlyBlocks.finalizableSince(context, at));
+        if (since.isEmpty()) {
+            return PartialDecision.of(context);
+        }
+        List<Masternode> all = context.network().masternodes();
+        List<Masternode> addressed =
+                EarlyBlocks.mayDelayFinalization(context)
+                        ? all.stream().filter(one -> answersOnStable(context, one)).toList()
+                        : all;
+        List<Action.FinalizeUpgrade> requests =
+                addressed.stream().map(one -> new Action.FinalizeUpgrade(one.name())).toList();
+        if (context.now().isBefore(since.get().plus(FINALIZE_FOR))) {
+            return PartialDecision.of(context).act(requests);
+        }
+        return addressed.size() == all.size()
+                ? PartialDecision.of(context, RolloutState::finalizeUpgrade).act(requests)
+                : PartialDecision.of(context);
+    }
+
+    private static boolean isPending(ReconcileContext context, RolloutStatus last) {
+        return last.finalizedAt() == null
+                && (last.step() == RolloutStep.COMPLETE
+                        || (last.step() == RolloutStep.ROLLED_BACK && EarlyBlocks.mayDelayFinalization(context)));
+    }
+
+    /** A masternode that a rollback could not reach still runs the failed revision, which must not become permanent. */
+    private static boolean answersOnStable(ReconcileContext context, Masternode masternode) {
+        return masternode.status().isPresent()
+                && context.stable().filter(stable -> masternode.runs(stable.id())).isPresent();
+    }
+}
