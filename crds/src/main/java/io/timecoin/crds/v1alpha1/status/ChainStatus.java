@@ -137,6 +137,13 @@ public record ChainStatus(
                 earlyBlocksSupported);
     }
 
+    /**
+     * Whether the newest block has this height and was seen before its slot. A request for it may have been refused.
+     */
+    public boolean cameEarly(long requested) {
+        return requested == height && advancedAt != null && lastBlockTime != null && advancedAt.isBefore(lastBlockTime);
+    }
+
     /** Returns the status of a head and its quorum. The {@code with} methods add the join string, rules and seats. */
     public static ChainStatus ofHead(
             long height,

@@ -77,7 +77,7 @@ public record NetworkReport(String name, String displayState, TimeNetworkStatus 
     private Optional<String> gap() {
         return Optional.ofNullable(status.chain())
                 .flatMap(chain ->
-                        Optional.ofNullable(chain.earlyBlock()).filter(early -> early.height() == chain.height()))
+                        Optional.ofNullable(chain.earlyBlock()).filter(early -> chain.cameEarly(early.height())))
                 .map(early ->
                         "block %d came early, so the next is due at %s".formatted(early.height(), early.nextBlockAt()));
     }

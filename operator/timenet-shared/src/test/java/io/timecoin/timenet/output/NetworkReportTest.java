@@ -45,8 +45,12 @@ class NetworkReportTest {
 
     @Test
     void theGapIsShownOnceTheEarlyBlockHasCome() {
-        ChainStatus chain = ChainStatus.ofHead(4, null, null, null, 4, 3, null, 0);
+        Instant slot = Instant.parse("2026-11-01T12:20:00Z");
         Instant due = Instant.parse("2026-11-01T12:30:00Z");
+        ChainStatus chain = ChainStatus.ofHead(4, null, slot, slot.minusSeconds(900), 4, 3, null, 0);
+        ChainStatus refused =
+                ChainStatus.ofHead(4, null, slot, slot.plusSeconds(1), 4, 3, null, 0)
+                        .withEarlyBlocks(new EarlyBlockStatus(4, due), true);
         ChainStatus came = chain.withEarlyBlocks(new EarlyBlockStatus(4, due), true);
         ChainStatus requested = chain.withEarlyBlocks(new EarlyBlockStatus(5, due), true);
 
@@ -54,6 +58,7 @@ class NetworkReportTest {
                 .endsWith("block 4 came early, so the next is due at " + due);
         assertThat(lines(TimeNetworkStatus.builder().chain(requested).build()))
                 .noneMatch(line -> line.contains("early"));
+        assertThat(lines(TimeNetworkStatus.builder().chain(refused).build())).noneMatch(line -> line.contains("early"));
     }
 
     @Test

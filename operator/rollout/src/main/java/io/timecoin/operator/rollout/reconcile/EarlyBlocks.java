@@ -158,7 +158,7 @@ public final class EarlyBlocks {
         ChainStatus chain = context.input().chain().status();
         Duration interval = context.input().blockInterval();
         Instant latest = context.now().plus(NodeStatus.Chain.CLOCK_TOLERANCE);
-        boolean wasRequested = lastRequested(context).equals(Optional.of(chain.height()));
+        boolean wasRequested = lastRequested(context).filter(chain::cameEarly).isPresent();
         return Optional.ofNullable(chain.lastBlockTime())
                 // The status with the request may have been lost.
                 .filter(slot -> wasRequested || (areEnabled(context.input().spec()) && slot.isAfter(latest)))

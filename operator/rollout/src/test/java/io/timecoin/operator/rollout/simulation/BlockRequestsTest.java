@@ -75,6 +75,18 @@ class BlockRequestsTest {
         assertThat(requested(rollout)).hasSize(2);
     }
 
+    @Test
+    void refusedRequestsLeaveTheBlocksAtTheirSlotsAndNoneIsCalledEarly() {
+        ObservedRollout rollout = beforeSlot(590);
+        rollout.network.nodes().forEach(node -> node.refusesBlockRequests = true);
+
+        assertThat(rollout.upgrade(Behaviour.GOOD).toEnd()).isEqualTo(RolloutStep.COMPLETE);
+
+        assertThat(requested(rollout)).hasSize(2);
+        assertThat(rollout.network.cameEarly()).isFalse();
+        assertThat(blocks(rollout).getMessage()).isEqualTo("blocks are advancing");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theGapIsShownWithItsEndAndIsNoFault(boolean losesStatus) {

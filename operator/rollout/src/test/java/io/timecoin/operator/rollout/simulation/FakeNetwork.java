@@ -213,6 +213,7 @@ public final class FakeNetwork {
                 && isMember(name)
                 && node.opensEarly
                 && !node.isBacklogged
+                && !node.refusesBlockRequests
                 && wanted == height + 1
                 && EarlySlots.allows(interval, nextSlot(), now.plus(clockError))) {
             node.openedHeight = wanted;

@@ -94,6 +94,9 @@ final class FakeNode {
 
     boolean isBacklogged;
 
+    /** Whether requests for a block fail without a sign in its status, as with a wrong token. */
+    boolean refusesBlockRequests;
+
     /** The height whose slot it has opened on request. */
     long openedHeight;
 
