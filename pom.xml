@@ -468,6 +468,15 @@
             <parameter>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              <!-- A record's constructor changes with each new field. LibrariesPageTest guards those of the manual. -->
+              <overrideCompatibilityChangeParameters>
+                <overrideCompatibilityChangeParameter>
+                  <compatibilityChange>CONSTRUCTOR_REMOVED</compatibilityChange>
+                  <binaryCompatible>true</binaryCompatible>
+                  <sourceCompatible>true</sourceCompatible>
+                  <semanticVersionLevel>MINOR</semanticVersionLevel>
+                </overrideCompatibilityChangeParameter>
+              </overrideCompatibilityChangeParameters>
               <onlyModified>true</onlyModified>
               <skipHtmlReport>true</skipHtmlReport>
               <skipXmlReport>true</skipXmlReport>

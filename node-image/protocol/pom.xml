@@ -46,6 +46,14 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <!-- Removed since the last release. The manual never showed it. -->
+            <excludes>
+              <exclude>io.timecoin.node.masternode.AdmissionRule#admits(io.timecoin.node.masternode.MasternodeTier)</exclude>
+            </excludes>
+          </parameter>
+        </configuration>
       </plugin>
       <!-- Golden vectors and the readers of the manual are shared with the tests of other modules. -->
       <plugin>

@@ -61,16 +61,6 @@ public record JoinLine(
         recoveries.forEach(record -> check(RECOVERY_ID.matcher(record).matches(), record, "a whole recovery ID"));
     }
 
-    /**
-     * Creates the join string of a chain that was never recovered.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public JoinLine(String network, String genesisHash, long height, String hash, List<String> addresses) {
-        this(network, genesisHash, height, hash, addresses, List.of());
-    }
-
     private static void check(boolean good, String text, String wanted) {
         if (!good) {
             throw new IllegalArgumentException("\"" + text + "\" is not " + wanted);

@@ -156,16 +156,6 @@ public final class WalletCalls {
      * @param masternode the masternode whose collateral it is, if any; it is not spendable while that is registered
      */
     public record Received(Address address, int vout, long units, Optional<Member> masternode) {
-        /**
-         * Creates an output that is not collateral.
-         *
-         * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-         */
-        @Deprecated(since = "1.5.0")
-        public Received(Address address, int vout, long units) {
-            this(address, vout, units, Optional.empty());
-        }
-
         static Received of(JsonNode json) {
             return new Received(
                     WalletCalls.address(json.path("address")),

@@ -41,14 +41,4 @@ public record ConsoleSpec(
         nodeSelector = nodeSelector == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(nodeSelector));
         tolerations = tolerations == null ? null : List.copyOf(tolerations);
     }
-
-    /**
-     * Creates a console whose Pod follows the first pool.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public ConsoleSpec(boolean enabled, List<String> hosts) {
-        this(enabled, hosts, null, null, null);
-    }
 }

@@ -34,14 +34,4 @@ public record EnvSetting(
         requireNonNull(name, "env.name");
         value = requireNonNullElse(value, "");
     }
-
-    /**
-     * Creates a setting with a literal value.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public EnvSetting(String name, String value) {
-        this(name, value, null);
-    }
 }

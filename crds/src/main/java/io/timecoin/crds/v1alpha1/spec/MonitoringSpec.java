@@ -25,14 +25,4 @@ public record MonitoringSpec(
     public MonitoringSpec {
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     }
-
-    /**
-     * Creates a spec without additional labels.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public MonitoringSpec(boolean serviceMonitor) {
-        this(serviceMonitor, Map.of());
-    }
 }

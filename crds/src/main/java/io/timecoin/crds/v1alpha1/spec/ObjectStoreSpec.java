@@ -49,20 +49,4 @@ public record ObjectStoreSpec(
     public ObjectStoreSpec {
         requireNonNull(url, "objectStore.url");
     }
-
-    /**
-     * Creates a spec with the default style of URLs, and no proxy.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public ObjectStoreSpec(
-            String url,
-            @Nullable String endpoint,
-            @Nullable String region,
-            @Nullable String credentialsSecret,
-            @Nullable String caSecret,
-            @Nullable String serviceAccountName) {
-        this(url, endpoint, region, credentialsSecret, caSecret, serviceAccountName, null, null);
-    }
 }

@@ -37,14 +37,4 @@ public record RestoreSpec(
         }
         requireNonNull(rewind, "spec.restore.rewind");
     }
-
-    /**
-     * Creates a spec that restores from a claim.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public RestoreSpec(String claimName, @Nullable String folder, Boolean rewind) {
-        this(claimName, folder, rewind, null);
-    }
 }

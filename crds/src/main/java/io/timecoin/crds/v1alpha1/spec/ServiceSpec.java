@@ -36,14 +36,4 @@ public record ServiceSpec(
         annotations = annotations == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(annotations));
         loadBalancerSourceRanges = loadBalancerSourceRanges == null ? List.of() : List.copyOf(loadBalancerSourceRanges);
     }
-
-    /**
-     * Creates the spec of a shared Service without source restrictions.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public ServiceSpec(ServiceType type, Map<String, String> annotations) {
-        this(type, annotations, List.of(), false);
-    }
 }

@@ -43,16 +43,6 @@ public record StorageSpec(
         size = requireNonNullElse(size, "10Gi");
     }
 
-    /**
-     * Creates a volume that does not grow automatically.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public StorageSpec(String size, @Nullable String storageClassName, @Nullable ReclaimPolicy reclaim) {
-        this(size, storageClassName, reclaim, null);
-    }
-
     /** Returns the reclaim policy, which defaults to Delete on Testnet and Retain on Mainnet. */
     public ReclaimPolicy reclaimOn(ChainNetwork network) {
         if (reclaim != null) {

@@ -18,14 +18,4 @@ public record ConnectionCounts(
     public ConnectionCounts {
         missing = missing == null ? List.of() : List.copyOf(missing);
     }
-
-    /**
-     * Creates counts without the list of missing pairs.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public ConnectionCounts(int expected, int established, int duplicate, @Nullable String summary) {
-        this(expected, established, duplicate, summary, List.of());
-    }
 }

@@ -27,14 +27,4 @@ public record PreflightStatus(
         requireNonNull(since, "status.rollout.preflight.since");
         pools = pools == null ? List.of() : List.copyOf(pools);
     }
-
-    /**
-     * A preflight of the rollout's own revision.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public PreflightStatus(PreflightStep step, List<String> pools, Instant since, @Nullable String message) {
-        this(step, pools, since, message, null);
-    }
 }

@@ -32,24 +32,6 @@ public record RolloutRecord(
         requireNonNull(outcome, "status.history.outcome");
     }
 
-    /**
-     * Creates a record for an image whose supported rule sets are unknown.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public RolloutRecord(
-            String revision,
-            String image,
-            RolloutOutcome outcome,
-            @Nullable String reason,
-            @Nullable Instant startedAt,
-            @Nullable TimeSpan duration,
-            int waves,
-            long missedSlots) {
-        this(revision, image, outcome, reason, startedAt, duration, waves, missedSlots, null);
-    }
-
     /** Returns a copy with the newest rule set that the image supports. */
     public RolloutRecord withRules(int newest) {
         return new RolloutRecord(revision, image, outcome, reason, startedAt, duration, waves, missedSlots, newest);

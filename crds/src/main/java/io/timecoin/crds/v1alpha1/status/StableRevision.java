@@ -23,14 +23,4 @@ public record StableRevision(
         requireNonNull(image, "status.stable.image");
         fields = fields == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(fields));
     }
-
-    /**
-     * Creates a revision whose fields are unknown.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public StableRevision(String revision, String image) {
-        this(revision, image, Map.of());
-    }
 }

@@ -62,24 +62,6 @@ public record Membership(
         unseated = Collections.unmodifiableSortedSet(new TreeSet<>(unseated));
     }
 
-    /**
-     * A membership of a chain that was never rewound.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public Membership(
-            long number,
-            MemberSet set,
-            List<MemberSet> earlier,
-            List<MembershipChange> waiting,
-            SortedMap<OutPoint, PublicKey> deposits,
-            MemberSet registered,
-            SortedSet<PublicKey> departing,
-            SortedSet<PublicKey> unseated) {
-        this(number, set, earlier, waiting, deposits, registered, departing, unseated, Branch.ORIGINAL);
-    }
-
     /** A membership in which every registered masternode votes, as before rule set 3. */
     public Membership(
             long number,
@@ -87,7 +69,7 @@ public record Membership(
             List<MemberSet> earlier,
             List<MembershipChange> waiting,
             SortedMap<OutPoint, PublicKey> deposits) {
-        this(number, set, earlier, waiting, deposits, set, new TreeSet<>(), new TreeSet<>());
+        this(number, set, earlier, waiting, deposits, set, new TreeSet<>(), new TreeSet<>(), Branch.ORIGINAL);
     }
 
     /** The masternodes of the first height. */

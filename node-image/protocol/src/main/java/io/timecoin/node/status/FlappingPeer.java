@@ -9,14 +9,4 @@ package io.timecoin.node.status;
  * @param reason a human-readable reason for the last drop
  * @param reference whether the peer is a reference node; nodes before 1.3.0 do not report it
  */
-public record FlappingPeer(String address, String name, int drops, String reason, boolean reference) {
-    /**
-     * Describes a peer that is not known to be a reference node.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public FlappingPeer(String address, String name, int drops, String reason) {
-        this(address, name, drops, reason, false);
-    }
-}
+public record FlappingPeer(String address, String name, int drops, String reason, boolean reference) {}

@@ -466,16 +466,6 @@ public record NodeStatus(
             Optional<Instant> lastHeartbeat,
             Optional<Instant> lastApproval,
             Optional<Instant> lastProbe) {
-        /**
-         * Creates the activity of a member whose heartbeats and approvals are unknown.
-         *
-         * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-         */
-        @Deprecated(since = "1.5.0")
-        public MemberActivity(String nodeId, String name, long lastSignedHeight) {
-            this(nodeId, name, false, lastSignedHeight, Optional.empty(), Optional.empty(), Optional.empty());
-        }
-
         /** Returns the activity of a member of which only the height of its last signature is known. */
         public static MemberActivity signedAt(String nodeId, String name, long lastSignedHeight) {
             return new MemberActivity(
@@ -507,16 +497,6 @@ public record NodeStatus(
     public record Handshakes(
             long begun, long completed, long failed, long refused, long duplicates, long failedWithStrangers) {
         public static final Handshakes NONE = new Handshakes(0, 0, 0, 0, 0, 0);
-
-        /**
-         * Creates counters without failures that unknown peers caused.
-         *
-         * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-         */
-        @Deprecated(since = "1.5.0")
-        public Handshakes(long begun, long completed, long failed, long refused, long duplicates) {
-            this(begun, completed, failed, refused, duplicates, 0);
-        }
     }
 
     /** Which side opened a connection, as the reporting node sees it. */

@@ -36,22 +36,6 @@ public record Seats(
     }
 
     /**
-     * Creates the view of a node that supports changes of seats, on a chain that was never rewound.
-     *
-     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
-     */
-    @Deprecated(since = "1.5.0")
-    public Seats(
-            boolean byMotion,
-            long set,
-            long handover,
-            List<Voter> voters,
-            List<Standby> standbys,
-            List<String> endorses) {
-        this(byMotion, set, handover, voters, standbys, endorses, 0, Optional.empty());
-    }
-
-    /**
      * A masternode with a seat.
      *
      * @param live whether it is present and at the head
