@@ -1,0 +1,139 @@
+package io.timecoin.node.fuzz;
+
+import static io.timecoin.parsers.Parser.binary;
+import static io.timecoin.parsers.Parser.hidden;
+import static io.timecoin.parsers.Parser.text;
+
+import io.timecoin.api.JoinLine;
+import io.timecoin.api.WalletCalls;
+import io.timecoin.api.text.YamlText;
+import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.app.config.ListenAddress;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.certificate.recovery.RecoveryRecord;
+import io.timecoin.node.certificate.recovery.RecoverySignature;
+import io.timecoin.node.certificate.recovery.SignedStatement;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.UtxoAccumulator;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Ed25519;
+import io.timecoin.node.crypto.PrivateKeyText;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.api.RepairedStore;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MembershipCodec;
+import io.timecoin.node.masternode.MembershipRecord;
+import io.timecoin.node.recovery.PendingRewind;
+import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.recovery.RewindWitnesses;
+import io.timecoin.node.settings.RecoveryList;
+import io.timecoin.node.status.JoinString;
+import io.timecoin.node.status.StatusCodec;
+import io.timecoin.node.store.codec.CertificatePage;
+import io.timecoin.node.store.codec.JournalCodec;
+import io.timecoin.node.text.TextDecoder;
+import io.timecoin.node.wire.Encoding;
+import io.timecoin.node.wire.PassOn;
+import io.timecoin.node.wire.codec.MessageCodec;
+import io.timecoin.parsers.Parser;
+import io.timecoin.parsers.ParsersContract;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.util.Base64;
+import java.util.List;
+
+/** The parsers of the protocol, the API and the node. */
+class NodeParsersTest extends ParsersContract {
+    private static final MessageCodec CODEC = new MessageCodec();
+
+    @Override
+    public List<Parser> parsers() {
+        return List.of(
+                binary("block", Bincode::decodeBlock),
+                binary("header", Bincode::decodeHeader),
+                binary("transaction", Bincode::decodeTransaction),
+                binary("output", Bincode::decodeUtxo),
+                binary("finality certificate", FinalityCertificate::fromBytes),
+                binary("page of certificates", CertificatePage::decode),
+                binary("journal", JournalCodec::decode),
+                binary("consensus record", ConsensusRecord::fromBytes),
+                binary("evidence", Evidence::fromBytes),
+                binary("membership", MembershipCodec::read),
+                binary("statement", SignedStatement::fromBytes),
+                binary("recovery record", RecoveryRecord::fromBytes),
+                binary("recovery signature", RecoverySignature::fromBytes),
+                binary("recovery state", RecoveryState::fromBytes),
+                binary("pending rewind", PendingRewind::fromBytes),
+                binary("rewind witnesses", RewindWitnesses::fromBytes),
+                binary("repaired store", image -> RepairedStore.fromBytes(image, true)),
+                binary("spend proof", SpendProof::parse),
+                binary("outpoint image", Bincode::decodeOutPoint),
+                binary("UTXO accumulator", UtxoAccumulator::fromBytes),
+                binary("text file", content -> TextDecoder.decode(content.toArray())),
+                text("YAML", yaml -> YamlText.read(yaml, YamlText.Values.TYPES), "a: &x [1, off]\nb:\n  c: *x\n"),
+                text("status", StatusCodec::parse, "{\"chain\": {\"height\": 1}, \"peers\": []}"),
+                text("join line", JoinLine::parse, JoinString.PREFIX + HEX + "/" + HEX + "/" + HEX + HEX),
+                text("list of recoveries", RecoveryList::parse, RecoveryList.render(List.of("7-" + HEX))),
+                text("cursor", WalletCalls.Cursor::parse, "12:3"),
+                binary(
+                        "message",
+                        line -> CODEC.parse(line.toArray()),
+                        Bytes.wrap(CODEC.encode(new PassOn(List.of(PublicKey.fromHex(HEX))), Encoding.CBOR))),
+                binary(
+                        "record of a masternode",
+                        script -> MembershipRecord.parse(script, NetworkType.TESTNET),
+                        Bytes.utf8("masternode/1 leave " + HEX + " " + HEX + HEX)),
+                text("address", Address::parse, ADDRESS),
+                text("outpoint", OutPoint::parse, HEX + ":1"),
+                text("peer address", PeerAddress::parse, "[::1]:24100"),
+                text("listen address", ListenAddress::parse, "127.0.0.1:24100"),
+                text("recovery ID", RecoveryId::parse, "7-" + HEX),
+                text("private key", PrivateKeyText::parse, PrivateKeyText.format(Bytes.fromHex(HEX))),
+                text("genesis", Genesis::parse, genesis().toJson()),
+                text("request target", hidden("io.timecoin.node.rpc.http.RequestTarget", "parse"), "/a/%2Fb?c=1&d=%20"),
+                text("origin", hidden("io.timecoin.node.rpc.http.Origin", "parse"), "https://[::1]:8080"),
+                text("duration", hidden("io.timecoin.node.app.config.Durations", "parse"), "1h30m10s600ms"),
+                text(
+                        "known peer",
+                        hidden("io.timecoin.node.app.runtime.KnownPeersFile", "parse"),
+                        HEX + " 127.0.0.1:24100"),
+                tlsKey());
+    }
+
+    private static Genesis genesis() {
+        PublicKey key = new Ed25519().signer(Bytes.fromHex(HEX)).publicKey();
+        Member member = new Member(key, MasternodeTier.FREE, Address.of(key, NetworkType.TESTNET).toString(), "free-0");
+        return new Genesis("fuzz", NetworkType.TESTNET, 2, 1_764_547_200, List.of(member), List.of());
+    }
+
+    private static Parser tlsKey() {
+        KeyPair pair;
+        try {
+            pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+        Parser.Reader<String> pem = hidden("io.timecoin.node.rpc.tls.PemKey", "parse", pair.getPublic());
+        return text(
+                "TLS key",
+                key -> {
+                    try {
+                        pem.read(key);
+                    } catch (GeneralSecurityException refused) {
+                        throw new IllegalArgumentException(refused);
+                    }
+                },
+                "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+                        .formatted("PRIVATE KEY", Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded())));
+    }
+}

@@ -1,0 +1,69 @@
+package io.timecoin.operator.controller;
+
+import static io.timecoin.parsers.Parser.binary;
+import static io.timecoin.parsers.Parser.hidden;
+import static io.timecoin.parsers.Parser.text;
+
+import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.crds.v1alpha1.Percent;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.TimeSpan;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PrivateKeyText;
+import io.timecoin.operator.controller.objectstore.ObjectStoreException;
+import io.timecoin.operator.platform.MasternodeKey;
+import io.timecoin.operator.platform.NodeYaml;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
+import io.timecoin.parsers.Parser;
+import io.timecoin.parsers.ParsersContract;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** The parsers of the custom resource, the operator and the console. */
+class OperatorParsersTest extends ParsersContract {
+    @Override
+    public List<Parser> parsers() {
+        return List.of(
+                text("image", ImageReference::parse, "registry.example:5000/time/node:1.0.0@sha256:" + HEX),
+                text("maxUnavailable", hidden("io.timecoin.crds.v1alpha1.MaxUnavailable", "parse"), "25%"),
+                text("percentage", Percent::parse, "100%"),
+                text("time span", TimeSpan::parse, "1h30m10s"),
+                text(
+                                "TimeNetwork",
+                                TimeNetworkCodec::parse,
+"""
+apiVersion: time-coin.io/v1alpha1
+kind: TimeNetwork
+metadata: {name: a}
+spec:
+  image: time-node:1.0.0
+  masternodes: [{name: free, tier: Free, replicas: 4}]
+""")
+                        .refusingWith(UncheckedIOException.class),
+                text("key of a masternode", MasternodeKey::parse, PrivateKeyText.format(Bytes.fromHex(HEX))),
+                text("settings of a node", NodeYaml::parse, "rpc:\n  listen: 127.0.0.1:1\npeers: [a, b]\n"),
+                text("timestamp", Timestamps::parse, "2026-01-31T12:00:00Z"),
+                text(
+                        "request for a repair",
+                        hidden("io.timecoin.operator.controller.jobs.RepairRequest", "parse"),
+                        "free-0 restore backups/daily"),
+                text(
+                                "proxy",
+                                hidden("io.timecoin.operator.controller.objectstore.EgressProxy", "parse"),
+                                "http://proxy.example:3128")
+                        .refusingWith(ObjectStoreException.class),
+                binary(
+                        "manifest of a backup",
+                        hidden("io.timecoin.operator.controller.objectstore.Manifest", "parse", Hash.fromHex(HEX)),
+                        Bytes.utf8(
+"""
+{"format": 1, "genesis": "%1$s", "height": 1, "head": "%1$s", "files": [{"name": "a", "bytes": 1, "sha256": "%1$s"}]}
+"""
+                                        .formatted(HEX))),
+                text(
+                        "line of an event",
+                        hidden("io.timecoin.console.page.EventLine", "parse"),
+                        "12:00:00 WaveStarted: a wave"));
+    }
+}
