@@ -13,10 +13,10 @@ import java.time.Duration;
  * @param closeDeadline the time for a peer to read the queued messages and close its side
  * @param maxInbound the limit of inbound connections
  * @param maxInboundPerAddress the same limit per remote address
- * @param maxUnfinishedBytes the limit of partially received messages across all connections; above it the largest
- *     holder is dropped, because many endless lines could exhaust the memory
- * @param maxAnswerBytes the limit of queued single-recipient messages across all connections; above it the largest
- *     holder is dropped, because a peer that requests but does not read could exhaust the memory
+ * @param maxUnfinishedBytes the limit of partially received messages across all connections; above it a holder is
+ *     dropped, because many endless lines could exhaust the memory
+ * @param maxAnswerBytes the limit of queued single-recipient messages across all connections; above it a holder is
+ *     dropped, because a peer that requests but does not read could exhaust the memory
  * @param maxQueuedBytes the limit of one peer's outbound queue; above it the peer is dropped
  * @param maxQueuedMessages the same limit in messages
  */

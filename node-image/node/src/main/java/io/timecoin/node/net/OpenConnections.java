@@ -6,7 +6,6 @@ import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.NodeHello;
 import java.security.SecureRandom;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,10 +30,14 @@ final class OpenConnections {
         this.unfinished =
                 new SharedByteLimit(
                         settings.maxUnfinishedBytes(),
+                        this::isPooled,
+                        System::nanoTime,
                         dropping(DropReason.UNFINISHED_LINES, "unfinished lines", settings.maxUnfinishedBytes()));
         this.answers =
                 new SharedByteLimit(
                         settings.maxAnswerBytes(),
+                        this::isPooled,
+                        System::nanoTime,
                         dropping(DropReason.QUEUE_FULL, "unread answers", settings.maxAnswerBytes()));
         this.listener = listener;
     }
@@ -73,12 +76,17 @@ final class OpenConnections {
         answers.set(connection.id, bytes);
     }
 
+    private boolean isPooled(ConnectionId id) {
+        return find(id).filter(PeerConnection::isPooled).isPresent();
+    }
+
     private Consumer<ConnectionId> dropping(DropReason reason, String what, long max) {
         return id ->
                 find(id).ifPresent(greatest ->
                         greatest.drop(
                                 reason,
-                                "%s of all peers exceed %d bytes, and this peer holds the most".formatted(what, max)));
+                                "%s of all peers exceed %d bytes, and this peer holds the most or the longest"
+                                        .formatted(what, max)));
     }
 
     Optional<PeerConnection> find(ConnectionId id) {
@@ -125,49 +133,6 @@ final class OpenConnections {
         void release(String host) {
             taken.computeIfPresent(host, (key, count) -> count > 1 ? count - 1 : null);
             total--;
-        }
-    }
-
-    /**
-     * Enforces a memory limit shared by all connections, by dropping a holder when the total exceeds it. Confined to
-     * the I/O thread.
-     */
-    private final class SharedByteLimit {
-        /**
-         * The pool gives way first, unless it holds less than one part in this many. A voter's block fits beside that.
-         */
-        private static final int POOL_PART = 6;
-
-        private final SortedMap<ConnectionId, Long> held = new TreeMap<>();
-        private final long max;
-        private final Consumer<ConnectionId> giveWay;
-        private long total;
-
-        /**
-         * @param giveWay drops a connection, which releases its bytes
-         */
-        SharedByteLimit(long max, Consumer<ConnectionId> giveWay) {
-            this.max = max;
-            this.giveWay = giveWay;
-        }
-
-        /** Sets the number of bytes that a connection holds. */
-        void set(ConnectionId connection, long bytes) {
-            Long before = bytes == 0 ? held.remove(connection) : held.put(connection, bytes);
-            total += bytes - (before == null ? 0 : before);
-            if (total > max) {
-                List<Map.Entry<ConnectionId, Long>> pooled =
-                        held.entrySet().stream()
-                                .filter(entry -> find(entry.getKey()).filter(PeerConnection::isPooled).isPresent())
-                                .toList();
-                boolean isPoolLarge = pooled.stream().mapToLong(Map.Entry::getValue).sum() > max / POOL_PART;
-                giveWay.accept(
-                        Collections.max(isPoolLarge ? pooled : held.entrySet(), Map.Entry.comparingByValue()).getKey());
-            }
-        }
-
-        long total() {
-            return total;
         }
     }
 }

@@ -43,6 +43,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         CLOSED
     }
 
+    /** A parsed message, and what its account is charged for it. */
+    private record Received(Message message, int lineBytes, long heapBytes) {}
+
     final ConnectionId id;
     final Direction direction;
     final PeerAddress remote;
@@ -72,6 +75,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     /** Whether a complete line waits for its account. */
     private boolean waits;
+
+    /** A request that waits for room for its answer. No further line is parsed meanwhile. */
+    private Optional<Received> request = Optional.empty();
 
     private String endReason = "closed by the peer";
 
@@ -104,7 +110,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     /** A connection that is closing reads on, and discards what it reads. */
     private boolean mayRead(int lineBytes) {
-        boolean mustWait = state == State.OPEN && !account.mayRead(lineBytes);
+        boolean mustWait = state == State.OPEN && (request.isPresent() || !account.mayRead(lineBytes));
         if (mustWait != waits) {
             waits = mustWait;
             updateAutoRead();
@@ -262,8 +268,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         Parsed parsed = codec.parse(line, heap);
         connections.stats().addParsing(System.nanoTime() - started);
         switch (parsed) {
-            case Parsed.Ok(Message message) ->
-                    listener.messageReceived(id, message, account.charge(message, line.length, heap.bytes()));
+            case Parsed.Ok(Message message) -> deliver(new Received(message, line.length, heap.bytes()));
             case Parsed.Refused(LineFault fault, String detail) -> {
                 account.chargeRefused(line.length, heap.bytes());
                 listener.lineRefused(id, fault, detail);
@@ -271,8 +276,19 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    private void deliver(Received received) {
+        Message message = received.message();
+        if (account.mayHandle(message, received.lineBytes())) {
+            request = Optional.empty();
+            listener.messageReceived(id, message, account.charge(message, received.lineBytes(), received.heapBytes()));
+        } else {
+            request = Optional.of(received);
+        }
+    }
+
     private void resumeReading() {
         if (state == State.OPEN) {
+            request.ifPresent(this::deliver);
             channel.pipeline().context(beforeLines).fireChannelRead(Unpooled.EMPTY_BUFFER);
             updateAutoRead();
             countUnfinished();

@@ -34,7 +34,9 @@ public final class ReadAccounts {
     /** The charge of a request for blocks or for the mempool, so that few of their answers are in memory at once. */
     static final int LARGE_REQUEST_BYTES = 2 * 1024 * 1024;
 
-    /** A peer with its own account needs the reserve only for a longer line, and so never for a vote. */
+    /**
+     * A peer with its own account needs the reserve only for a longer line or a large request, and so never for a vote.
+     */
     static final int SHORT_LINE_BYTES = 2 * 1024;
 
     /** The unhandled long messages of all peers with their own accounts, which one message may exceed. */
@@ -107,7 +109,10 @@ public final class ReadAccounts {
 
         private final long limit;
 
-        /** What an idle connection counts as having had, so that it cannot save turns up. */
+        /**
+         * What each connection would have had if all work were shared equally among those that wanted some. An idle one
+         * counts as having had that, so it neither saves turns up nor owes any for work that nobody waited for.
+         */
         long floor;
 
         private boolean isServing;
@@ -216,14 +221,26 @@ public final class ReadAccounts {
                 resumeAfter(wait);
                 return false;
             }
-            if (usesGroup(lineBytes) && !group.admits()) {
-                if (!group.waiting.contains(this)) {
-                    turn = Math.max(had, group.floor) + Math.max(MIN_WORK_BYTES, lineBytes);
-                    group.enqueue(this);
-                }
-                return false;
+            return !usesGroup(lineBytes) || takesTurn(lineBytes);
+        }
+
+        /**
+         * Whether a parsed message may go to the event loop now. If not, the connection is resumed later. The answer to
+         * a short line may be a block, which needs the reserve as a long line does.
+         */
+        boolean mayHandle(Message message, int lineBytes) {
+            return usesGroup(lineBytes) || !isLargeRequest(message) || takesTurn(lineBytes);
+        }
+
+        private boolean takesTurn(int lineBytes) {
+            if (group.admits()) {
+                return true;
             }
-            return true;
+            if (!group.waiting.contains(this)) {
+                turn = Math.max(had, group.floor) + Math.max(MIN_WORK_BYTES, lineBytes);
+                group.enqueue(this);
+            }
+            return false;
         }
 
         private void resumeAfter(long nanos) {
@@ -247,7 +264,7 @@ public final class ReadAccounts {
             chargeWork(Math.max(MIN_WORK_BYTES, lineBytes + heapBytes));
             long bytes = Math.max(heapBytes, leastCharge(message, isPooled()));
             held.addAndGet(bytes);
-            if (!usesGroup(lineBytes)) {
+            if (!usesGroup(lineBytes) && !isLargeRequest(message)) {
                 return () -> release(bytes);
             }
             Group shared = group;
@@ -266,6 +283,7 @@ public final class ReadAccounts {
         void chargeWork(long bytes) {
             rate.charge(bytes);
             had = Math.max(had, group.floor) + bytes;
+            group.floor += bytes / (group.waiting.size() + 1);
             if (isPooled()) {
                 pool.rate.charge(bytes);
             }
@@ -282,6 +300,10 @@ public final class ReadAccounts {
         void close() {
             group.waiting.remove(this);
         }
+    }
+
+    private static boolean isLargeRequest(Message message) {
+        return leastCharge(message, false) == LARGE_REQUEST_BYTES;
     }
 
     private static int leastCharge(Message message, boolean isPooled) {

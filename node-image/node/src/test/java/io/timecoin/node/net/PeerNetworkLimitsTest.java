@@ -9,6 +9,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.net.RecordingListener.Heard.Closed;
 import io.timecoin.node.net.RecordingListener.Heard.Opened;
 import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
@@ -150,6 +151,39 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
                 assertThat(heard.nextMessage()).isEqualTo(new Ping(1, 2));
             }
         }
+    }
+
+    @Test
+    void fewRequestsOfVotersForBlocksAreAnsweredAtOnceAndTheOthersLaterInTheirOrder() throws Exception {
+        Message request = new BlockMessage.GetBlocks(1, 2);
+        String line = new String(new MessageCodec().encode(request), UTF_8) + "\n";
+        List<Socket> voters = new ArrayList<>();
+        heard.beBusy();
+        for (int i = 0; i < ReadAccounts.RESERVE_BYTES / ReadAccounts.LARGE_REQUEST_BYTES; i++) {
+            write(dialAsVoter(voters), line);
+            assertThat(heard.nextMessage()).isEqualTo(request);
+        }
+
+        write(dialAsVoter(voters), "\"GetPeers\"\n" + line + PING + "\n");
+        assertThat(heard.nextMessage()).isEqualTo(new GetPeers());
+        write(dialAsVoter(voters), "\"GetPeers\"\n");
+        assertThat(heard.nextMessage()).as("nothing else in between").isEqualTo(new GetPeers());
+
+        heard.workOff();
+        assertThat(heard.nextMessage()).isEqualTo(request);
+        assertThat(heard.nextMessage()).isEqualTo(new Ping(1, 2));
+        for (Socket voter : voters) {
+            voter.close();
+        }
+    }
+
+    private Socket dialAsVoter(List<Socket> toClose) throws Exception {
+        toClose.add(dial());
+        network.handshakeDone(heard.next(Opened.class).id(), WireLimits.LINE_BYTES, Encoding.JSON);
+        CountDownLatch applied = new CountDownLatch(1);
+        network.batch(applied::countDown);
+        applied.await();
+        return toClose.getLast();
     }
 
     @Test

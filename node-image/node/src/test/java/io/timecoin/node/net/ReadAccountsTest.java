@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadAccountsTest {
     private static final Message MESSAGE = new Ping(1, 2);
@@ -125,6 +127,45 @@ class ReadAccountsTest {
         }
 
         assertThat(read).contains("long");
+    }
+
+    @ParameterizedTest(name = "in the pool: {0}")
+    @ValueSource(booleans = {false, true})
+    void aPeerOwesNothingForWorkThatNobodyWaitedFor(boolean isPooled) {
+        Peer honest = new Peer("honest", isPooled);
+        for (int i = 0; i < 1_000; i++) {
+            nanos += TimeUnit.SECONDS.toNanos(1);
+            honest.send(LONG_LINE, LONG_LINE).handle();
+        }
+        Peer flood = new Peer("flood", isPooled).send(LONG_LINE, ReadAccounts.RESERVE_BYTES);
+        read.clear();
+        honest.send(LONG_LINE, LONG_LINE);
+
+        for (int i = 0; i < 2 && !flood.unhandled.isEmpty(); i++) {
+            nanos += TimeUnit.SECONDS.toNanos(1);
+            flood.send(LONG_LINE, ReadAccounts.RESERVE_BYTES).handle();
+        }
+
+        assertThat(read).contains("honest");
+    }
+
+    @Test
+    void peersThatReconnectForEachRequestDoNotStarveOneThatSyncs() {
+        Peer flood = new Peer("flood", true).send(VOTE_LINE, ReadAccounts.POOL_BYTES);
+        Peer syncing = new Peer("syncing", true);
+        Peer next = new Peer("flood", true).send(VOTE_LINE, ReadAccounts.POOL_BYTES);
+        syncing.account.chargeWork(ReadAccounts.POOL_BYTES);
+        syncing.send(VOTE_LINE, VOTE_LINE);
+
+        for (int i = 0; i < 4 && !flood.unhandled.isEmpty(); i++) {
+            nanos += TimeUnit.SECONDS.toNanos(1);
+            Peer last = flood;
+            flood = next;
+            last.handle();
+            next = new Peer("flood", true).send(VOTE_LINE, ReadAccounts.POOL_BYTES);
+        }
+
+        assertThat(read).contains("syncing");
     }
 
     @Test

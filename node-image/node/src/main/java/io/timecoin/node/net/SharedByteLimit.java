@@ -1,0 +1,77 @@
+package io.timecoin.node.net;
+
+import io.timecoin.node.peers.api.ConnectionId;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Enforces a memory limit shared by all connections, by dropping a holder when the total exceeds it. Confined to the
+ * I/O thread.
+ *
+ * <p>Faulty peers can each hold a little less than an honest peer's full block, so size alone must not decide. An
+ * honest peer holds its block only while it is in transit.
+ */
+final class SharedByteLimit {
+    /** The pool gives way first, unless it holds less than one part in this many. A voter's block fits beside that. */
+    private static final int POOL_PART = 6;
+
+    /** A full block in CBOR is less than one part in this many, so a peer that holds more gives way at once. */
+    private static final int BLOCK_PART = 4;
+
+    /**
+     * @param sinceNanos when it began to hold bytes, or last released some
+     */
+    private record Holding(ConnectionId holder, long bytes, long sinceNanos) {}
+
+    private final SortedMap<ConnectionId, Holding> held = new TreeMap<>();
+    private final long max;
+    private final Predicate<ConnectionId> isPooled;
+    private final LongSupplier nanoTime;
+    private final Consumer<ConnectionId> giveWay;
+    private long total;
+
+    /**
+     * @param giveWay drops a connection, which releases its bytes
+     */
+    SharedByteLimit(long max, Predicate<ConnectionId> isPooled, LongSupplier nanoTime, Consumer<ConnectionId> giveWay) {
+        this.max = max;
+        this.isPooled = isPooled;
+        this.nanoTime = nanoTime;
+        this.giveWay = giveWay;
+    }
+
+    /** Sets the number of bytes that a connection holds. */
+    void set(ConnectionId connection, long bytes) {
+        Holding before = held.remove(connection);
+        total += bytes - (before == null ? 0 : before.bytes());
+        if (bytes > 0) {
+            long since = before == null || bytes < before.bytes() ? nanoTime.getAsLong() : before.sinceNanos();
+            held.put(connection, new Holding(connection, bytes, since));
+        }
+        if (total > max) {
+            giveWay.accept(costliest().holder());
+        }
+    }
+
+    private Holding costliest() {
+        List<Holding> pooled = held.values().stream().filter(one -> isPooled.test(one.holder())).toList();
+        boolean isPoolLarge = pooled.stream().mapToLong(Holding::bytes).sum() > max / POOL_PART;
+        List<Holding> among = isPoolLarge ? pooled : List.copyOf(held.values());
+        Holding largest = Collections.max(among, Comparator.comparingLong(Holding::bytes));
+        long now = nanoTime.getAsLong();
+        return largest.bytes() > max / BLOCK_PART
+                ? largest
+                : Collections.max(
+                        among, Comparator.comparingDouble(one -> (double) one.bytes() * (now - one.sinceNanos())));
+    }
+
+    long total() {
+        return total;
+    }
+}

@@ -1,0 +1,56 @@
+package io.timecoin.node.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.peers.api.ConnectionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class SharedByteLimitTest {
+    private static final int MAX = 240;
+    private static final int BLOCK = 40;
+    private static final ConnectionId HONEST = new ConnectionId(0);
+
+    private final List<ConnectionId> dropped = new ArrayList<>();
+    private long nanos;
+    private final SharedByteLimit limit = new SharedByteLimit(MAX, _ -> false, () -> nanos, dropped::add);
+
+    @Test
+    void peersThatEachKeepLessThanABlockGiveWayToABlockInTransit() {
+        LongStream.rangeClosed(1, 7).forEach(faulty -> limit.set(new ConnectionId(faulty), BLOCK * 3 / 4));
+        nanos += 1_000;
+        limit.set(HONEST, 1);
+        nanos += 100;
+
+        limit.set(HONEST, BLOCK);
+
+        assertThat(dropped).hasSize(1).doesNotContain(HONEST);
+    }
+
+    @Test
+    void aPeerThatKeepsDeliveringDoesNotCountAsStalled() {
+        limit.set(HONEST, BLOCK);
+        nanos += 1_000;
+        LongStream.rangeClosed(1, 6).forEach(faulty -> limit.set(new ConnectionId(faulty), BLOCK * 3 / 4));
+        nanos += 1_000;
+        limit.set(HONEST, BLOCK - 1);
+        nanos += 100;
+
+        limit.set(new ConnectionId(7), BLOCK * 3 / 4);
+
+        assertThat(dropped).hasSize(1).doesNotContain(HONEST);
+    }
+
+    @Test
+    void aLineOfSeveralBlocksGivesWayToASlowBlockHoweverFastItArrives() {
+        ConnectionId faulty = new ConnectionId(1);
+        limit.set(HONEST, BLOCK);
+        nanos += 1_000;
+
+        limit.set(faulty, MAX);
+
+        assertThat(dropped).containsExactly(faulty);
+    }
+}
