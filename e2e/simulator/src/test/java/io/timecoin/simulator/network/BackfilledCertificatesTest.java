@@ -18,9 +18,11 @@ import io.timecoin.simulator.actor.OpenChain;
 import io.timecoin.simulator.actor.SurvivorGroup;
 import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node verifies the certificates of old blocks against the voters of their own height, also below a rewind. */
@@ -91,9 +93,15 @@ class BackfilledCertificatesTest {
         return new CommitCertificate(block.height(), round, block.hash(), Hash.ZERO, List.of());
     }
 
-    @ParameterizedTest(name = "with signatures: {0}")
-    @ValueSource(booleans = {false, true})
-    void aStoredForgeryIsFetchedAgainForANodeThatSyncs(boolean hasSignatures) {
+    enum Fault {
+        NO_SIGNATURE,
+        WRONG_ROUND,
+        REPEATED_VOTER
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStoredForgeryIsFetchedAgainForANodeThatSyncs(Fault fault) {
         network.startAll();
         network.await(SOON, () -> network.reached(6), "six blocks");
         VirtualNode source = voters.getFirst();
@@ -101,9 +109,18 @@ class BackfilledCertificatesTest {
         CertifiedBlock third = source.disk().load().blocks().block(3).orElseThrow();
         CommitCertificate real = third.certificate();
         CommitCertificate forged =
-                hasSignatures
-                        ? new CommitCertificate(3, real.round() + 1, real.block(), real.utxo(), real.signatures())
-                        : unsigned(third.block(), RecoveryId.ROUND);
+                switch (fault) {
+                    case NO_SIGNATURE -> unsigned(third.block(), RecoveryId.ROUND);
+                    case WRONG_ROUND ->
+                            new CommitCertificate(3, real.round() + 1, real.block(), real.utxo(), real.signatures());
+                    case REPEATED_VOTER ->
+                            new CommitCertificate(
+                                    3,
+                                    real.round(),
+                                    real.block(),
+                                    real.utxo(),
+                                    Collections.nCopies(3, real.signatures().getFirst()));
+                };
         source.disk().write(List.of(new Write.ReplaceCertificate(forged)));
         network.start(source);
         VirtualNode late = network.add("late");
@@ -115,6 +132,7 @@ class BackfilledCertificatesTest {
 
         network.await(SOON, () -> late.height() >= 6, "the new node syncs from that store");
         assertThat(source.block(3).orElseThrow().certificate().round()).isEqualTo(real.round());
+        assertThat(source.block(3).orElseThrow().certificate().signatures()).doesNotHaveDuplicates();
     }
 
     private void recover() {

@@ -6,7 +6,9 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.SignedBytes;
 import io.timecoin.node.certificate.commit.VoteStep;
+import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.Heartbeat;
@@ -21,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +75,33 @@ class ReplayedSignaturesTest {
         }
 
         assertThat(observer.status().readiness().reason()).contains("and needs 2");
+    }
+
+    @Test
+    void anApprovalThatAFullNodeReplaysDoesNotShowThatItsVoterIsActive() {
+        OpenChain chain = OpenChain.running(simulation, 4);
+        VirtualNetwork network = chain.network();
+        VirtualNode full = chain.add("full node");
+        full.corrupt((message, _) -> List.of(message));
+        network.start(full);
+        chain.runBlocks(2);
+        VirtualNode author = network.node(0);
+        VirtualNode observer = network.node(1);
+        Message approval =
+                FinalityWire.toWire(
+                        ApprovalBatch.sign(network.chainId(), 0, List.of(network.chainId()), author.signer()));
+        Supplier<Stream<Instant>> approvals =
+                () ->
+                        observer.status().consensus().members().stream()
+                                .flatMap(member -> member.lastApproval().stream());
+
+        network.send(full, observer, approval);
+        network.run(REPLAY_INTERVAL);
+        assertThat(approvals.get()).isEmpty();
+
+        network.send(network.node(2), observer, approval);
+        network.run(REPLAY_INTERVAL);
+        assertThat(approvals.get()).as("relayed by a voter").hasSize(1);
     }
 
     /** Stops a voter, and returns an action that sends its last notice from a full node and lets some time pass. */

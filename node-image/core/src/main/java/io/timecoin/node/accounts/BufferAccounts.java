@@ -117,17 +117,24 @@ public final class BufferAccounts {
     }
 
     private void charge(Held<?> held) {
+        // A voter that reconnects has left its earlier messages in the pool.
+        if (!accounts.containsKey(held.from)) {
+            limitSignatures(pool());
+        }
         Account account = accounts.computeIfAbsent(held.from, _ -> new Account());
         account.held.add(held);
         account.bytes += held.bytes;
         account.signatures += held.signatures;
         total += held.bytes;
-        List<Account> sharers = isVoter.test(held.from) ? List.of(account) : pool();
-        while (sharers.stream().mapToInt(one -> one.signatures).sum() > SIGNATURES) {
-            evictFrom(Collections.max(sharers, Comparator.comparingInt(one -> one.signatures)));
-        }
+        limitSignatures(isVoter.test(held.from) ? List.of(account) : pool());
         while (total > TOTAL_BYTES) {
             evictFrom(largest());
+        }
+    }
+
+    private void limitSignatures(List<Account> sharers) {
+        while (sharers.stream().mapToInt(one -> one.signatures).sum() > SIGNATURES) {
+            evictFrom(Collections.max(sharers, Comparator.comparingInt(one -> one.signatures)));
         }
     }
 

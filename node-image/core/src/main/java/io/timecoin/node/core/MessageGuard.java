@@ -86,8 +86,17 @@ final class MessageGuard {
             case TransactionBroadcast(Transaction payment) when CheckAccounts.isCostly(payment) ->
                     routeCostly(from, message, payment);
             case FinalityProofs(List<FinalityProof> proofs) -> receivedProofs(from, proofs);
+            case TransactionApprovals approvals when !speaksFor(from, approvals.voter()) -> {}
             case Message _ -> route(from, message);
         }
+    }
+
+    /**
+     * Only voters are asked to relay. Anybody else could replay a voter's old approvals, which would use up that
+     * voter's share of the early approvals, and make it look active.
+     */
+    private boolean speaksFor(ConnectionId connection, PublicKey author) {
+        return peers.key(connection).filter(key -> key.equals(author) || chain.isVoter(key)).isPresent();
     }
 
     /** Handles the proofs in their order. A costly one goes alone, so that its checks can be told from the others'. */

@@ -156,6 +156,7 @@ final class NodeComponents {
                 new CompactProposalBuffer(
                         finality.state().contents()::unconfirmed,
                         finality::requestProposed,
+                        connection -> driver.view().isEmpty() || isLeader(connection),
                         buffers,
                         settings.slices(),
                         step);

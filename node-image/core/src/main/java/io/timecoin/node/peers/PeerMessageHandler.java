@@ -60,12 +60,13 @@ final class PeerMessageHandler {
 
     /**
      * Handles a line that could not be parsed. An unknown message name is not a fault, because newer peers may send
-     * one; a line that is not JSON is.
+     * one. Nor is a message that takes too much heap: an honest peer relays a faulty leader's proposal once it has
+     * verified the signature. A line that is not JSON is a fault.
      */
     void onBadLine(Session session, LineFault fault, String detail, Instant now) {
         onTraffic(session);
         switch (fault) {
-            case UNKNOWN_MESSAGE -> {}
+            case UNKNOWN_MESSAGE, TOO_HEAVY -> {}
             case EMPTY, BAD_FIELD, LIST_TOO_LONG -> {
                 session.badLines++;
                 if (session.badLines >= MAX_BAD_LINES) {

@@ -22,6 +22,9 @@ import java.util.Optional;
  * rest of the node sees one connection per peer at a time.
  */
 final class ReadyPeers {
+    /** Each connection has its own accounts, so a peer may not collect them. Crossed dials and a redial leave two. */
+    private static final int MAX_RETIRED = 2;
+
     private final PeerContext context;
     private final Sessions sessions;
     private final Step<PeerEffect> out;
@@ -163,6 +166,9 @@ final class ReadyPeers {
             out.add(
                     new PeerEffect.Arm(
                             new PeerTimer.RetirementDeadline(ended.id), context.settings().handshakeTimeout()));
+            sessions.retired(ended.nodeId().orElseThrow()).stream()
+                    .skip(MAX_RETIRED)
+                    .forEach(oldest -> discard(oldest, CloseReason.DUPLICATE));
         }
     }
 

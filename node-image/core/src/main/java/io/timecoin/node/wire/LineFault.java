@@ -10,7 +10,9 @@ public enum LineFault {
     UNKNOWN_MESSAGE,
     /** A field is missing, repeated, of the wrong type or out of range. */
     BAD_FIELD,
-    /** A line, a string, a byte sequence or the heap of the message exceeds its limit. */
+    /** A line, a string or a byte sequence exceeds its limit. */
     TOO_LONG,
-    LIST_TOO_LONG
+    LIST_TOO_LONG,
+    /** The parsed message would take more heap than a line of its length may. */
+    TOO_HEAVY
 }

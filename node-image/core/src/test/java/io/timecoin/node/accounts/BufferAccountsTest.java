@@ -14,8 +14,10 @@ import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.CommitSignature;
 import io.timecoin.node.wire.Message;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,22 @@ class BufferAccountsTest {
 
         assertThat(values(first)).containsExactly("of another");
         assertThat(values(second)).hasSize(BufferAccounts.SIGNATURES);
+    }
+
+    @Test
+    void aVoterGetsNoFurtherAccountByReconnecting() {
+        Set<ConnectionId> open = new HashSet<>();
+        BufferAccounts.Buffer<String> buffer = new BufferAccounts(open::contains, _ -> false).newBuffer();
+
+        for (int i = 0; i < 10; i++) {
+            ConnectionId connection = new ConnectionId(i);
+            open.clear();
+            open.add(connection);
+            Collections.nCopies(BufferAccounts.SIGNATURES, "vote")
+                    .forEach(text -> buffer.add(connection, text, ofHeap(0)));
+        }
+
+        assertThat(values(buffer)).hasSize(2 * BufferAccounts.SIGNATURES);
     }
 
     @Test

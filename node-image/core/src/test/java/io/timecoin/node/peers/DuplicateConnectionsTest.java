@@ -12,7 +12,9 @@ import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.MasternodeMessage.GetMasternodes;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DuplicateConnectionsTest {
@@ -115,6 +117,14 @@ class DuplicateConnectionsTest {
         assertThat(higher.closed(older)).isEmpty();
         higher.pass(Duration.ofSeconds(10));
         assertThat(higher.closed(older)).contains(CloseReason.DUPLICATE);
+    }
+
+    @Test
+    void aPeerCannotCollectConnections() {
+        List<ConnectionId> dialled = Stream.generate(() -> actors.dialIn(higher, actors.lowest)).limit(10).toList();
+
+        assertThat(dialled).filteredOn(id -> higher.closed(id).isEmpty()).isEqualTo(dialled.subList(7, 10));
+        assertThat(higher.ready()).containsExactly(dialled.getLast());
     }
 
     @Test

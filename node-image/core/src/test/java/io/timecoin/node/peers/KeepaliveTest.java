@@ -129,6 +129,15 @@ class KeepaliveTest {
     }
 
     @Test
+    void aPeerThatRelaysHeavyProposalsStaysConnected() {
+        for (int i = 0; i < 100; i++) {
+            table.receiveBadLine(id, LineFault.TOO_HEAVY);
+        }
+
+        assertThat(table.closed(id)).isEmpty();
+    }
+
+    @Test
     void aLineThatIsNotJsonOrTooLongClosesTheConnectionAtOnce() {
         ConnectionId other = actors.dialIn(table, actors.middle);
 

@@ -73,7 +73,8 @@ class MessageHeapTest {
         HeapMeter heap = new HeapMeter(line.length);
 
         assertThat(codec.parse(line, heap))
-                .isInstanceOfSatisfying(Parsed.Refused.class, refused -> assertThat(refused.detail()).contains("heap"));
+                .isInstanceOfSatisfying(
+                        Parsed.Refused.class, refused -> assertThat(refused.fault()).isEqualTo(LineFault.TOO_HEAVY));
         assertThat(heap.bytes()).isLessThan(7L * line.length);
     }
 

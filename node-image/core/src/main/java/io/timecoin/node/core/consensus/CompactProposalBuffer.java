@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Rebuilds compact proposals, which list their payments by txid, from the mempool. A proposal waits while missing
@@ -41,6 +42,7 @@ public final class CompactProposalBuffer {
 
     private final Function<Hash, Optional<Transaction>> mempool;
     private final Consumer<List<Hash>> fetch;
+    private final Predicate<ConnectionId> mayFetchFor;
     private final Slices slices;
     private final Step<NodeEffect> step;
 
@@ -50,16 +52,25 @@ public final class CompactProposalBuffer {
     /** Whether payments get a turn between looking up a large proposal and verifying it. */
     private boolean isPaused;
 
-    /** Creates a buffer; each call of {@code fetch} requests transactions in place of the previous ones. */
+    /** The connections for whose proposals payments were last requested. */
+    private List<ConnectionId> fetchedFor = List.of();
+
+    /**
+     * @param fetch requests transactions in place of the previous ones
+     * @param mayFetchFor whether a connection's proposal may be the one to vote on now. Requests for invented payments
+     *     get no answer, and until they time out, no voter can be asked for real ones
+     */
     public CompactProposalBuffer(
             Function<Hash, Optional<Transaction>> mempool,
             Consumer<List<Hash>> fetch,
+            Predicate<ConnectionId> mayFetchFor,
             BufferAccounts buffers,
             Slices slices,
             Step<NodeEffect> step) {
         this.waiting = buffers.newBuffer();
         this.mempool = mempool;
         this.fetch = fetch;
+        this.mayFetchFor = mayFetchFor;
         this.slices = slices;
         this.step = step;
     }
@@ -70,7 +81,7 @@ public final class CompactProposalBuffer {
         List<Hash> lacking = findPayments(proposal, payments).stream().filter(this::isMissing).toList();
         waiting.take(held -> held.from().equals(from));
         waiting.add(from, new Waiting(proposal, payments, lacking), proposal);
-        if (!lacking.isEmpty()) {
+        if (fetchedFor.contains(from) || (!lacking.isEmpty() && mayFetchFor.test(from))) {
             fetchMissing();
         }
         if (payments.size() >= slices.deferredTransactions()) {
@@ -86,7 +97,8 @@ public final class CompactProposalBuffer {
 
     /** Drops the proposal of a connection. A leader resends its proposal after it reconnects. */
     public void remove(ConnectionId connection) {
-        if (!waiting.take(held -> held.from().equals(connection)).isEmpty()) {
+        waiting.take(held -> held.from().equals(connection));
+        if (fetchedFor.contains(connection)) {
             fetchMissing();
         }
     }
@@ -97,7 +109,7 @@ public final class CompactProposalBuffer {
      * @param head the chain height; proposals at or below it are dropped
      */
     public List<Rebuilt> takeComplete(long head) {
-        if (waiting.isEmpty() || isPaused) {
+        if ((waiting.isEmpty() && fetchedFor.isEmpty()) || isPaused) {
             return List.of();
         }
         List<Rebuilt> rebuilt = new ArrayList<>();
@@ -112,6 +124,10 @@ public final class CompactProposalBuffer {
                     rebuilt.add(new Rebuilt(from, waits.proposal().expand(waits.payments())));
                 }
             }
+        }
+        // The round may have changed, or a proposal was evicted.
+        if (!fetchedFor.equals(due().stream().map(BufferAccounts.Held::from).toList())) {
+            fetchMissing();
         }
         return rebuilt;
     }
@@ -147,10 +163,16 @@ public final class CompactProposalBuffer {
         return mempool.apply(txid).isEmpty();
     }
 
+    private List<BufferAccounts.Held<Waiting>> due() {
+        return waiting.all().stream().filter(held -> mayFetchFor.test(held.from())).toList();
+    }
+
     private void fetchMissing() {
+        List<BufferAccounts.Held<Waiting>> due = due();
+        fetchedFor = due.stream().map(BufferAccounts.Held::from).toList();
         fetch.accept(
                 RoundRobin.merge(
-                        waiting.all().stream()
+                        due.stream()
                                 .map(held -> held.value().lacking().stream().filter(this::isMissing).toList())
                                 .toList()));
     }

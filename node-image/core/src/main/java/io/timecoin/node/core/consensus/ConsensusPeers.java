@@ -93,13 +93,13 @@ public final class ConsensusPeers {
 
     /**
      * Requests a block from the voters that have it or, if none of them is connected, from relaying peers. Each request
-     * goes to the next few of them.
+     * goes to the next few of them, and each node begins elsewhere, so that no source must send the block to all.
      */
     void requestBlock(long height, Hash block, List<PublicKey> from) {
         List<ConnectionId> known = from.stream().flatMap(key -> connection(key).stream()).toList();
         List<ConnectionId> to = known.isEmpty() ? table.ready(peer -> peer.hasCapability(Capability.RELAY)) : known;
         List<ConnectionId> inTurn = new ArrayList<>(to);
-        Collections.rotate(inTurn, -BLOCK_SOURCES * blockRequests++);
+        Collections.rotate(inTurn, own.hashCode() - BLOCK_SOURCES * blockRequests++);
         sendAll(inTurn.stream().limit(BLOCK_SOURCES).toList(), new GetBlockProposal(height, block));
     }
 

@@ -1,5 +1,6 @@
 package io.timecoin.node.core.peers;
 
+import io.timecoin.node.accounts.RelayAccounts;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.state.LocalChain;
@@ -72,6 +73,7 @@ public final class MessageRelay {
     private final SortedMap<ConnectionId, SortedSet<PublicKey>> wanted = new TreeMap<>();
     private final SortedMap<ConnectionId, SortedSet<PublicKey>> asked = new TreeMap<>();
     private final Map<Signature, Instant> passed = new BoundedMap<>(DEDUP_CAPACITY);
+    private final RelayAccounts accounts = new RelayAccounts();
 
     /** The relays of each missing voter. They are kept for a turn, so that a new connection does not move them all. */
     private final Map<PublicKey, List<ConnectionId>> chosen = new TreeMap<>();
@@ -110,7 +112,7 @@ public final class MessageRelay {
         }
     }
 
-    /** Relays a verified message to the peers that subscribed to its author. */
+    /** Relays a verified message to the peers that subscribed to its author, as far as its account allows. */
     public void relay(ConnectionId from, PublicKey author, Signature signature, Message message) {
         if (wanted.isEmpty()) {
             return;
@@ -123,7 +125,9 @@ public final class MessageRelay {
                         .filter(connection ->
                                 !(message instanceof MasternodeMessage.HeartbeatAttestation && isStandby(connection)))
                         .toList();
-        if (!to.isEmpty() && isDue(signature, dedupWindow(from, author, message))) {
+        if (!to.isEmpty()
+                && isDue(signature, dedupWindow(from, author, message))
+                && accounts.admit(peers.key(from).filter(chain::isVoter), author, message, step.now())) {
             step.add(new NodeAction.Send(to, message));
         }
     }

@@ -2,6 +2,7 @@ package io.timecoin.node.core.sync;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.consensus.ConsensusWire;
@@ -77,8 +78,10 @@ public final class CertificateRepair {
         return blocks;
     }
 
+    /** A peer ignores a whole answer in which a voter is repeated, so it would never ask for that block first. */
     private static boolean isUnusual(CommitCertificate certificate) {
-        return certificate.signatures().isEmpty() || certificate.round() == RecoveryId.ROUND;
+        long voters = certificate.signatures().stream().map(CommitSignature::voter).distinct().count();
+        return voters == 0 || voters < certificate.signatures().size() || certificate.round() == RecoveryId.ROUND;
     }
 
     private boolean isForged(CertifiedBlock stored) {

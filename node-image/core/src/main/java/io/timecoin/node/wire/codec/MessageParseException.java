@@ -25,7 +25,8 @@ final class MessageParseException extends RuntimeException {
     }
 
     static MessageParseException tooHeavy(long limit) {
-        return new MessageParseException(LineFault.TOO_LONG, "the message takes more than " + limit + " bytes of heap");
+        return new MessageParseException(
+                LineFault.TOO_HEAVY, "the message takes more than " + limit + " bytes of heap");
     }
 
     static MessageParseException badField(JsonParser in, String problem) {

@@ -33,10 +33,12 @@ class CompactProposalBufferTest {
     private final Map<Hash, Transaction> mempool = new HashMap<>();
     private final Step<NodeEffect> step = new Step<>();
     private List<Hash> fetched = List.of();
+    private Optional<ConnectionId> leader = Optional.empty();
     private final CompactProposalBuffer proposals =
             new CompactProposalBuffer(
                     txid -> Optional.ofNullable(mempool.get(txid)),
                     txids -> fetched = txids,
+                    connection -> leader.map(connection::equals).orElse(true),
                     new BufferAccounts(_ -> true, _ -> false),
                     Slices.DEFAULT,
                     step);
@@ -64,6 +66,21 @@ class CompactProposalBufferTest {
         proposals.add(new ConnectionId(2), CompactProposal.of(proposal(List.of(lacked))));
 
         assertThat(fetched).hasSize(4).element(1).isEqualTo(lacked.txid());
+    }
+
+    @Test
+    void onlyTheLeadersPaymentsAreFetchedAndAnothersOnceItLeads() {
+        ConnectionId next = new ConnectionId(2);
+        leader = Optional.of(LEADER);
+        proposals.add(next, CompactProposal.of(proposal(List.of(transaction(3)))));
+        assertThat(fetched).isEmpty();
+        proposals.add(LEADER, CompactProposal.of(proposal(List.of(lacked))));
+        assertThat(fetched).containsExactly(lacked.txid());
+
+        leader = Optional.of(next);
+        proposals.takeComplete(6);
+
+        assertThat(fetched).containsExactly(transaction(3).txid());
     }
 
     @Test
