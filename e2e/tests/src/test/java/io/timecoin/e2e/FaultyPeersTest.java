@@ -56,10 +56,7 @@ class FaultyPeersTest {
     private static final int PAYMENTS_PER_SECOND = 5;
 
     /** These are ignored or too long unless a voter sends them. */
-    private static final Set<Flood> OF_VOTERS = EnumSet.of(Flood.WIDE_PROPOSALS, Flood.FULL_LISTS);
-
-    /** How long a line is reused. Those that name a height are of use for about a block. */
-    private static final Duration LINE_LIFETIME = Duration.ofSeconds(10);
+    private static final Set<Flood> OF_VOTERS = EnumSet.of(Flood.WIDE_PROPOSALS, Flood.FULL_LISTS, Flood.WIDE_ANSWERS);
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Line(byte[] bytes, Instant made) {}
@@ -132,13 +129,26 @@ class FaultyPeersTest {
 
     private synchronized byte[] line(Floods floods, Flood flood, Node observer) {
         Line line = lines.get(flood);
-        if (line == null || line.made().plus(LINE_LIFETIME).isBefore(Instant.now())) {
+        if (line == null || line.made().plus(lifetimeOf(flood)).isBefore(Instant.now())) {
             long height = observer.height();
             Hash head = observer.hash(height).map(Hash::fromHex).orElse(Hash.ZERO);
             line = new Line(FloodingPeer.frame(floods.next(flood, new Floods.Head(height, head, 0))), Instant.now());
             lines.put(flood, line);
         }
         return line.bytes();
+    }
+
+    /**
+     * How long a line is reused. Building it takes CPU from the nodes, but some fill a buffer only while they are new.
+     */
+    private static Duration lifetimeOf(Flood flood) {
+        return switch (flood) {
+            case SPARSE_APPROVALS, DISTANT_VOTES -> Duration.ZERO;
+            case WIDE_PROPOSALS, FULL_LISTS, COMPACT_PROPOSALS, BLOCK_REQUESTS -> INTERVAL;
+            case COSTLY_ORPHANS, NEXT_SET_APPROVALS, PADDED_CERTIFICATES, KEY_LISTS -> Duration.ofSeconds(10);
+            case COSTLY_FORGERIES, EMPTY_OUTPUTS, WIDE_ANSWERS, STALE_NOTICES, DISTANT_HEIGHTS, UNSIGNED_BLOCKS ->
+                    FLOODING;
+        };
     }
 
     private Signer key(String name) {

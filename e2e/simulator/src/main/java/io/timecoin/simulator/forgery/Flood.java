@@ -36,5 +36,17 @@ public enum Flood {
     KEY_LISTS,
 
     /** Requests for as many blocks as fit in an answer. */
-    BLOCK_REQUESTS
+    BLOCK_REQUESTS,
+
+    /** One answer of many payments with empty outputs: each list is within its limit, and their product is not. */
+    WIDE_ANSWERS,
+
+    /** A notice that was signed long ago. */
+    STALE_NOTICES,
+
+    /** A certificate of a distant height with the sender's signature, from a node that has pruned all blocks. */
+    DISTANT_HEIGHTS,
+
+    /** Old blocks whose certificates name a recovery, and have no signature. */
+    UNSIGNED_BLOCKS
 }

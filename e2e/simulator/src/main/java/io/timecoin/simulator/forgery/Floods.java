@@ -1,6 +1,9 @@
 package io.timecoin.simulator.forgery;
 
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.Proposal;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.SignedBytes;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
@@ -10,6 +13,7 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
@@ -27,11 +31,15 @@ import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
+import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
+import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
+import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.FinalityMessage.FinalityProof;
 import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
 import io.timecoin.node.wire.MasternodeMessage;
+import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.PassOn;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
@@ -44,6 +52,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Builds the messages of each {@link Flood}, for a simulated or a real network. Not thread-safe. */
@@ -58,6 +67,11 @@ public final class Floods {
     private static final int OUTPUTS_PER_BLOCK = 70_000;
 
     private static final int EMPTY_OUTPUTS_PER_LINE = 170_000;
+
+    /** That many such lines make one of 10 MB. */
+    private static final int WIDE_PAYMENTS = 20;
+
+    private static final long FAR_HEIGHT = 1_000_000;
     private static final int FAR_ROUND = 100;
     private static final int ROUNDS = 5;
 
@@ -102,14 +116,41 @@ public final class Floods {
             case PADDED_CERTIFICATES -> paddedCertificate(head.set());
             case COSTLY_ORPHANS -> new TransactionBroadcast(costlyOrphan());
             case COSTLY_FORGERIES -> new TransactionBroadcast(costlyForgery());
-            case EMPTY_OUTPUTS ->
-                    new TransactionBroadcast(
-                            payment(
-                                    List.of(),
-                                    Collections.nCopies(EMPTY_OUTPUTS_PER_LINE, new TxOutput(0, Bytes.EMPTY))));
+            case EMPTY_OUTPUTS -> new TransactionBroadcast(emptyOutputs());
             case KEY_LISTS -> keyList();
             case BLOCK_REQUESTS -> new BlockMessage.GetBlocks(1, head.height());
+            case WIDE_ANSWERS ->
+                    new FinalityProofs(
+                            Collections.nCopies(WIDE_PAYMENTS, new FinalityProof(emptyOutputs(), Optional.empty())));
+            case STALE_NOTICES -> MemberNotice.sign(chainId, 1, "", RuleSet.FIRST.number(), sender);
+            case DISTANT_HEIGHTS -> distantHeight();
+            case UNSIGNED_BLOCKS ->
+                    new CertifiedBlocks(
+                            LongStream.rangeClosed(1, WireLimits.BLOCKS).mapToObj(this::unsignedBlock).toList());
         };
+    }
+
+    private static Transaction emptyOutputs() {
+        return payment(List.of(), Collections.nCopies(EMPTY_OUTPUTS_PER_LINE, new TxOutput(0, Bytes.EMPTY)));
+    }
+
+    private Message distantHeight() {
+        Hash block = hash();
+        Signature signature =
+                sender.sign(SignedBytes.vote(chainId, FAR_HEIGHT, 0, VoteStep.PRECOMMIT, Optional.of(block), block));
+        CommitCertificate certificate =
+                new CommitCertificate(
+                        FAR_HEIGHT, 0, block, block, List.of(new CommitSignature(sender.publicKey(), signature)));
+        return new ChainStatus(
+                FAR_HEIGHT, block, Optional.of(ConsensusWire.toWire(certificate)), Optional.of(FAR_HEIGHT));
+    }
+
+    private CertifiedBlockData unsignedBlock(long height) {
+        Block block = new Block(new BlockHeader(1, height, hash(), hash(), 0, 0), List.of(), List.of());
+        return new CertifiedBlockData(
+                block,
+                ConsensusWire.toWire(
+                        new CommitCertificate(height, RecoveryId.ROUND, block.hash(), Hash.ZERO, List.of())));
     }
 
     private Message approvals(long set) {

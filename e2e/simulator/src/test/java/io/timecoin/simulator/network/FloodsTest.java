@@ -30,7 +30,8 @@ class FloodsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"NEXT_SET_APPROVALS", "COSTLY_ORPHANS", "COSTLY_FORGERIES"})
+    @EnumSource(
+            names = {"NEXT_SET_APPROVALS", "COSTLY_ORPHANS", "COSTLY_FORGERIES", "DISTANT_HEIGHTS", "UNSIGNED_BLOCKS"})
     void anUnknownPeerFloods(Flood flood) {
         VirtualNode unknown = chain.add("unknown");
         network.start(unknown);
