@@ -15,8 +15,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select the platform, its cluster and its namespace. {@link Target} combines them with the rest. */
@@ -61,7 +63,7 @@ public final class PlatformOption {
                     "local (default): processes on this machine. kind: a kind cluster. current: the"
                             + " current kubeconfig context. source: a Kubernetes cluster built from Go "
                             + "modules (Linux, root).")
-    private Optional<Kind> kind = Optional.empty();
+    private @Nullable Kind kind;
 
     @Option(
             names = "--namespace",
@@ -82,12 +84,13 @@ public final class PlatformOption {
     private Optional<Path> kubeconfig = Optional.empty();
 
     public Kind kind() {
-        return kind.orElse(kubeContext.isPresent() || kubeconfig.isPresent() ? Kind.CURRENT : Kind.LOCAL);
+        return Objects.requireNonNullElse(
+                kind, kubeContext.isPresent() || kubeconfig.isPresent() ? Kind.CURRENT : Kind.LOCAL);
     }
 
     /** Whether the user has named the platform, rather than left it to the default. */
     boolean isNamed() {
-        return kind.isPresent() || kind() != Kind.LOCAL;
+        return kind != null || kind() != Kind.LOCAL;
     }
 
     Optional<String> namespace() {
