@@ -201,6 +201,15 @@ public final class StatusLines {
         return new HealthSummary(status).warnings().stream().map(StatusLines::describe).toList();
     }
 
+    /** Formats the warning of a disk that is almost full, which is the likely cause of whatever else is wrong. */
+    public static Optional<String> diskWarning(TimeNetworkStatus status) {
+        return new HealthSummary(status)
+                .warnings().stream()
+                        .filter(ConditionType.DISK_SPACE_AVAILABLE::matches)
+                        .findFirst()
+                        .map(one -> "warning: " + describe(one));
+    }
+
     /** Describes how far a rollout is; empty if there is none, or if an unhealthy condition describes it. */
     public static Optional<String> rolloutProgress(TimeNetworkStatus status) {
         return new HealthSummary(status)

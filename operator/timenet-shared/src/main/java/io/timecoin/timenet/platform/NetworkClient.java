@@ -1,6 +1,7 @@
 package io.timecoin.timenet.platform;
 
 import io.timecoin.cli.Table;
+import io.timecoin.cli.Terminal;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
@@ -50,6 +51,11 @@ public interface NetworkClient {
     /** Returns why the supervisor or operator does not update the status, such as a full disk; empty if it does. */
     default Optional<String> staleReason() {
         return Optional.empty();
+    }
+
+    /** Tells the user why the status is not updated, if it is not. For a command whose answer rests on it. */
+    default void noteIfStale(Terminal terminal) {
+        staleReason().ifPresent(terminal::printErr);
     }
 
     /** Says why a change has no status yet, as far as that is known. */

@@ -58,6 +58,7 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
 
     private void begin(Progress progress) throws IOException {
         requireManaged();
+        network.staleReason().ifPresent(progress::printLine);
         terminal.onInterrupt("nothing was removed, and " + CONTINUES);
         if (!setDeregistered(true).getSpec().deregistered()) {
             throw refusal("the cluster's operator does not know spec.deregistered; upgrade it");

@@ -43,6 +43,7 @@ final class Endorse extends NetworkCommand {
         List<String> ids = EndorsementChange.parse(nodeIds);
         NetworkClient client = target.networkToChange();
         TimeNetworkStatus status = client.status();
+        client.noteIfStale(context.terminal());
         Function<TimeNetwork, EndorsementChange> changeOf =
                 known ->
                         withdraw

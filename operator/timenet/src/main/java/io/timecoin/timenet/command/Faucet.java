@@ -38,16 +38,22 @@ final class Faucet extends NetworkCommand {
     }
 
     @Override
-    protected int run(Target target) throws RpcException, InterruptedException {
+    protected int run(Target target) throws Exception {
         context.terminal().onInterrupt("nothing was sent");
         boolean isSwapped = isAddress(amount) && !isAddress(receiver);
         long units = InputParser.amount(isSwapped ? receiver : amount);
         NetworkClient paying = target.networkToChange();
+        return new NetworkDiagnosis(context.terminal(), paying)
+                .explain(() -> pay(target, paying, isSwapped ? amount : receiver, units));
+    }
+
+    private int pay(Target target, NetworkClient paying, String address, long units)
+            throws RpcException, InterruptedException {
         try (Funds funds = paying.funds();
                 Funds.Hold _ = funds.lock();
                 RpcClient client = funds.client()) {
             GenesisFunds treasury = GenesisFunds.of(funds.key(), client);
-            Address to = receiver(isSwapped ? amount : receiver, treasury);
+            Address to = receiver(address, treasury);
             PendingSpend spend = prepare(treasury, to, units, paying);
             String advice = howToCheck(target, spend);
             context.terminal().onInterrupt("the payment may have been sent, and may still become final; " + advice);

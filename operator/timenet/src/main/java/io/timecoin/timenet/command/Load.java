@@ -14,6 +14,7 @@ import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.LoadPlan;
 import io.timecoin.timenet.load.LoadReport;
 import io.timecoin.timenet.load.LoadRun;
+import io.timecoin.timenet.platform.NetworkClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -76,8 +77,14 @@ final class Load extends NetworkCommand {
         Optional<Funds> elsewhere = remote.funds();
         if (elsewhere.isPresent()) {
             target.requireOnly("--rpc-url");
+            return load(plan, elsewhere.get());
         }
-        try (Funds funds = elsewhere.orElseGet(() -> target.networkToChange().funds());
+        NetworkClient network = target.networkToChange();
+        return new NetworkDiagnosis(context.terminal(), network).explain(() -> load(plan, network.funds()));
+    }
+
+    private int load(LoadPlan plan, Funds funds) throws Exception {
+        try (funds;
                 LoadRun run = new LoadRun(plan, funds, context.terminal())) {
             if (untilEof) {
                 Thread.ofPlatform().daemon().name("until-eof").start(() -> stopAtEof(run));

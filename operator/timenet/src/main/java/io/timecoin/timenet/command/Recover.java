@@ -4,6 +4,7 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.DryRun;
 import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.RemoteOption;
@@ -22,7 +23,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Implements {@code timenet recover}, which continues a chain that has permanently lost its quorum. */
 @Command(
@@ -84,6 +87,8 @@ final class Recover extends NetworkCommand {
             description = "The cookie or own token of each --rpc-url, in the same order.")
     private List<Path> cookies = new ArrayList<>();
 
+    @Spec private CommandSpec spec = CommandSpec.create();
+
     Recover(CliContext context) {
         super(context);
     }
@@ -100,6 +105,9 @@ final class Recover extends NetworkCommand {
         }
         if (!urls.isEmpty()) {
             target.requireOnly("--rpc-url");
+        }
+        if (dryRun) {
+            DryRun.noteUnused(context.terminal(), spec, "--timeout", "--accept-data-loss", "--yes");
         }
         RecoveryTarget nodes =
                 urls.isEmpty()

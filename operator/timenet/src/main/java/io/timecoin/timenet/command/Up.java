@@ -10,6 +10,7 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.rollout.network.CatchUp;
+import io.timecoin.timenet.command.option.DryRun;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.command.option.PlatformOption;
@@ -115,6 +116,7 @@ final class Up implements Callable<Integer> {
 
     private ProposedChange propose(Target target) {
         checkOptions();
+        DryRun.noteUnused(context.terminal(), spec, "--timeout", "--port-base", "--advertise", "--zones", "--install");
         return PlanPrinter.propose(context, target, file);
     }
 

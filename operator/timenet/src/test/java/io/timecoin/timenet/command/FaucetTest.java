@@ -14,6 +14,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.TestGenesis;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -166,6 +167,7 @@ class FaucetTest {
                         (_, method, _) ->
                                 switch (method.getName()) {
                                     case "funds" -> funds;
+                                    case "effectiveStatus" -> TimeNetworkStatus.builder().build();
                                     case "name" -> "testnet";
                                     case "desired" -> TimeNetworkCodec.parse(manifest);
                                     default -> throw new AssertionError(method);

@@ -142,6 +142,26 @@ class IgnoredOptionsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "up, --timeout=1m",
+        "up, --port-base=20000",
+        "up, --advertise=host",
+        "up --on kind, --zones",
+        "up --on current, --install",
+        "upgrade time-node:1.0.2, --timeout=1m",
+        "recover, --timeout=1m",
+        "recover, --accept-data-loss",
+        "recover, --yes"
+    })
+    void aDryRunNamesTheOptionsThatOnlyTheChangeUses(String command, String option) {
+        Places.Run run = places.run(command + " --dry-run " + option);
+
+        assertThat(run.output()).contains("--dry-run neither uses nor checks " + option.replaceFirst("=.*", "\n"));
+        assertThat(run.changed()).isEmpty();
+        assertThat(places.run(command + " --dry-run").output()).doesNotContain("neither uses");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "up --dry-run --namespace live",
         "up --dry-run --zones",
         "upgrade a:1 --dry-run --context deleted",

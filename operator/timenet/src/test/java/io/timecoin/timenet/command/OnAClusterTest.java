@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What commands do about the rest of a cluster: retained data, operators, and permissions. */
 class OnAClusterTest {
@@ -151,25 +150,6 @@ class OnAClusterTest {
         });
 
         assertThat(places.run(UP + " ~/net.yaml").changed()).containsExactly(NETWORK);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "status",
-                "wait --timeout 1ms",
-                "pause --timeout 1ms",
-                "promote --timeout 1ms",
-                "rollback --timeout 1ms",
-                "upgrade time-node:1.0.2 --timeout 1ms"
-            })
-    void withoutARunningOperatorNoCommandQuotesTheStatus(String command) throws IOException {
-        places.create(NETWORK, false);
-        places.prod.put(Places.OPERATOR, Places.operator(Optional.empty(), 0));
-
-        assertThat(places.run(command + " --context prod").output())
-                .contains("the operator time-system/time-operator has no ready replica; kubectl --context prod -n")
-                .doesNotContain("the stored status");
     }
 
     @Test

@@ -43,8 +43,10 @@ public record PlanPrinter(CliContext context, Format format) {
         Optional<NetworkClient> known = file.isGiven() ? Optional.empty() : target.platform().find(target.name());
         if (known.isEmpty()) {
             TimeNetwork manifest = target.takeManifest(file);
+            target.platform().find(target.name()).ifPresent(network -> network.noteIfStale(context.terminal()));
             return target.platform().propose(manifest, file.source(context));
         }
+        known.get().noteIfStale(context.terminal());
         TimeNetwork desired = known.get().desired();
         return ProposedChange.of(Optional.of(desired), desired, known.get().forecast(desired));
     }

@@ -27,7 +27,12 @@ record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
 
     void pause() throws IOException {
         boolean changed = set(true);
-        String where = new HealthSummary(network.status()).activeRollout().map(PauseControl::describe).orElse("");
+        String where =
+                currentStatus()
+                        .map(HealthSummary::new)
+                        .flatMap(HealthSummary::activeRollout)
+                        .map(PauseControl::describe)
+                        .orElse("");
         terminal.printText(
                 "rollouts of %s are %spaused%s; timenet resume ends the pause"
                         .formatted(network.name(), changed ? "" : "already ", where));
@@ -36,23 +41,30 @@ record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
     /** Also throws if the rollout has stopped after a failure, which reads as paused too. */
     void resume() throws IOException {
         boolean changed = set(false);
-        TimeNetworkStatus status = network.status();
         String result = "rollouts of %s are %s".formatted(network.name(), changed ? "resumed" : "not paused");
+        terminal.printText(currentStatus().map(status -> withRollout(result, status)).orElse(result));
+    }
+
+    private Optional<TimeNetworkStatus> currentStatus() {
+        return Optional.of(network.status()).filter(_ -> network.staleReason().isEmpty());
+    }
+
+    private static String withRollout(String result, TimeNetworkStatus status) {
         if (hasStoppedAfterFailure(status)) {
             throw CommandException.failed(
                     "%s, but a failed rollout does not continue. %s".formatted(result, StatusLines.failure(status)));
         }
-        terminal.printText(
-                result
-                        + new HealthSummary(status)
-                                .activeRollout()
-                                .map(rollout -> describe(rollout) + "; timenet wait follows the rollout")
-                                .orElse("; no rollout is in progress"));
+        return result
+                + new HealthSummary(status)
+                        .activeRollout()
+                        .map(rollout -> describe(rollout) + "; timenet wait follows the rollout")
+                        .orElse("; no rollout is in progress");
     }
 
     /** Returns whether the spec had the other value. */
     private boolean set(boolean paused) throws IOException {
         requireManaged();
+        network.noteIfStale(terminal);
         boolean changes = network.isPaused() != paused;
         if (changes) {
             terminal.onInterrupt("the request may be stored; it is safe to repeat the command");

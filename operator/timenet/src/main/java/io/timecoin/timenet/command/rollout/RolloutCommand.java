@@ -58,6 +58,10 @@ abstract class RolloutCommand extends NetworkCommand {
         try {
             outcome = await(new RolloutControl(progress, running, timeout.limit()));
         } catch (CommandException failure) {
+            // A refusal may rest on the status. A wait that times out names the cause itself.
+            if (failure.exitCode() == ExitCode.FAILED || failure.exitCode() == ExitCode.NOT_FOUND) {
+                running.noteIfStale(context.terminal());
+            }
             printJson(() -> RolloutResult.of(running.name(), failure, statusAfter(failure, running)));
             throw failure;
         }

@@ -34,6 +34,7 @@ public final class ShowHistory extends NetworkCommand {
         NetworkClient shown = target.network();
         RolloutHistory history =
                 RolloutHistory.of(shown.name(), shown.isPaused(), shown.status(), context.clock().instant());
+        shown.noteIfStale(context.terminal());
         switch (format) {
             case TEXT -> print(history);
             case JSON -> context.terminal().print(StateFiles.toJson(history));

@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
+import io.timecoin.timenet.command.option.DryRun;
 import io.timecoin.timenet.command.option.Target;
 import io.timecoin.timenet.command.plan.PlanPrinter;
 import io.timecoin.timenet.command.watch.Outcome;
@@ -15,8 +16,10 @@ import io.timecoin.timenet.platform.ProposedChange;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Implements {@code timenet upgrade}, which rolls out another image in waves. */
 @Command(name = "upgrade", description = "Upgrades a network's masternodes to another image in gated waves.")
@@ -34,6 +37,8 @@ public final class Upgrade extends RolloutCommand {
     @Option(names = "--dry-run", description = "Preview the change like timenet plan, with its exit codes.")
     private boolean dryRun;
 
+    @Spec private CommandSpec spec = CommandSpec.create();
+
     public Upgrade(CliContext context) {
         super(context);
     }
@@ -50,7 +55,9 @@ public final class Upgrade extends RolloutCommand {
     private ProposedChange propose(Target target) {
         requireOneImage();
         String image = option.or(() -> argument).orElseThrow();
+        DryRun.noteUnused(context.terminal(), spec, "--timeout");
         NetworkClient running = target.network();
+        running.noteIfStale(context.terminal());
         TimeNetwork known = running.desired();
         TimeNetwork wanted = new ManifestLoader().withImage(known, image);
         running.requireObtainable(ImageReference.parse(image));

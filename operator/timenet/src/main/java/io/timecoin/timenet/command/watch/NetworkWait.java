@@ -11,6 +11,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.output.CatchUpNotices;
 import io.timecoin.timenet.output.FirstStartNotice;
 import io.timecoin.timenet.output.Progress;
@@ -54,6 +55,7 @@ public final class NetworkWait {
     private boolean finalEventPending;
 
     private boolean usableNoticeShown;
+    private boolean diskWarningShown;
 
     /** Why the status is not updated, as of the last check. */
     private Optional<String> stale = Optional.empty();
@@ -179,12 +181,19 @@ public final class NetworkWait {
                                 .or(() -> condition.reached(desired, status, network.stoppedNodes().isEmpty()))
                                 .filter(_ -> !checkStale());
             }
+            end = limit.extendDeadline(end, status);
+            boolean isLate = context.clock().instant().isAfter(end);
+            boolean goesBadly =
+                    outcome.map(Outcome.Failed.class::isInstance)
+                            .orElseGet(() -> isLate || ConditionType.DEGRADED.isTrueIn(status));
+            if (current && stale.isEmpty() && goesBadly) {
+                showDiskWarning(status);
+            }
             if (outcome.isPresent()) {
                 showLastEvents(status);
                 return outcome.get();
             }
-            end = limit.extendDeadline(end, status);
-            if (context.clock().instant().isAfter(end)) {
+            if (isLate) {
                 long seconds = Duration.between(since, end).toSeconds();
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
@@ -243,6 +252,15 @@ public final class NetworkWait {
     static Duration pollInterval(Duration waited, int masternodes) {
         Duration ofLongWait = Collections.min(List.of(waited.dividedBy(POLLS_PER_WAIT), LONG_WAIT_POLL_INTERVAL));
         return Collections.max(List.of(POLL_INTERVAL.multipliedBy(1 + masternodes / 10), ofLongWait));
+    }
+
+    /** A node that a full disk has ended cannot say so, and the status then names only its absence. */
+    private void showDiskWarning(TimeNetworkStatus status) {
+        if (!diskWarningShown) {
+            Optional<String> line = StatusLines.diskWarning(status);
+            line.ifPresent(progress::printLine);
+            diskWarningShown = line.isPresent();
+        }
     }
 
     private void showUsable(TimeNetwork desired, TimeNetworkStatus status) {

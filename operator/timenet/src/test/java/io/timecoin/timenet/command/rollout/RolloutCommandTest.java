@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +110,29 @@ class RolloutCommandTest {
     void anEndThatWasReachedEarlierIsReported(RolloutStep step, String reason, int expected, String result)
             throws Exception {
         assertResult(await(network(2, NEW, status(2, NEW, step, reason))), expected, result, reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ROLLED_BACK, RolledBack, 1m", "UPGRADING, InProgress, 1ms", "UPGRADING, AwaitingPromotion, 1m"})
+    void aWaitThatDoesNotCompleteNamesAFullDiskOnce(RolloutStep step, String reason, String timeout) throws Exception {
+        TimeNetworkStatus status = status(2, NEW, step, reason);
+        List<Condition> conditions = new ArrayList<>(status.conditions());
+        conditions.add(
+                new ConditionBuilder()
+                        .withType("DiskSpaceAvailable")
+                        .withStatus("False")
+                        .withReason("DiskAlmostFull")
+                        .withMessage("0 % of the disk is free")
+                        .build());
+
+        run(
+                new Wait(context),
+                List.of("--timeout", timeout),
+                network(2, NEW, status.toBuilder().conditions(conditions).build()));
+
+        assertThat((out.toString(StandardCharsets.UTF_8) + err.toString(StandardCharsets.UTF_8)).lines())
+                .filteredOn(line -> line.contains("0 % of the disk is free"))
+                .hasSize(1);
     }
 
     @Test
