@@ -57,6 +57,7 @@ class CrdRulesIT {
                     "time-node:1.0.0 ~ time-node ~ image must be name:tag, such as time-node:1.1.0 ~ time-node:1.0.0-rc.1",
                     "blockInterval: 2s ~ blockInterval: 2h ~ blockInterval must be from 1s to 1h ~ blockInterval: 59m 60.0 s",
                     "blockInterval: 2s ~ `blockInterval: 2s, allocations: [{address: TIME1111111111111111111111111111111111, amount: \"1\"}]` ~ addresses begin with TIME0 on Testnet and with TIME1 on Mainnet ~ `blockInterval: 2s, allocations: [{address: TIME0111111111111111111111111111111111, amount: \"1\"}]`",
+                    "blockInterval: 2s ~ `blockInterval: 2s, admission: Endorsed, firstRuleSet: 2` ~ admission Endorsed needs firstRuleSet 3 or later ~ `blockInterval: 2s, admission: Endorsed, firstRuleSet: 3`",
                     "replicas: 2 ~ replicas: 1 ~ a network needs 3 masternodes or more in all pools together ~ replicas: 3",
                     "replicas: 2 ~ replicas: 1000 ~ a network may have 1000 masternodes at most ~ replicas: 999",
                     "name: free ~ name: gold ~ names of pools must be unique ~ name: silver",
@@ -102,6 +103,7 @@ class CrdRulesIT {
                     "Testnet ~ Testnet, admission: Free ~ the joined chain decides admission",
                     "Testnet ~ Testnet, genesisTime: \"2026-11-01T00:00:00Z\" ~ the joined chain decides genesisTime",
                     "Testnet ~ Testnet, allocations: [{address: TIME0111111111111111111111111111111111, amount: \"1\"}] ~ the joined chain decides allocations",
+                    "Testnet ~ Testnet, firstRuleSet: 1 ~ the joined chain decides firstRuleSet",
                     "replicas: 1 ~ replicas: 0 ~ a network that joins a chain needs 1 node or more",
                     "[{address: \"seed:24100\"}] ~ [] ~ chain.join needs the address of a node of that chain",
                     "rewind: false ~ rewind: true ~ set rewind to false");

@@ -16,6 +16,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.operator.controller.jobs.AgeKey;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.io.IOException;
@@ -188,7 +189,11 @@ class InstallIT {
             throws IOException {
         String own = Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
         String text = Files.readString(MANIFESTS.resolve("networks/" + example + ".yaml"));
-        Path edited = Files.writeString(folder.resolve("network.yaml"), text.replaceAll("TIME1ChangeThis\\w+", own));
+        String filledIn =
+                text.replaceAll("TIME1ChangeThis\\w+", own)
+                        .replace(
+                                "# keyRecipients: [age1...]", "keyRecipients: [" + AgeKey.generate().recipient() + "]");
+        Path edited = Files.writeString(folder.resolve("network.yaml"), filledIn);
         try (TestCluster cluster = new TestCluster(server)) {
             // The examples have masternodes that the scripted nodes do not know.
             cluster.stopControllers();
