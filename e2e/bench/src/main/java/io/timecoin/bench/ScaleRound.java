@@ -316,6 +316,7 @@ final class ScaleRound {
         }
     }
 
+    /** Every block keeps its slot, because the benchmark measures how late one is that falls into the waves. */
     private Path writeManifest(String image, String rollout) throws IOException {
         String manifest =
                 """
@@ -326,7 +327,7 @@ final class ScaleRound {
                   image: %s
                   chain: {network: Testnet, blockInterval: %dm, genesisTime: "%s"}
                   masternodes: [{name: gold, tier: Gold, replicas: %d}]
-                  rollout: {%s}
+                  rollout: {%s, gates: {blocks: {early: false}}}
                 """
                         .formatted(image, BLOCK_INTERVAL.toMinutes(), genesis, size, rollout);
         return Files.writeString(sandbox.folder().resolve("scale.yaml"), manifest);

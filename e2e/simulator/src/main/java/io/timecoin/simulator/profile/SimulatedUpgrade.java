@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * Upgrades the simulated masternodes of one owner, with a core for each, round trips of 150 ms, 10-minute blocks and
- * the default settings. All times are virtual, so they do not depend on the machine.
+ * the default settings, except that every block keeps its slot. All times are virtual, so they do not depend on the
+ * machine.
  */
 public final class SimulatedUpgrade {
     private static final VirtualImage CURRENT = VirtualImage.healthy("1.1.0");
@@ -81,7 +82,8 @@ public final class SimulatedUpgrade {
                 rollout -> rollout.withObject("/gates").put("interval", START_POLL_INTERVAL.toSeconds() + "s"));
         operator.apply(CURRENT);
         network.poll(TIMEOUT, () -> step().equals(Optional.of(RolloutStep.COMPLETE)), "the first rollout completes");
-        operator.configure(rollout -> rollout.remove("gates")).apply(CURRENT);
+        operator.configure(rollout -> rollout.putObject("gates").putObject("blocks").put("early", false))
+                .apply(CURRENT);
         network.run(START_POLL_INTERVAL);
     }
 
