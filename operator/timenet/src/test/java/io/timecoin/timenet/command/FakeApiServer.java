@@ -95,8 +95,9 @@ final class FakeApiServer implements AutoCloseable {
         objects.remove(key);
     }
 
+    /** Returns a copy in the order of the keys, so that two snapshots of the same objects read alike. */
     synchronized Map<String, ObjectNode> objects() {
-        return Map.copyOf(objects);
+        return new TreeMap<>(objects);
     }
 
     /** Returns and forgets the requests so far, each as its method and path. */
