@@ -2839,7 +2839,8 @@ spec:
                 items:
                   properties:
                     liveAt:
-                      description: Height at which it was first seen to be live.
+                      description: Height since which it has been live; until its
+                        first signature, at which it first was.
                       type: integer
                     longestGap:
                       description: Most blocks in a row that it has missed while live,
@@ -2861,6 +2862,10 @@ spec:
                         when it connected.
                       format: date-time
                       type: string
+                    usualGap:
+                      description: The same, but only of the gaps after which it has
+                        signed again.
+                      type: integer
                     voter:
                       description: Whether it has a seat. The record begins again
                         when that changes.
@@ -3088,9 +3093,8 @@ spec:
                           gate.
                         type: integer
                       paymentsWereStopped:
-                        description: Internal; do not rely on it. True if masternodes
-                          answered when the rollout began, and none of them approved
-                          payments.
+                        description: Internal; do not rely on it. True if voters answered
+                          when the rollout began, and none of them approved payments.
                         type: boolean
                       restarted:
                         description: Internal; do not rely on it. Masternodes that

@@ -21,11 +21,14 @@ public record ProcessStatus(
         @JsonPropertyDescription("Whether it has a seat. The record begins again when that changes.") boolean voter,
         @JsonPropertyDescription("Height at which it was first seen. Only signatures of later blocks are its own.")
                 long seenAt,
-        @JsonPropertyDescription("Height at which it was first seen to be live.") @Nullable Long liveAt,
+        @JsonPropertyDescription(
+                        "Height since which it has been live; until its first signature, at which it first was.")
+                @Nullable Long liveAt,
         @JsonPropertyDescription("Whether it was seen to sign a block.") boolean signed,
         @JsonPropertyDescription(
                         "Most blocks in a row that it has missed while live, if more than one. Its successors forget that slowly.")
-                int longestGap) {
+                int longestGap,
+        @JsonPropertyDescription("The same, but only of the gaps after which it has signed again.") int usualGap) {
 
     public ProcessStatus {
         requireNonNull(name, "status.processes[].name");

@@ -27,7 +27,7 @@ public record ProofStatus(
                         "Internal; do not rely on it. Height at which each masternode was seated during the rollout.")
                 Map<String, Long> seatedAt,
         @JsonPropertyDescription(
-                        "Internal; do not rely on it. True if masternodes answered when the rollout began, and none of them approved payments.")
+                        "Internal; do not rely on it. True if voters answered when the rollout began, and none of them approved payments.")
                 boolean paymentsWereStopped,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. Masternodes that this rollout has restarted. Only they lend and borrow signatures.")

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.api.NodeAccess;
-import io.timecoin.node.status.EarlierReasons;
 import io.timecoin.node.status.StartStep;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.rollout.network.Health;
@@ -101,7 +100,7 @@ public final class NodeClient implements AutoCloseable {
             Optional<StartStep> step =
                     printable(answer.path("step")).map(name -> new StartStep(name, answer.path("percent").asInt()));
             return printable(answer.path("starting"))
-                    .map(words -> new Health.Starting(words, step.or(() -> EarlierReasons.startStep(words))));
+                    .map(words -> step.isPresent() ? new Health.Starting(words, step) : new Health.Starting(words));
         } catch (JsonProcessingException notJson) {
             return Optional.empty();
         }

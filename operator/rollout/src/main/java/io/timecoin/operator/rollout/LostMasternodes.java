@@ -10,7 +10,7 @@ import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.Standing;
+import io.timecoin.operator.rollout.reconcile.RolloutStanding;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ final class LostMasternodes {
         List<Masternode> lost = context.network().masternodes(one -> context.standing(one).isAway());
         List<String> broken = names(lost.stream().filter(one -> isBrokenOnStable(context, one)));
         List<String> back =
-                context.marked(Standing.Mark.AWAY).stream()
+                context.marked(RolloutStanding.Mark.AWAY).stream()
                         .filter(name -> !broken.contains(name) && !isStillAway(context, name))
                         .toList();
         List<String> gone =

@@ -12,9 +12,9 @@ import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.RolloutStanding;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Standing;
 import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +90,7 @@ final class Proofs {
         List<String> up = names(assigned.stream().filter(network::isUp).toList());
         // The change does not cure one that needs only its host, so a rollback must gate it.
         List<String> away = names(assigned.stream().filter(one -> Outages.isAwayOnStable(context, one)).toList());
-        boolean areKnown = names.stream().map(context::standing).allMatch(Standing::isOnTrial);
+        boolean areKnown = names.stream().map(context::standing).allMatch(RolloutStanding::isOnTrial);
         return PartialDecision.of(
                 context,
                 state ->

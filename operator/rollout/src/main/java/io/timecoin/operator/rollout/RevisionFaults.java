@@ -1,7 +1,6 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
-import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
@@ -10,6 +9,7 @@ import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -17,18 +17,12 @@ import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds the faults of a revision that the gates of one wave cannot see, and that no waiting resolves. */
 final class RevisionFaults {
     /** Longer than the restart of any healthy wave (rollout-reference.md, Failures). */
     private static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
-
-    /** Several times what a live quorum needs for the rounds of all leaders that it lacks (consensus.md, Blocks). */
-    private static final Duration NO_BLOCK_LIMIT = Duration.ofMinutes(2);
 
     private RevisionFaults() {}
 
@@ -61,37 +55,19 @@ final class RevisionFaults {
         return isLost ? Optional.of(QuorumBudget.obstacle(context.network())) : Optional.empty();
     }
 
-    /**
-     * Finds a chain that has stopped although its voters are live, as with an image that signs blocks and never
-     * proposes one. The own voters must be a quorum, or other owners may be the cause. A block that was due before the
-     * rollout says nothing about it.
-     */
+    /** A block that was due before the rollout says nothing about it. */
     private static Optional<Obstacle> stoppedBlocks(ReconcileContext context) {
         RolloutStatus rollout = context.current();
-        ChainStatus chain = context.input().chain().status();
-        Instant quorumSince = context.timers().quorumSince();
-        if (context.stable().isEmpty()
-                || rollout.onHaltedChain()
-                || !hasReachedAny(context)
-                || quorumSince == null
-                || !context.network().hasOwnQuorum()) {
+        if (context.stable().isEmpty() || rollout.onHaltedChain() || !hasReachedAny(context)) {
             return Optional.empty();
         }
-        // Every block looks overdue while the chain catches up, or if the operator's clock is
-        // ahead.
-        Instant expected =
-                Objects.requireNonNullElse(chain.advancedAt(), quorumSince).plus(context.input().blockInterval());
-        return context.network()
-                .headSlot()
-                .map(head -> head.plus(context.input().blockInterval()))
+        long height = context.input().chain().status().height() + 1;
+        return Outages.undecidedSlot(context)
                 .filter(due -> !due.isBefore(rollout.startedAt()))
-                .filter(due ->
-                        Stream.of(due, quorumSince, expected)
-                                .allMatch(since -> !context.now().isBefore(since.plus(NO_BLOCK_LIMIT))))
                 .map(due ->
                         Obstacle.of(
                                 "blocks: block %d was due at %s, and a live quorum has not decided it in %s"
-                                        .formatted(chain.height() + 1, due, MessageText.of(NO_BLOCK_LIMIT))));
+                                        .formatted(height, due, MessageText.of(Outages.NO_BLOCK_LIMIT))));
     }
 
     /** After a lost status, masternodes have the change before the first wave. */

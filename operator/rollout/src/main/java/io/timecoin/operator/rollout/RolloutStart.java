@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.status.PreflightStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.rollout.network.ChainLiveness;
+import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.plan.Planner;
@@ -57,13 +58,17 @@ final class RolloutStart {
                 .isPresent();
     }
 
-    /** A masternode that the last rollout broke is not excused, or an edit that does not fix it would pass. */
+    /**
+     * A masternode that the last rollout broke is not excused, or an edit that does not fix it would pass. If the
+     * status is lost, only a missing Pod or host speaks for another cause.
+     */
     private static boolean isFailedCanary(ReconcileContext context, Masternode masternode) {
         return !context.isRevert()
                 && masternode.assigned().isPresent()
                 && context.stable().filter(stable -> !masternode.hasTemplateOf(stable.id())).isPresent()
-                && context.rollout().isPresent()
-                && !context.standing(masternode).isExcused();
+                && (context.rollout().isPresent()
+                        ? !context.standing(masternode).isExcused()
+                        : !(masternode.container() instanceof ContainerState.Stopped));
     }
 
     /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */

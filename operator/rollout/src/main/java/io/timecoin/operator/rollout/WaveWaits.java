@@ -11,6 +11,7 @@ import io.timecoin.operator.rollout.reconcile.ProvenVoters;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
@@ -72,6 +73,14 @@ final class WaveWaits {
         if (network.live() > network.quorum().votes() && context.proven().hasDoubts() && !context.isUndoing()) {
             return forProof(context);
         }
+        List<String> newcomers = UnprovenVoters.of(context).doubtfulNewcomers();
+        if (network.live() > network.quorum().votes() && !newcomers.isEmpty() && !context.isUndoing()) {
+            String message =
+                    "proof: a restart must leave a quorum that does not need %s, which is about to vote and is unproven"
+                            .formatted(MessageText.abbreviate(newcomers));
+            return withoutDeadline(context, new Obstacle(message, newcomers));
+        }
+
         List<String> excused =
                 network.names(one ->
                         network.isVoter(one)

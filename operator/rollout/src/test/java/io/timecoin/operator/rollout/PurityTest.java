@@ -81,7 +81,7 @@ class PurityTest {
                 .that()
                 .doNotBelongToAnyOf(RolloutState.class, StatusBuilder.class)
                 .and()
-                .doNotHaveSimpleName("Standings")
+                .doNotHaveSimpleName("RolloutStandings")
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(RolloutStatus.Builder.class)

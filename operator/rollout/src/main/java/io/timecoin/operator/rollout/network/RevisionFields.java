@@ -33,6 +33,19 @@ public record RevisionFields(SortedMap<String, String> hashes) {
     /** The fields of a pool that say who its masternodes are, and not how they run. */
     private static final Set<String> IDENTITY = Set.of(".tier", ".rewardAddress", ".keySecretRef");
 
+    /**
+     * The fields of a pool that say where its masternodes run and with how much room, and refer to nothing they read.
+     */
+    private static final Set<String> ROOM =
+            Set.of(
+                    ".storage",
+                    ".resources",
+                    ".nodeSelector",
+                    ".tolerations",
+                    ".affinity",
+                    ".priorityClassName",
+                    ".topologySpreadConstraints");
+
     public RevisionFields {
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
     }
@@ -126,18 +139,20 @@ public record RevisionFields(SortedMap<String, String> hashes) {
 
     /**
      * Returns the {@link #changesIn changes} that a pool's masternodes get. If the fields are unknown, the whole pool
-     * counts as changed. A plain restart is a change too, because it reads again what the pool's settings refer to.
+     * counts as changed. The restart itself is always one of them, because it reads again what the pool's settings
+     * refer to.
      */
     public Set<String> changesOf(String pool, RevisionFields next) {
         if (!isKnown()) {
             return Set.of(pathOf(pool));
         }
-        Set<String> changes =
+        Stream<String> edits =
                 changesIn(next).stream()
                         .filter(path -> !path.equals(RESTART_AT))
-                        .filter(path -> !path.startsWith(POOLS) || path.startsWith(pathOf(pool)))
-                        .collect(Collectors.toUnmodifiableSet());
-        return changes.isEmpty() ? Set.of("a restart with " + settingsOf(pool)) : changes;
+                        .filter(path -> !path.startsWith(POOLS) || path.startsWith(pathOf(pool)));
+        SortedMap<String, String> read = next.settings(pool);
+        read.keySet().removeAll(ROOM);
+        return Stream.concat(edits, Stream.of("a restart with " + read)).collect(Collectors.toUnmodifiableSet());
     }
 
     /**
@@ -145,12 +160,16 @@ public record RevisionFields(SortedMap<String, String> hashes) {
      * addresses.
      */
     public String settingsOf(String pool) {
+        return Revision.hash(settings(pool).toString());
+    }
+
+    private SortedMap<String, String> settings(String pool) {
         String own = pathOf(pool);
         SortedMap<String, String> settings = new TreeMap<>();
         hashes.forEach((path, hash) -> settings.put(path.startsWith(own) ? path.substring(own.length()) : path, hash));
         settings.keySet()
                 .removeIf(path -> path.startsWith(POOLS) || path.equals(RESTART_AT) || IDENTITY.contains(path));
-        return Revision.hash(settings.toString());
+        return settings;
     }
 
     /** The path of the pool that a field belongs to; its own for a field of the whole network. */

@@ -44,6 +44,11 @@ public final class EarlierOperators {
                 .orElse(PartialDecision.of(context));
     }
 
+    /** Whether the stored status names no processes, as before 1.7.0, so that no block so far proves one. */
+    public static boolean hasRecordedNoProcesses(ReconcileContext context) {
+        return context.stable().isPresent() && context.input().previous().processes().isEmpty();
+    }
+
     /** Returns the proof of a rollout that an earlier operator has stored without one, or without its restarts. */
     static Optional<ProofStatus> adoptProof(RolloutStatus stored, ReconcileInput input) {
         return missingProof(stored, input)

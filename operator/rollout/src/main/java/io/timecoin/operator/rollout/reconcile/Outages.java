@@ -8,9 +8,16 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tells a masternode that is merely away, and will return as it was, from one that its revision keeps down. */
 public final class Outages {
+    /** Several times what a live quorum needs for the rounds of all leaders that it lacks (consensus.md, Blocks). */
+    public static final Duration NO_BLOCK_LIMIT = Duration.ofMinutes(2);
+
     /** A healthy node has its first connection within seconds of its start. */
     private static final Duration START_TIME = Duration.ofMinutes(1);
 
@@ -103,6 +110,28 @@ public final class Outages {
                                 && hadTimeToStart(context, one)
                                 && isSilent(network, one));
         return context.input().isHalted() || silenced > network.quorum().faultTolerance();
+    }
+
+    /**
+     * Returns the slot at which the chain has stopped although its voters are live, as with an image that signs blocks
+     * and never proposes one. The own voters must be a quorum, or other owners may be the cause. A rollout must be in
+     * progress.
+     */
+    public static Optional<Instant> undecidedSlot(ReconcileContext context) {
+        Instant quorumSince = context.timers().quorumSince();
+        if (quorumSince == null || !context.network().hasOwnQuorum()) {
+            return Optional.empty();
+        }
+        // Every block looks overdue while the chain catches up, or if the operator's clock is ahead.
+        Duration interval = context.input().blockInterval();
+        Instant expected =
+                Objects.requireNonNullElse(context.input().chain().status().advancedAt(), quorumSince).plus(interval);
+        return context.network()
+                .headSlot()
+                .map(head -> head.plus(interval))
+                .filter(due ->
+                        Stream.of(due, quorumSince, expected)
+                                .allMatch(since -> !context.now().isBefore(since.plus(NO_BLOCK_LIMIT))));
     }
 
     private static boolean hadTimeToStart(ReconcileContext context, Masternode masternode) {

@@ -1,11 +1,14 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.ObservedSeats;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.text.MessageText;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,15 +106,16 @@ public final class ProvenVoters {
      * @param revision the ID of the revision that it starts on
      */
     public boolean canSeat(Masternode joiner, String revision) {
+        List<Masternode> standbys = network.awaitedSeats();
         int members = network.quorum().members();
-        if (network.quorum().faultTolerance() == 0 || network.seatsHeld() == 0 || members >= ObservedSeats.MAX_SEATS) {
+        int seats = members + standbys.size();
+        if (new Quorum(seats).faultTolerance() == 0 || network.seatsHeld() == 0 || members >= ObservedSeats.MAX_SEATS) {
             return true;
         }
-        List<Masternode> standbys = network.awaitedSeats();
         long trusted =
                 standbys.stream().filter(this::trustsStandby).count()
                         + (trustsNewcomer(joiner.pool(), revision) ? 1 : 0);
-        return count() + trusted >= new Quorum(members + standbys.size() + 1).votes();
+        return count() + trusted >= new Quorum(seats + 1).votes();
     }
 
     /**
@@ -129,6 +133,25 @@ public final class ProvenVoters {
         return doubts.isEmpty()
                 ? proven
                 : proven + "; " + MessageText.abbreviate(doubts) + (faulty().isEmpty() ? "" : ADVICE);
+    }
+
+    /**
+     * Names the masternode whose registration may have been sent before the rollout began, unless it will count as
+     * proven. The next block shows whether it was, and then it is a standby.
+     */
+    Optional<String> doubtfulJoiner() {
+        ReconcileInput input = context.input();
+        Instant advancedAt = input.chain().status().advancedAt();
+        if (advancedAt == null || advancedAt.isAfter(context.current().startedAt())) {
+            return Optional.empty();
+        }
+        return input.roster().joining().stream()
+                .filter(one -> input.scalingStep(one).equals(Optional.of(ScalingStep.JOINING)))
+                .filter(one ->
+                        input.registrations().blocker(one.name()).filter(RegistrationBlocker::lacksCoins).isEmpty())
+                .filter(one -> !trustsStandby(one))
+                .map(Masternode::name)
+                .findFirst();
     }
 
     Signatures signatures() {
@@ -183,18 +206,17 @@ public final class ProvenVoters {
         return !needsApprovals || isSeenToApprove(network, voter);
     }
 
-    private static boolean isSeenToApprove(Network network, Masternode voter) {
+    static boolean isSeenToApprove(Network network, Masternode voter) {
         return network.statusOf(voter)
                 .filter(status -> status.payments().approves() && !network.approvals().isOverdue(status))
                 .isPresent();
     }
 
-    /** Whether no voter approved payments before the change, or none does without it, as when all mempools are full. */
+    /** Whether no voter approved payments before the rollout began; without a rollout, whether none does now. */
     private static boolean arePaymentsStopped(ReconcileContext context) {
         Network network = context.network();
-        List<Masternode> unchanged =
-                network.masternodes(one -> network.isVoter(one) && network.isLive(one) && !context.isTouched(one));
-        return context.proof().paymentsWereStopped()
-                || (!unchanged.isEmpty() && unchanged.stream().noneMatch(one -> isSeenToApprove(network, one)));
+        return context.active().isPresent()
+                ? context.proof().paymentsWereStopped()
+                : !network.has(one -> network.isVoter(one) && network.isLive(one) && isSeenToApprove(network, one));
     }
 }

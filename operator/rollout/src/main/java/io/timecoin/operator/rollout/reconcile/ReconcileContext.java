@@ -75,16 +75,16 @@ public final class ReconcileContext {
     }
 
     /** Returns where a masternode stands in the rollout in progress, or stood in the last one. */
-    public Standing standing(Masternode masternode) {
+    public RolloutStanding standing(Masternode masternode) {
         return standing(masternode.name());
     }
 
-    public Standing standing(String name) {
+    public RolloutStanding standing(String name) {
         return state.standings().of(name);
     }
 
     /** Names the masternodes with a mark, also those that have been removed since. */
-    public List<String> marked(Standing.Mark mark) {
+    public List<String> marked(RolloutStanding.Mark mark) {
         return state.standings().names(mark);
     }
 
@@ -132,7 +132,7 @@ public final class ReconcileContext {
 
     /** Whether a masternode has a change, or was restarted by a rollout that has not completed. */
     public boolean isTouched(Masternode masternode) {
-        Standing standing = standing(masternode);
+        RolloutStanding standing = standing(masternode);
         return standing.isRestarted() || standing.isOnTrial() || isOffStable(masternode);
     }
 

@@ -16,9 +16,9 @@ import io.timecoin.operator.rollout.network.ChainTracker;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.network.ObservedProcesses;
 import io.timecoin.operator.rollout.network.ObservedSeats;
 import io.timecoin.operator.rollout.network.PreflightResult;
-import io.timecoin.operator.rollout.network.Processes;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.RegistrationState;
@@ -54,7 +54,7 @@ public record ReconcileInput(
         Set<String> deleted,
         RegistrationState registrations,
         ChainTracker chain,
-        Processes processes,
+        ObservedProcesses processes,
         TimeNetworkStatus previous,
         Optional<HibernationStatus> hibernation,
         Optional<Map<String, PreflightResult>> preflight,
@@ -92,7 +92,7 @@ public record ReconcileInput(
                 deleted.keySet(),
                 observed.registrations(),
                 hibernation.isPresent() ? chain.whileHibernated() : chain,
-                new Processes(
+                new ObservedProcesses(
                         network,
                         previous,
                         previous.stable() == null && spec.chain().join() == null && spec.restore() == null),

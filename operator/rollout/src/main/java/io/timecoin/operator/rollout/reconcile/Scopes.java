@@ -20,7 +20,11 @@ public final class Scopes {
 
     /** Returns the scope of the rollout or rollback in progress. */
     public static RolloutScope current(ReconcileContext context) {
-        return of(context, context.target().id(), context.limits().strategy(), context.marked(Standing.Mark.EXCUSED));
+        return of(
+                context,
+                context.target().id(),
+                context.limits().strategy(),
+                context.marked(RolloutStanding.Mark.EXCUSED));
     }
 
     /**
@@ -85,7 +89,7 @@ public final class Scopes {
     private static Set<String> deferred(ReconcileContext context, String target) {
         Network network = context.network();
         if (context.active().filter(rollout -> rollout.revision().equals(target)).isPresent()) {
-            return Set.copyOf(context.marked(Standing.Mark.AWAY));
+            return Set.copyOf(context.marked(RolloutStanding.Mark.AWAY));
         }
         Predicate<Masternode> isDeferred =
                 context.isRollback() && context.history().isStable(target)

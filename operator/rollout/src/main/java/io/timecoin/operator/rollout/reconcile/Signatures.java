@@ -5,7 +5,7 @@ import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
 import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Processes;
+import io.timecoin.operator.rollout.network.ObservedProcesses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,25 +14,22 @@ import java.util.function.Predicate;
 /**
  * Judges which voters sign blocks, by their own signatures or by borrowed ones (rollout-reference.md, The proof).
  *
- * <p>A healthy voter's vote can come too late for many blocks in a row, and a bad change can stop the signatures after
- * the first. So an old signature counts for a voter that no change has touched, and for one with a change only while
- * another with the same change has a recent one.
+ * <p>A healthy voter's vote can come too late for many blocks in a row, and any voter can stop signing for good. Only
+ * its past tells the two apart. So an old signature counts for as many blocks as the voter has missed before and then
+ * signed again. For a voter with a change, it counts only while another with the same change has a recent one.
  */
 final class Signatures {
     /** A signature is recent until this many blocks have come without another. */
     private static final int RECENT_BLOCKS = 3;
 
-    /**
-     * At short intervals, an old signature lasts this long, if that is more blocks than {@link Processes#LONGEST_GAP}.
-     */
+    /** At short intervals, a busy host misses many blocks, so an old signature lasts at least this long. */
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(2);
 
     private final ReconcileContext context;
     private final Network network;
-    private final Processes processes;
+    private final ObservedProcesses processes;
     private final PoolChanges changes;
     private final BlockGateSpec gate;
-    private final long longestGap;
 
     /** The live voters with a change, whose own signature shows that it works. */
     private final List<Masternode> signers;
@@ -51,7 +48,6 @@ final class Signatures {
         network = context.network();
         processes = context.input().processes();
         gate = context.input().spec().rollout().gates().blocks();
-        longestGap = Math.max(Processes.LONGEST_GAP, LONGEST_SILENCE.dividedBy(context.input().blockInterval()));
         signers =
                 network.masternodes(
                         one -> network.isVoter(one) && context.isTouched(one) && hasOwn(one) && works.test(one));
@@ -64,14 +60,12 @@ final class Signatures {
         if (gate.when() == BlockGateTiming.FINAL || hasOwn(voter)) {
             return Optional.empty();
         }
-        if (gate.signedByUpgraded() && processes.hasSigned(name)) {
-            boolean isLate =
-                    processes.missedBlocks(name) < longestGap
-                            && (!context.isTouched(voter) || changes.cover(signers, voter));
-            return isLate ? Optional.empty() : Optional.of(Doubt.SILENT);
-        }
-        if (gate.signedByUpgraded() && processes.missedBlocks(name) >= RECENT_BLOCKS) {
+        if (gate.signedByUpgraded() && isSilent(name)) {
             return Optional.of(Doubt.SILENT);
+        }
+        if (gate.signedByUpgraded() && processes.hasSigned(name)) {
+            boolean isLate = !context.isTouched(voter) || changes.cover(signers, voter);
+            return isLate ? Optional.empty() : Optional.of(Doubt.SILENT);
         }
         return isRestarted(voter) && canBorrow(voter) ? Optional.empty() : Optional.of(Doubt.UNSIGNED);
     }
@@ -82,7 +76,7 @@ final class Signatures {
         if (gate.when() == BlockGateTiming.FINAL || !gate.signedByUpgraded()) {
             return Optional.empty();
         }
-        if (processes.missedBlocks(id) >= (processes.hasSigned(id) ? longestGap : RECENT_BLOCKS)) {
+        if (isSilent(id)) {
             return Optional.of(Doubt.SILENT);
         }
         return processes.hasSigned(id) ? Optional.empty() : Optional.of(Doubt.UNSIGNED);
@@ -107,6 +101,12 @@ final class Signatures {
     /** Whether any voter that this rollout has restarted is proven by its own signature. */
     boolean hasLender() {
         return !lenders.isEmpty();
+    }
+
+    /** Whether a process has missed more blocks than late votes explain. */
+    private boolean isSilent(String name) {
+        long brief = processes.hasSigned(name) ? LONGEST_SILENCE.dividedBy(context.input().blockInterval()) : 0;
+        return processes.missedBlocks(name) >= Math.max(Math.max(RECENT_BLOCKS, brief), processes.usualGap(name) + 1);
     }
 
     private boolean isRestarted(Masternode voter) {

@@ -46,6 +46,17 @@ class LostVoterReplacementTest {
     }
 
     @Test
+    void thatHoldsIfTheLostVoterWasTheLastOnTheStableRevision() {
+        ObservedRollout rollout = start("10m", _ -> {}).upgrade(Behaviour.GOOD).untilChanged(3);
+
+        lose(rollout, "gold-3", SUCCESSOR).until(() -> rollout.network.isMember(SUCCESSOR));
+        rollout.network.unseat("gold-3");
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(rollout.network.missedSlots()).isZero();
+    }
+
+    @Test
     void aSuccessorWithUnprovenSettingsJoinsAfterOneWithProvenSettings() {
         ObservedRollout rollout =
                 start(

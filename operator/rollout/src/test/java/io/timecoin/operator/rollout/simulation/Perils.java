@@ -14,6 +14,7 @@ import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -75,13 +76,14 @@ final class Perils {
         if (!isHealthy()) {
             return;
         }
-        switch (dice.below(7)) {
+        switch (dice.below(8)) {
             case 0 -> restartWithBadFiles();
             case 1 -> shrinkBesideABadImage();
             case 2 -> addABadPool();
             case 3 -> loseStatusInABadWave();
             case 4 -> failAfterTheFirstBlock();
             case 5 -> rollOut(Fault.ABSTAINS).untilAtRest();
+            case 6 -> fallSilentBeforeABadImage();
             default -> rebootInTheFinalGate();
         }
         caretaker.followTheConditions();
@@ -122,10 +124,10 @@ final class Perils {
                                 Behaviour.CRASHES));
         world.note("what %s read at their start makes them %s".formatted(pools, behaviour));
         network.spoilStarts(pools, behaviour);
-        if (dice.oneIn(2)) {
-            owner.edit("restartAt", owner::restartAt);
-        } else {
-            restartAll();
+        switch (dice.below(pools.size() == 1 ? 4 : 2)) {
+            case 0 -> owner.edit("restartAt", owner::restartAt);
+            case 1 -> restartAll();
+            default -> owner.edit("a new image", owner::newImage);
         }
         untilAtRest();
         world.note("what they read is good again");
@@ -213,6 +215,25 @@ final class Perils {
         world.pass(blocks(dice.pick(2, 5, 5, 7)));
         owner.pause(false);
         untilAtRest();
+    }
+
+    /** A voter stops signing by itself, for just longer than late votes could explain. */
+    private void fallSilentBeforeABadImage() {
+        if (network.quorum().faultTolerance() == 0) {
+            return;
+        }
+        FakeNode node = world.ledger.voters().getLast();
+        world.note(node.name + " stops signing");
+        node.spoiled = Optional.of(Behaviour.NEVER_SIGNS);
+        node.behaviour = Behaviour.NEVER_SIGNS;
+        world.pass(blocks(3 + node.distance).plusMinutes(2));
+
+        rollOut(Fault.NEVER_SIGNS).untilAtRest();
+        if (node.spoiled.isPresent()) {
+            world.note(node.name + " signs again");
+            node.spoiled = Optional.empty();
+            node.behaviour = Behaviour.GOOD;
+        }
     }
 
     /** Only a reboot after blocks that took longer than the gate's margin can outlast the deadline. */

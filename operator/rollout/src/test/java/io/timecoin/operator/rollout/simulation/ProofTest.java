@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
@@ -80,6 +81,43 @@ class ProofTest {
         assertThat(silent(rollout)).containsExactly("other-0");
     }
 
+    @Test
+    void norDoesItsUpgradeProveWhatThatPoolReadsAtItsStart() {
+        ObservedRollout rollout =
+                start(
+                        Networks.edit(
+                                spec(2),
+                                tree ->
+                                        addPool(tree, "other", 2)
+                                                .putArray("envFrom")
+                                                .addObject()
+                                                .putObject("configMapRef")
+                                                .put("name", "other")));
+        rollout.network.spoilStarts(Set.of("other"), Behaviour.NEVER_SIGNS);
+
+        rollout.upgrade(Behaviour.GOOD).until(() -> rollout.scenario.rollout().failure() != null);
+
+        assertThat(silent(rollout)).containsExactly("other-0");
+        assertThat(rollout.latestBlock()).isLessThan(ON_TIME);
+    }
+
+    @Test
+    void poolsThatDifferOnlyInSizeAndPlaceShareTheirFirstBlock() {
+        ObservedRollout rollout =
+                start(
+                        Networks.edit(
+                                spec(2),
+                                tree -> {
+                                    ObjectNode pool = addPool(tree, "other", 2);
+                                    pool.withObject("/resources/limits").put("memory", "4Gi");
+                                    pool.withObject("/nodeSelector").put("disk", "fast");
+                                }));
+        long height = rollout.network.height();
+
+        assertThat(rollout.upgrade(Behaviour.GOOD).toEnd()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(rollout.network.height()).isEqualTo(height + 2);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"time-node:1.1.1", "time-node:1.0.0"})
     void aCorrectionThatAlsoRemovesVotersKeepsTheBlocksComing(String image) {
@@ -124,6 +162,30 @@ class ProofTest {
                 .contains("a quorum that does not need extra-2", "extra-0 signs no blocks");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void thatHoldsOnceASmallChainHasAVoterToSpare(int voters) {
+        ObservedRollout rollout = withNewPool(running(voters), Behaviour.NEVER_SIGNS).run(HOUR.multipliedBy(2));
+
+        assertThat(silent(rollout)).hasSize(rollout.network.quorum().faultTolerance());
+        assertThat(rollout.latestBlock()).isLessThan(ON_TIME);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GOOD, GOOD, COMPLETE", "NEVER_SIGNS, NEVER_SIGNS, FAILED"})
+    void aWaveLeavesRoomForAnUnprovenNewcomerWhoseRegistrationIsSent(Behaviour pool, Behaviour image, RolloutStep end) {
+        ObservedRollout rollout = running(4);
+        rollout.scenario.edit(tree -> addPool(tree, "extra", 1).withObject("/labels").put("team", "b"));
+        rollout.network.define(Revision.of(rollout.scenario.spec()), "extra", pool);
+        rollout.until(() -> rollout.scenario.operator.actions().contains(new Action.Register("extra-0")));
+
+        rollout.upgrade(image).run(Duration.ofSeconds(30));
+
+        assertThat(rollout.scenario.rollout().waitingFor()).contains("does not need extra-0, which is about to vote");
+        assertThat(rollout.toEnd()).isEqualTo(end);
+        assertThat(rollout.latestBlock()).isLessThan(ON_TIME);
+    }
+
     @Test
     void aGoodOneJoinsWhole() {
         ObservedRollout rollout = withNewPool(running(4), Behaviour.GOOD);
@@ -157,7 +219,7 @@ class ProofTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"GOOD, COMPLETE, 4", "NEVER_SIGNS, ROLLED_BACK, 1"})
+    @CsvSource({"GOOD, COMPLETE, 4", "NEVER_SIGNS, ROLLED_BACK, 1", "HANGS, ROLLED_BACK, 1"})
     void aLostStatusProvesNothing(Behaviour image, RolloutStep end, int reached) {
         ObservedRollout rollout = inFirstWave(running(4), image);
 
@@ -191,6 +253,52 @@ class ProofTest {
 
         assertThat(pause(rollout, false).toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(rollout.mostChanged()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 6})
+    void aVoterThatHasStoppedSigningWithoutAChangeIsNotReliedOn(int blocks) {
+        ObservedRollout rollout = running(4);
+        rollout.network.node("gold-3").behaviour = Behaviour.NEVER_SIGNS;
+        long height = rollout.network.height();
+        rollout.until(() -> rollout.network.height() == height + blocks);
+
+        assertThat(rollout.upgrade(Behaviour.NEVER_SIGNS).untilChanged(1).changed()).containsExactly("gold-3");
+        rollout.until(HOUR.multipliedBy(2), () -> rollout.scenario.rollout().completedAt() != null);
+        assertThat(rollout.latestBlock()).isLessThan(ON_TIME);
+    }
+
+    @Test
+    void norIsOneThatARestartHasCuredOfThatBefore() {
+        ObservedRollout rollout = running(4);
+        rollout.network.node("gold-3").behaviour = Behaviour.NEVER_SIGNS;
+        reboot(rollout.run(HOUR), "gold-3").run(HOUR.dividedBy(2));
+        rollout.network.node("gold-3").behaviour = Behaviour.NEVER_SIGNS;
+        rollout.run(Duration.ofMinutes(31));
+
+        assertThat(rollout.upgrade(Behaviour.GOOD).untilChanged(1).changed()).containsExactly("gold-3");
+    }
+
+    @Test
+    void norDoesARemovalRelyOnIt() {
+        ObservedRollout rollout = running(6);
+        rollout.network.node("gold-0").behaviour = Behaviour.NEVER_SIGNS;
+        rollout.network.node("gold-1").behaviour = Behaviour.NEVER_SIGNS;
+        rollout.run(Duration.ofMinutes(31)).scenario.scale(0, 5);
+
+        assertThat(rollout.run(HOUR).network.quorum().members()).isEqualTo(6);
+        assertThat(rollout.latestBlock()).isLessThan(ON_TIME);
+    }
+
+    @Test
+    void aCorrectionDoesNotWaitForABlockThatTheLastChangeKeepsFromComing() {
+        ObservedRollout rollout = start(Networks.withRollout(spec(4), tree -> tree.put("onFailure", "Pause")));
+        rollout.upgrade(Behaviour.GOOD).network.define(Revision.of(rollout.scenario.spec()), Defect.NEVER_PROPOSES);
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.PAUSED);
+
+        rollout.scenario.upgrade("time-node:1.1.1", Behaviour.GOOD);
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
     }
 
     @Test
@@ -232,6 +340,35 @@ class ProofTest {
         rollout.network.names().forEach(name -> rollout.network.abstain(name, 100));
 
         assertThat(rollout.upgrade(Behaviour.GOOD).toEnd()).isEqualTo(RolloutStep.COMPLETE);
+    }
+
+    @Test
+    void aPauseOfAllPaymentsAfterTheStartExcusesNoChange() {
+        ObservedRollout rollout = running(4).upgrade(Behaviour.GOOD);
+        rollout.network.define(Revision.of(rollout.scenario.spec()), Defect.ABSTAINS);
+        rollout.untilChanged(1).network.names().forEach(name -> rollout.network.abstain(name, 3));
+
+        assertThat(rollout.run(HOUR).mostChanged()).isEqualTo(1);
+    }
+
+    @Test
+    void norDoesOneThatEndedBeforeIt() {
+        ObservedRollout rollout = start(Networks.withRollout(spec(4), tree -> tree.put("onFailure", "Pause")));
+        rollout.network.names().forEach(name -> rollout.network.abstain(name, 1));
+        assertThat(rollout.upgrade(Behaviour.CRASHES).toEnd()).isEqualTo(RolloutStep.PAUSED);
+        rollout.run(HOUR).scenario.upgrade("time-node:1.1.1", Behaviour.GOOD);
+        rollout.network.define(Revision.of(rollout.scenario.spec()), Defect.ABSTAINS);
+
+        assertThat(rollout.run(HOUR).mostChanged()).isEqualTo(1);
+    }
+
+    @Test
+    void anEditThatIsToCureAllOfThemIsNotHeldToPayments() {
+        ObservedRollout rollout = inFirstWave(running(4), Behaviour.GOOD);
+        rollout.network.names().forEach(name -> rollout.network.abstain(name, 100));
+        rollout.scenario.upgrade("time-node:1.1.1", Behaviour.GOOD);
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
     }
 
     @ParameterizedTest
@@ -292,6 +429,20 @@ class ProofTest {
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(rollout.latestBlock()).isLessThan(ON_TIME);
+    }
+
+    /** The blocks that came before the new operator do not tell it which process has signed them. */
+    @Test
+    void alsoIfItsLastBlockCameWhileTheOperatorWasReplaced() {
+        ObservedRollout rollout = start(early(spec(4), false));
+        long height = inFinalGate(rollout.upgrade(Behaviour.GOOD)).network.height();
+        rollout.network.voteLate("gold-3");
+        rollout.until(() -> rollout.network.height() == height + 1).run(Duration.ofSeconds(570));
+        rollout.network.advance(Duration.ofSeconds(40));
+
+        rollout.scenario.operator.forgetWhat16DoesNotStore();
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
     }
 
     private TimeNetworkSpec spec(int voters) {

@@ -27,12 +27,12 @@ import java.util.stream.Collectors;
  *
  * <p>Another owner's voter cannot be polled. Its process is taken to be as old as its oldest connection.
  */
-public final class Processes {
+public final class ObservedProcesses {
     /**
      * A longer gap between two signatures counts as this long, so that a silent voter does not keep changing the
      * status.
      */
-    public static final int LONGEST_GAP = 10;
+    private static final int LONGEST_GAP = 10;
 
     /** The start of a connection follows from its age, and so moves with the time that a poll takes. */
     private static final Duration POLL_JITTER = Duration.ofSeconds(5);
@@ -64,7 +64,7 @@ public final class Processes {
      *
      * @param startsChain whether the network is starting a chain of its own, so that no earlier process has signed
      */
-    public Processes(Network network, TimeNetworkStatus previous, boolean startsChain) {
+    public ObservedProcesses(Network network, TimeNetworkStatus previous, boolean startsChain) {
         this.network = network;
         this.startsChain = startsChain;
         knownHeight = Optional.ofNullable(previous.chain()).map(ChainStatus::height).orElse(0L);
@@ -125,6 +125,11 @@ public final class Processes {
         return find(name).map(ProcessStatus::longestGap).orElse(0);
     }
 
+    /** Like {@link #longestGap}, but without a gap that no signature has ended, and that may thus be for good. */
+    public int usualGap(String name) {
+        return find(name).map(ProcessStatus::usualGap).orElse(0);
+    }
+
     private Optional<ProcessStatus> find(String name) {
         return Optional.ofNullable(current.get(name));
     }
@@ -161,15 +166,24 @@ public final class Processes {
                         ? Math.max(height, seen.witnessed())
                         : Long.MAX_VALUE;
         long seenAt = Math.min(known.seenAt(), ceiling);
+        boolean signed = known.signed() || (seen.isVoter() && Math.min(seen.witnessed(), seen.claimed()) > seenAt);
+        // The blocks of an outage say nothing about how late a voter's votes come.
         Optional<Long> liveAt =
                 Optional.ofNullable(known.liveAt())
+                        .filter(_ -> seen.isLive() || !signed)
                         .or(() -> Optional.of(height).filter(_ -> seen.isLive()))
                         .map(at -> Math.min(at, ceiling));
-        boolean signed = known.signed() || (seen.isVoter() && Math.min(seen.witnessed(), seen.claimed()) > seenAt);
-        long last = signed ? seen.lastSigned(seenAt) : Math.max(seenAt, liveAt.orElse(height));
-        long gap = Math.max(0, height - last);
-        int longest = signed && seen.isLive() && gap > 1 ? (int) Math.min(gap, LONGEST_GAP) : 0;
-        missed.put(seen.name(), gap);
+        long firstChance = Math.max(seenAt, liveAt.orElse(height));
+        long last = signed ? seen.lastSigned(seenAt) : firstChance;
+        missed.put(seen.name(), Math.max(0, height - last));
+
+        // A first signature also shows that the silence in which a predecessor ended was not for its distance.
+        int earlier =
+                signed && !known.signed()
+                        ? Math.max(known.usualGap(), asGap(knownHeight - firstChance))
+                        : known.longestGap();
+        int longest = Math.max(earlier, signed ? asGap(height - Math.max(last, firstChance)) : 0);
+        int usual = signed && asGap(height - last) == 0 ? longest : known.usualGap();
         current.put(
                 seen.name(),
                 new ProcessStatus(
@@ -179,7 +193,13 @@ public final class Processes {
                         seenAt,
                         liveAt.orElse(null),
                         signed,
-                        Math.max(known.longestGap(), longest)));
+                        longest,
+                        usual));
+    }
+
+    /** One missed block is no gap, because its vote may still be on its way. */
+    private static int asGap(long missedBlocks) {
+        return missedBlocks > 1 ? (int) Math.min(missedBlocks, LONGEST_GAP) : 0;
     }
 
     /**
@@ -190,12 +210,11 @@ public final class Processes {
     private ProcessStatus begin(Sighting seen) {
         fresh.add(seen.name());
         long seenAt = startsChain ? 0 : Math.max(Math.max(knownHeight, network.height()), seen.witnessed());
-        int gap =
-                Optional.ofNullable(stored.get(seen.name()))
-                        .map(earlier ->
-                                Math.max(0, earlier.longestGap() - (seenAt - earlier.seenAt() > LONGEST_GAP ? 1 : 0)))
-                        .orElse(0);
-        return new ProcessStatus(seen.name(), seen.startedAt(), seen.isVoter(), seenAt, null, false, gap);
+        Optional<ProcessStatus> earlier = Optional.ofNullable(stored.get(seen.name()));
+        int forgotten = earlier.filter(one -> seenAt - one.seenAt() > LONGEST_GAP).isPresent() ? 1 : 0;
+        int longest = Math.max(0, earlier.map(ProcessStatus::longestGap).orElse(0) - forgotten);
+        int usual = Math.max(0, earlier.map(ProcessStatus::usualGap).orElse(0) - forgotten);
+        return new ProcessStatus(seen.name(), seen.startedAt(), seen.isVoter(), seenAt, null, false, longest, usual);
     }
 
     /** Returns by node ID when the oldest connection to each peer began. */

@@ -3,7 +3,7 @@ package io.timecoin.operator.rollout.reconcile;
 import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RebuildStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.operator.rollout.reconcile.Standing.Mark;
+import io.timecoin.operator.rollout.reconcile.RolloutStanding.Mark;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,21 +16,21 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The {@link Standing} of each masternode. This is the only code that maps them to and from the lists of {@code
+ * The {@link RolloutStanding} of each masternode. This is the only code that maps them to and from the lists of {@code
  * status.rollout}, which clients and earlier operators read. It is immutable.
  */
-final class Standings {
-    static final Standings NONE = new Standings(Map.of());
+final class RolloutStandings {
+    static final RolloutStandings NONE = new RolloutStandings(Map.of());
 
     /** The most recently changed come last, so that a list names its new entries in the order in which they came. */
-    private final Map<String, Standing> byName;
+    private final Map<String, RolloutStanding> byName;
 
-    private Standings(Map<String, Standing> byName) {
+    private RolloutStandings(Map<String, RolloutStanding> byName) {
         this.byName = byName;
     }
 
-    static Standings read(RolloutStatus rollout) {
-        Map<String, Standing> byName = new LinkedHashMap<>();
+    static RolloutStandings read(RolloutStatus rollout) {
+        Map<String, RolloutStanding> byName = new LinkedHashMap<>();
         for (Mark mark : Mark.values()) {
             listed(rollout, mark).forEach(name -> change(byName, name, standing -> standing.with(mark)));
         }
@@ -40,7 +40,7 @@ final class Standings {
         rollout.rebuilds()
                 .forEach(rebuild ->
                         change(byName, rebuild.masternode(), standing -> standing.withRebuild(Optional.of(rebuild))));
-        return new Standings(byName);
+        return new RolloutStandings(byName);
     }
 
     /**
@@ -70,8 +70,8 @@ final class Standings {
                 .build();
     }
 
-    Standing of(String name) {
-        return byName.getOrDefault(name, Standing.NONE);
+    RolloutStanding of(String name) {
+        return byName.getOrDefault(name, RolloutStanding.NONE);
     }
 
     /** Names the masternodes that have a mark. */
@@ -79,18 +79,19 @@ final class Standings {
         return byName.keySet().stream().filter(name -> of(name).marks().contains(mark)).toList();
     }
 
-    Standings change(Collection<String> names, UnaryOperator<Standing> change) {
-        Map<String, Standing> next = new LinkedHashMap<>(byName);
+    RolloutStandings change(Collection<String> names, UnaryOperator<RolloutStanding> change) {
+        Map<String, RolloutStanding> next = new LinkedHashMap<>(byName);
         names.forEach(name -> change(next, name, change));
-        return new Standings(next);
+        return new RolloutStandings(next);
     }
 
-    Standings changeAll(UnaryOperator<Standing> change) {
+    RolloutStandings changeAll(UnaryOperator<RolloutStanding> change) {
         return change(byName.keySet(), change);
     }
 
-    private static void change(Map<String, Standing> byName, String name, UnaryOperator<Standing> change) {
-        byName.put(name, change.apply(Objects.requireNonNullElse(byName.remove(name), Standing.NONE)));
+    private static void change(
+            Map<String, RolloutStanding> byName, String name, UnaryOperator<RolloutStanding> change) {
+        byName.put(name, change.apply(Objects.requireNonNullElse(byName.remove(name), RolloutStanding.NONE)));
     }
 
     private List<String> list(RolloutStatus before, Mark mark) {

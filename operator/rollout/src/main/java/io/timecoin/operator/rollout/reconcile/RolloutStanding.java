@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * @param seatedAt the height at which the chain seated it, if that happened during the rollout
  * @param rebuild the rebuild of its data for which the deadline waits, or has waited
  */
-public record Standing(Set<Mark> marks, Optional<Long> seatedAt, Optional<RebuildStatus> rebuild) {
+public record RolloutStanding(Set<Mark> marks, Optional<Long> seatedAt, Optional<RebuildStatus> rebuild) {
     /** The standing of a masternode that the rollout has had nothing to do with. */
-    static final Standing NONE = new Standing(Set.of(), Optional.empty(), Optional.empty());
+    static final RolloutStanding NONE = new RolloutStanding(Set.of(), Optional.empty(), Optional.empty());
 
     /** A fact about a masternode. The status publishes each as a list of names. */
     public enum Mark {
@@ -38,7 +38,7 @@ public record Standing(Set<Mark> marks, Optional<Long> seatedAt, Optional<Rebuil
         AT_FAULT
     }
 
-    public Standing {
+    public RolloutStanding {
         marks = Set.copyOf(marks);
     }
 
@@ -75,27 +75,27 @@ public record Standing(Set<Mark> marks, Optional<Long> seatedAt, Optional<Rebuil
     }
 
     /** Returns what still holds when another rollout begins. */
-    Standing forNextRollout() {
+    RolloutStanding forNextRollout() {
         Set<Mark> lasting = EnumSet.of(Mark.ON_TRIAL, Mark.DOWN_ON_STABLE);
         lasting.retainAll(marks);
-        return new Standing(lasting, seatedAt, Optional.empty());
+        return new RolloutStanding(lasting, seatedAt, Optional.empty());
     }
 
-    Standing with(Mark mark) {
-        return new Standing(
+    RolloutStanding with(Mark mark) {
+        return new RolloutStanding(
                 Stream.concat(marks.stream(), Stream.of(mark)).collect(Collectors.toSet()), seatedAt, rebuild);
     }
 
-    Standing without(Mark mark) {
-        return new Standing(
+    RolloutStanding without(Mark mark) {
+        return new RolloutStanding(
                 marks.stream().filter(other -> other != mark).collect(Collectors.toSet()), seatedAt, rebuild);
     }
 
-    Standing withSeatedAt(long height) {
-        return new Standing(marks, Optional.of(height), rebuild);
+    RolloutStanding withSeatedAt(long height) {
+        return new RolloutStanding(marks, Optional.of(height), rebuild);
     }
 
-    Standing withRebuild(Optional<RebuildStatus> next) {
-        return new Standing(marks, seatedAt, next);
+    RolloutStanding withRebuild(Optional<RebuildStatus> next) {
+        return new RolloutStanding(marks, seatedAt, next);
     }
 }
