@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What an owner does with one wallet, drawn from a seed: pays and repeats IDs from several copies of the file, restores
@@ -109,9 +110,13 @@ final class WalletStory {
     }
 
     private Order newOrder() {
-        Recipient to = new Recipient(MemoryNode.outsider(random.nextInt(2)), random.nextInt(1, 3) * MemoryNode.TIME);
-        orders.add(Order.pay(Optional.of("w-" + orders.size()), List.of(to)));
+        List<Recipient> recipients = Stream.generate(this::recipient).limit(random.nextInt(4) == 0 ? 3 : 1).toList();
+        orders.add(Order.pay(Optional.of("w-" + orders.size()), recipients));
         return orders.getLast();
+    }
+
+    private Recipient recipient() {
+        return new Recipient(MemoryNode.outsider(random.nextInt(2)), random.nextInt(1, 3) * MemoryNode.TIME);
     }
 
     private void pay(Order order) throws Exception {
