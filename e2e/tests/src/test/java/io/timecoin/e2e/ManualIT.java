@@ -1,6 +1,7 @@
 package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.timecoin.docs.PageCommand;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualIT {
     private static final String SOMEBODY = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
     private static final String WALLET = "~/.local/share/time-cli/wallet";
+    private static final String PAYMENTS = "docs/accepting-payments.md";
     private static final String TXID = "\\b[0-9a-f]{64}\\b";
 
     private final ReaderShell shell;
@@ -102,18 +104,12 @@ class ManualIT {
     @Order(2)
     void theShopSurvivesRestarts() throws IOException {
         String address = find("TIME0\\w+", shell.succeed("./time-cli wallet create"));
-        Tour page = new Tour(shell, "docs/accepting-payments.md");
-        for (PageCommand command : page.commands()) {
+        Tour page = new Tour(shell, PAYMENTS);
+        for (PageCommand command : page.commands().stream().filter(one -> !runsPython(one)).toList()) {
             shell.type(command.text(), Map.of("wallet: ", ReaderShell.PASSPHRASE + "\n")).succeeded();
         }
-        String text = Files.readString(Launcher.HOME.resolve("docs/accepting-payments.md"));
-        Files.writeString(
-                shell.checkout().resolve("shop.sh"),
-                Pattern.compile("(?s)```sh\n(.*?)```")
-                        .matcher(text)
-                        .results()
-                        .map(block -> block.group(1))
-                        .collect(Collectors.joining()));
+        String text = Files.readString(Launcher.HOME.resolve(PAYMENTS));
+        Files.writeString(shell.checkout().resolve("shop.sh"), code("sh"));
         shell.succeed(". ./shop.sh && ./timenet faucet " + address + " 100");
         awaitDeposit(address + " 100");
 
@@ -139,6 +135,36 @@ class ManualIT {
 
     @Test
     @Order(3)
+    void thePythonExamplePays() throws IOException {
+        assumeTrue(shell.type("python3 -c 'import cryptography'").exitCode() == 0, "no python3-cryptography");
+        String program = code("python");
+        assertThat(program.lines()).hasSizeLessThan(80);
+        Files.writeString(shell.checkout().resolve("pay.py"), program);
+        String payee = find("TIME0\\w+", shell.succeed("./time-cli wallet create"));
+        Tour page = new Tour(shell, PAYMENTS);
+        PageCommand command = page.commands().stream().filter(ManualIT::runsPython).findFirst().orElseThrow();
+
+        String txid = find(TXID + "(?= is final)", page.follow(command.with(SOMEBODY, payee)));
+
+        shell.succeed("./time-cli finality " + txid);
+        assertThat(shell.succeed("./time-cli get-balance " + payee)).startsWith("12.5");
+    }
+
+    private static boolean runsPython(PageCommand command) {
+        return command.text().startsWith("python3 ");
+    }
+
+    /** Returns the code in one language that the page on payments prints. */
+    private static String code(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(Launcher.HOME.resolve(PAYMENTS)))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    @Order(4)
     void leavingAJoinedNetworkKeepsTheReadersOwn() throws IOException {
         Tour page = new Tour(shell, "docs/join.md");
         String joinString = find("time-join:\\S+", shell.succeed("./timenet status"));
@@ -180,7 +206,7 @@ class ManualIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void theReadmeUpgradesSixMasternodes() throws IOException {
         shell.succeed("./timenet down --data -n testnet");
 
