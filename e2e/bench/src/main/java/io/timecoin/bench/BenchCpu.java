@@ -117,10 +117,14 @@ final class BenchCpu extends Benchmark {
     private void finalizeVersions(UnsupervisedNetwork network) {
         try (NodeClient client = new NodeClient(context.clock())) {
             network.funds().access().forEach(node -> client.finalizeUpgrade(node.get()));
+            // A baseline may know fewer rule sets, and then no later one activates.
             BooleanSupplier hasNewestRules =
                     () ->
-                            client.health(network.addresses().getFirst(), "") instanceof Health.Answered answer
-                                    && answer.status().rules().inForce() == answer.status().rules().known();
+                            network.addresses().stream()
+                                    .anyMatch(node ->
+                                            client.health(node, "") instanceof Health.Answered answer
+                                                    && answer.status().rules().inForce()
+                                                            == answer.status().rules().known());
             if (!Poller.until(RULES_TIMEOUT, Duration.ofSeconds(1), hasNewestRules)) {
                 throw CommandException.failed("benchmark aborted: the newest rule set did not activate");
             }
