@@ -1,10 +1,8 @@
 package io.timecoin.simulator.forgery;
 
-import io.timecoin.node.accounts.CheckAccounts;
 import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.Write;
@@ -38,24 +36,16 @@ public final class Flooder implements NetworkObserver {
     /** A quarter of a node's heap. */
     private static final long HEAP_BYTES = 40L << 20;
 
-    /** A fifth of a core, at the simulator's cost of a check. */
-    private static final long COSTLY_CHECKS_PER_SECOND = 2_000;
-
     /** A step with more checks than this, for each voter, is costly: no certificate of a set needs them. */
     private static final int CHECKS_PER_VOTER = 8;
-
-    /** The checks that a process has spent on costly steps. */
-    private static final class Spent {
-        long before;
-
-        long checks;
-    }
 
     private final VirtualNetwork network;
     private final VirtualNode node;
 
     private final Floods floods;
-    private final Map<VirtualNode, Spent> spent = new HashMap<>();
+
+    /** The checks of each node before its last event of a flood. */
+    private final Map<VirtualNode, Long> checksBefore = new HashMap<>();
 
     /** The payments of the floods. */
     private final Set<Hash> payments = new HashSet<>();
@@ -126,30 +116,17 @@ public final class Flooder implements NetworkObserver {
     }
 
     @Override
-    public void started(VirtualNode started) {
-        spent.remove(started);
-    }
-
-    @Override
     public void beforeEvent(VirtualNode victim, NodeEvent event) {
         if (isOfFlood(event)) {
-            spent.computeIfAbsent(victim, _ -> new Spent()).before = victim.cpu().signatureChecks();
+            checksBefore.put(victim, victim.cpu().signatureChecks());
         }
     }
 
     @Override
     public void stepped(VirtualNode victim, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
-        Spent account = spent.get(victim);
-        if (account == null || !isOfFlood(event)) {
-            return;
-        }
-        long checks = victim.cpu().signatureChecks() - account.before;
+        long checks = isOfFlood(event) ? victim.cpu().signatureChecks() - checksBefore.getOrDefault(victim, 0L) : 0;
         if (checks > (long) CHECKS_PER_VOTER * network.nodes().size()) {
-            account.checks += checks;
-        }
-        // A clock that is set back or forward may end one pause early.
-        if (account.checks > 2L * Floods.MAX_INPUTS + COSTLY_CHECKS_PER_SECOND * (uptime.toSeconds() + 1)) {
-            throw new Violation("%s has wasted %,d signature checks in %s".formatted(victim, account.checks, uptime));
+            throw new Violation("%s has wasted %,d signature checks on unknown coins".formatted(victim, checks));
         }
     }
 
@@ -161,11 +138,6 @@ public final class Flooder implements NetworkObserver {
 
     @Override
     public void performed(VirtualNode victim, NodeEffect effect) {
-        if (effect instanceof NodeAction.Send(_, TransactionBroadcast(Transaction payment))
-                && payments.contains(payment.txid())
-                && CheckAccounts.isCostly(payment)) {
-            throw new Violation(victim + " relays a costly orphan, for which its peers would charge it");
-        }
         if (effect instanceof Write.SaveCertificate(FinalityCertificate certificate)
                 && certificate.approvals().stream().map(Approval::voter).distinct().count()
                         < certificate.approvals().size()) {

@@ -237,13 +237,17 @@ public final class Floods {
     /** A node does not remember a payment that it has refused, so one is enough. */
     private Transaction costlyForgery() {
         if (costly.isEmpty()) {
-            Transaction valid = costlyOrphan();
-            List<TxInput> signed = new ArrayList<>(valid.inputs());
-            Bytes wrong = new SpendProof(sender.publicKey(), sender.sign(Bytes.EMPTY)).toScriptSig();
-            signed.add(new TxInput(signed.removeLast().previousOutput(), wrong, 0));
-            costly = Optional.of(payment(signed, valid.outputs()));
+            costly = Optional.of(withWrongLastSignature(costlyOrphan(), owners.apply(inputs - 1)));
         }
         return costly.orElseThrow();
+    }
+
+    /** Returns the payment with a signature of the last input's owner that is of something else. */
+    public static Transaction withWrongLastSignature(Transaction valid, Signer owner) {
+        List<TxInput> signed = new ArrayList<>(valid.inputs());
+        Bytes wrong = new SpendProof(owner.publicKey(), owner.sign(Bytes.EMPTY)).toScriptSig();
+        signed.add(new TxInput(signed.removeLast().previousOutput(), wrong, 0));
+        return payment(signed, valid.outputs());
     }
 
     private Message keyList() {

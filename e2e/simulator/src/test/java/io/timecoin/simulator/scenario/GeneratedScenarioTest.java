@@ -301,10 +301,10 @@ class GeneratedScenarioTest {
                             Feature.REPLAYS),
                     new Planted(
                             new Defect(
-                                    "costly payments are checked without an account",
-                                    "node.accounts.CheckAccounts",
-                                    "admits",
-                                    new Defect.Returns(true),
+                                    "costly payments of unknown coins are checked",
+                                    "node.finality.admission.MempoolAdmission",
+                                    "isCostlyGossip",
+                                    new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "has wasted"),
                             Feature.FLOODS),

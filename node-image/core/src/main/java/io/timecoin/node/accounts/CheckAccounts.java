@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /**
  * Limits the CPU that peers waste with costly payments. A payment may need thousands of signature checks, which nothing
- * can interrupt, and its sender needs no coins for that.
+ * can interrupt, and a sender who owns the coins pays nothing for them if the last signature is wrong.
  *
  * <p>Checks that end in a valid payment are free, because its fee pays for them. After others, no sender's costly
  * payment is checked for a while, and those of the same sender wait for so much longer that every other peer gets a

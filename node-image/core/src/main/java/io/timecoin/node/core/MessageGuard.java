@@ -49,9 +49,6 @@ final class MessageGuard {
     private final Step<NodeEffect> step;
     private final CheckAccounts<PublicKey> ofVoters = new CheckAccounts<>();
 
-    /** Voters of a release before 1.7.0 relay the costly orphans of others, which must not cost them their answers. */
-    private final CheckAccounts<PublicKey> ofAnswers = new CheckAccounts<>();
-
     /** Any other peer can choose a new key for each connection, so it is known by its host. */
     private final CheckAccounts<String> ofPool = new CheckAccounts<>();
 
@@ -142,8 +139,7 @@ final class MessageGuard {
             // Its signatures are not checked again.
             route(from, message);
         } else if (voter.isPresent()) {
-            CheckAccounts<PublicKey> accounts = message instanceof FinalityProofs ? ofAnswers : ofVoters;
-            routeIfCovered(accounts, voter.get(), chain.members().size(), from, message, payment);
+            routeIfCovered(ofVoters, voter.get(), chain.members().size(), from, message, payment);
         } else {
             peers.remoteHost(from)
                     .ifPresent(host -> routeIfCovered(ofPool, host, peers.ready().size(), from, message, payment));
@@ -158,7 +154,7 @@ final class MessageGuard {
             long before = meter.checks();
             route(from, message);
             boolean isTakenOver = wasAwaited && !finality.isAwaitedByHandover(txid);
-            if (!isTakenOver && !finality.contents().isFunded(txid)) {
+            if (!isTakenOver && finality.contents().unconfirmed(txid).isEmpty()) {
                 accounts.wasted(sender, meter.checks() - before, senders, step.now());
             }
         }

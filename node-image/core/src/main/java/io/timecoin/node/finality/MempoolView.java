@@ -8,7 +8,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.mempool.Mempool;
-import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.UtxoSums;
@@ -34,14 +33,12 @@ public final class MempoolView implements KnownPayments {
 
     private final FinalityChain chain;
     private final Mempool mempool;
-    private final Orphans orphans;
     private final BufferedStore store;
     private final UtxoSums sums;
 
-    public MempoolView(FinalityChain chain, Mempool mempool, Orphans orphans, BufferedStore store, UtxoSums sums) {
+    public MempoolView(FinalityChain chain, Mempool mempool, BufferedStore store, UtxoSums sums) {
         this.chain = chain;
         this.mempool = mempool;
-        this.orphans = orphans;
         this.store = store;
         this.sums = sums;
     }
@@ -101,11 +98,6 @@ public final class MempoolView implements KnownPayments {
     @Override
     public PartialSum sumOf(Block block) {
         return sums.sumOf(block);
-    }
-
-    /** Whether the mempool holds the transaction and knows all coins that it spends, so that it has shown its fee. */
-    public boolean isFunded(Hash txid) {
-        return mempool.find(txid).filter(pending -> !orphans.contains(pending)).isPresent();
     }
 
     /** Returns a mempool transaction that no block contains. */

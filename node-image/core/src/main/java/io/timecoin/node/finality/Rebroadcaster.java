@@ -199,10 +199,7 @@ final class Rebroadcaster {
         List<PendingTransaction> selected = new ArrayList<>();
         Instant latest = Instant.MAX;
         for (PendingTransaction pending : among) {
-            if (pending.sentAt().isBefore(latest)
-                    && isDue(pending.sentAt())
-                    && !pending.isReturned()
-                    && orphans.allowsRelay(pending)) {
+            if (pending.sentAt().isBefore(latest) && isDue(pending.sentAt()) && !pending.isReturned()) {
                 selected.add(pending);
                 if (selected.size() == 2 * limit) {
                     keepEarliest(selected, limit);

@@ -126,7 +126,7 @@ final class TransactionIntake {
         // Payments that cost nothing could evict each other without end, so these wait for a
         // rebroadcast.
         boolean isChurn = hasEvicted && (pending.priority() != Priority.ORDINARY || abandoned.contains(txid));
-        if (source.isEntry() && !isChurn && orphans.allowsRelay(pending)) {
+        if (source.isEntry() && !isChurn) {
             step.add(new FinalityEffect.Relay(transaction));
         }
         if (source != PaymentSource.STORE) {

@@ -4,6 +4,7 @@ import static io.timecoin.node.finality.admission.PaymentSource.CLIENT;
 import static io.timecoin.node.finality.admission.PaymentSource.STORE;
 import static java.util.function.Predicate.not;
 
+import io.timecoin.node.accounts.CheckAccounts;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
@@ -195,7 +196,15 @@ public final class MempoolAdmission {
     private boolean mayBeOrphan(Candidate candidate) {
         return candidate.isFinal()
                 ? orphans.hasRoomForFinal(candidate.pending())
-                : candidate.source() != CLIENT && orphans.hasRoom(candidate.pending());
+                : candidate.source() != CLIENT && orphans.hasRoom(candidate.pending()) && !isCostlyGossip(candidate);
+    }
+
+    /**
+     * Without known coins, anybody could make this node verify thousands of signatures in one step. An honest sender
+     * resends the payment, and its parent is known by then.
+     */
+    private static boolean isCostlyGossip(Candidate candidate) {
+        return candidate.source().isGossip() && CheckAccounts.isCostly(candidate.transaction());
     }
 
     private Optional<Refused> checkDust(Candidate candidate) {

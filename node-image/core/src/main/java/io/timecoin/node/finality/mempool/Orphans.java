@@ -1,6 +1,5 @@
 package io.timecoin.node.finality.mempool;
 
-import io.timecoin.node.accounts.CheckAccounts;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
@@ -46,14 +45,6 @@ public final class Orphans {
 
     boolean contains(Hash txid) {
         return txids.contains(txid);
-    }
-
-    /**
-     * Whether the transaction may be passed on. Peers charge the checks of a costly orphan to the node that sends it,
-     * and would then skip its valid payments, so it waits here until its parents are known.
-     */
-    public boolean allowsRelay(PendingTransaction pending) {
-        return !contains(pending) || !CheckAccounts.isCostly(pending.transaction());
     }
 
     public boolean hasRoomForFinal(PendingTransaction candidate) {
