@@ -222,7 +222,7 @@ final class Perils {
         if (network.quorum().faultTolerance() == 0) {
             return;
         }
-        FakeNode node = world.ledger.voters().getLast();
+        FakeNode node = world.ledger.voters().getFirst();
         world.note(node.name + " stops signing");
         node.spoiled = Optional.of(Behaviour.NEVER_SIGNS);
         node.behaviour = Behaviour.NEVER_SIGNS;
