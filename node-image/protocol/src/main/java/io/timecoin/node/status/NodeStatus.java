@@ -245,7 +245,7 @@ public record NodeStatus(
      * @param reason the node's current activity or what blocks it; a sentence fragment about the node
      * @param code the reason for programs, which must not read the sentence
      */
-    public record Readiness(boolean ready, String reason, Code code) {
+    public record Readiness(boolean ready, String reason, Readiness.Code code) {
         /** The prefix of a halted node's reason. Release 1.0.0 has no other way to report a halt. */
         public static final String HALTED = "has stopped to sign: ";
 
@@ -270,12 +270,12 @@ public record NodeStatus(
         }
 
         private static Readiness untold(boolean synced) {
-            return new Readiness(synced, "", synced ? Code.READY : Code.OTHER);
+            return new Readiness(synced, "", synced ? Readiness.Code.READY : Readiness.Code.OTHER);
         }
 
         /** Whether the node follows a branch that its network has dropped. */
         public boolean conflicts() {
-            return code == Code.CONFLICT;
+            return code == Readiness.Code.CONFLICT;
         }
     }
 
@@ -286,9 +286,9 @@ public record NodeStatus(
      * @param probes whether its release approves the probe, on connecting and with each heartbeat
      * @param code the reason for programs, which must not read the sentence
      */
-    public record Payments(boolean approves, String reason, boolean probes, Code code) {
+    public record Payments(boolean approves, String reason, boolean probes, Payments.Code code) {
         /** A node that does not report it is assumed to approve. */
-        public static final Payments UNTOLD = new Payments(true, "", false, Code.APPROVES);
+        public static final Payments UNTOLD = new Payments(true, "", false, Payments.Code.APPROVES);
 
         /**
          * The reason reported by a masternode whose store was lost or repaired. It must match the text of release
@@ -324,7 +324,7 @@ public record NodeStatus(
          * Whether approvals are suspended by a lost or repaired store or a full mempool, which later blocks resolve.
          */
         public boolean waitsForBlocks() {
-            return code == Code.STORE_INCOMPLETE || code == Code.MEMPOOL_FULL;
+            return code == Payments.Code.STORE_INCOMPLETE || code == Payments.Code.MEMPOOL_FULL;
         }
     }
 
