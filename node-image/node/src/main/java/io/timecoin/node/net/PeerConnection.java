@@ -121,6 +121,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return !mustWait;
     }
 
+    boolean isOpen() {
+        return state == State.OPEN;
+    }
+
     /** Whether the peer shares its accounts with the others that are not voters. */
     boolean isPooled() {
         return account.isPooled();
@@ -278,7 +282,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private void deliver(Received received) {
         Message message = received.message();
-        if (account.mayHandle(message, received.lineBytes())) {
+        if (account.mayHandle(message)) {
             request = Optional.empty();
             listener.messageReceived(id, message, account.charge(message, received.lineBytes(), received.heapBytes()));
         } else {
@@ -332,6 +336,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             connections.stats().countDropped(reason);
             endReason = detail;
         }
+        // The socket reports its end only after the tasks that are queued, which may add further answers.
+        queue.clear();
         closeNow();
     }
 

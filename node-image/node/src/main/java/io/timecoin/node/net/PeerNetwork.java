@@ -157,6 +157,7 @@ public final class PeerNetwork {
             for (ConnectionId target : targets) {
                 connections
                         .find(target)
+                        .filter(PeerConnection::isOpen)
                         .ifPresent(peer ->
                                 send(
                                         peer,

@@ -45,6 +45,9 @@ public final class ReadAccounts {
     /** The unhandled messages of all other peers, which one message may exceed. */
     static final int POOL_BYTES = 4 * 1024 * 1024;
 
+    /** The lines of a handshake, encrypted or not, and one to spare. A connection that sends more joins the pool. */
+    private static final int HANDSHAKE_LINES = 4;
+
     /** What one account, or the pool, may make the I/O thread read, build and encode: about a quarter of its time. */
     static final long BYTES_PER_SECOND = 32L << 20;
 
@@ -69,14 +72,18 @@ public final class ReadAccounts {
     private final Group reserve;
     private final Group pool;
 
+    /** A second pool, in which nothing is answered with blocks, so that a voter soon gets to prove its key. */
+    private final Group handshakes;
+
     ReadAccounts(Scheduler thread) {
         this.thread = thread;
         reserve = new Group(RESERVE_BYTES);
         pool = new Group(POOL_BYTES);
+        handshakes = new Group(POOL_BYTES);
     }
 
     /**
-     * Opens the account of a new connection, in the pool.
+     * Opens the account of a new connection.
      *
      * @param resume called when {@link Account#mayRead} should be asked again
      */
@@ -104,7 +111,7 @@ public final class ReadAccounts {
         final AtomicLong held = new AtomicLong();
         final Set<Account> waiting = new LinkedHashSet<>();
 
-        /** Charged only in the pool. */
+        /** Not charged in the reserve. */
         final Rate rate = new Rate();
 
         private final long limit;
@@ -124,6 +131,10 @@ public final class ReadAccounts {
 
         boolean admits() {
             return (isServing || waiting.isEmpty()) && hasRoom();
+        }
+
+        boolean isIdle() {
+            return waiting.isEmpty() && hasRoom();
         }
 
         private boolean hasRoom() {
@@ -173,7 +184,9 @@ public final class ReadAccounts {
         private final Runnable resume;
         private final AtomicLong held = new AtomicLong();
         private final Rate rate = new Rate();
-        private Group group = pool;
+        private Group group = handshakes;
+        private int handshakeLines;
+        private boolean hasQueuedRequest;
 
         /** The work that it has caused, on the scale of its group. */
         private long had;
@@ -194,20 +207,30 @@ public final class ReadAccounts {
         }
 
         boolean isPooled() {
-            return group == pool;
+            return group != reserve;
         }
 
         /** Moves it into or out of the pool. The caller must ask {@link #mayRead} again. */
         void setPooled(boolean isPooled) {
-            if (isPooled != isPooled()) {
+            Group next = isPooled ? pool : reserve;
+            if (next != group) {
                 group.waiting.remove(this);
-                group = isPooled ? pool : reserve;
+                group = next;
                 had = group.floor;
+            }
+        }
+
+        private void endHandshake() {
+            if (group == handshakes) {
+                setPooled(true);
             }
         }
 
         /** Whether a line of this length may be parsed now. If not, the connection is resumed later. */
         boolean mayRead(int lineBytes) {
+            if (handshakeLines >= HANDSHAKE_LINES) {
+                endHandshake();
+            }
             if (isFull || held.get() >= SHARE_BYTES) {
                 // Set first: a release before that resumes nothing.
                 isFull = true;
@@ -221,26 +244,29 @@ public final class ReadAccounts {
                 resumeAfter(wait);
                 return false;
             }
-            return !usesGroup(lineBytes) || takesTurn(lineBytes);
+            return !usesGroup(lineBytes) || takesTurn(group.admits(), lineBytes);
         }
 
         /**
-         * Whether a parsed message may go to the event loop now. If not, the connection is resumed later. The answer to
-         * a short line may be a block, which needs the reserve as a long line does.
+         * Whether a parsed message may go to the event loop now. If not, the connection is resumed later. A request for
+         * blocks takes a turn as long as its answer may be, so that it goes behind the lighter lines of others.
          */
-        boolean mayHandle(Message message, int lineBytes) {
-            return usesGroup(lineBytes) || !isLargeRequest(message) || takesTurn(lineBytes);
-        }
-
-        private boolean takesTurn(int lineBytes) {
-            if (group.admits()) {
+        boolean mayHandle(Message message) {
+            if (!isLargeRequest(message)) {
                 return true;
             }
-            if (!group.waiting.contains(this)) {
-                turn = Math.max(had, group.floor) + Math.max(MIN_WORK_BYTES, lineBytes);
+            endHandshake();
+            boolean admits = hasQueuedRequest ? group.admits() : group.isIdle();
+            hasQueuedRequest = !takesTurn(admits, LARGE_REQUEST_BYTES);
+            return admits;
+        }
+
+        private boolean takesTurn(boolean isAdmitted, int bytes) {
+            if (!isAdmitted && !group.waiting.contains(this)) {
+                turn = Math.max(had, group.floor) + Math.max(MIN_WORK_BYTES, bytes);
                 group.enqueue(this);
             }
-            return false;
+            return isAdmitted;
         }
 
         private void resumeAfter(long nanos) {
@@ -261,7 +287,7 @@ public final class ReadAccounts {
 
         /** Charges a parsed message, and returns the callback that releases it, which any thread may run once. */
         Runnable charge(Message message, int lineBytes, long heapBytes) {
-            chargeWork(Math.max(MIN_WORK_BYTES, lineBytes + heapBytes));
+            chargeLine(Math.max(MIN_WORK_BYTES, lineBytes + heapBytes));
             long bytes = Math.max(heapBytes, leastCharge(message, isPooled()));
             held.addAndGet(bytes);
             if (!usesGroup(lineBytes) && !isLargeRequest(message)) {
@@ -276,7 +302,12 @@ public final class ReadAccounts {
         }
 
         void chargeRefused(int lineBytes, long heapBytes) {
-            chargeWork(Math.max(REFUSED_LINE_BYTES, lineBytes + heapBytes));
+            chargeLine(Math.max(REFUSED_LINE_BYTES, lineBytes + heapBytes));
+        }
+
+        private void chargeLine(long bytes) {
+            handshakeLines += group == handshakes ? 1 : 0;
+            chargeWork(bytes);
         }
 
         /** Charges bytes that the I/O thread has read, built or encoded for this peer alone. */
@@ -285,7 +316,7 @@ public final class ReadAccounts {
             had = Math.max(had, group.floor) + bytes;
             group.floor += bytes / (group.waiting.size() + 1);
             if (isPooled()) {
-                pool.rate.charge(bytes);
+                group.rate.charge(bytes);
             }
         }
 
@@ -302,7 +333,8 @@ public final class ReadAccounts {
         }
     }
 
-    private static boolean isLargeRequest(Message message) {
+    /** Whether the answer may take megabytes, so that the charge must last until it is queued. */
+    public static boolean isLargeRequest(Message message) {
         return leastCharge(message, false) == LARGE_REQUEST_BYTES;
     }
 

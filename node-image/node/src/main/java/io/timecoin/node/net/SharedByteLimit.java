@@ -25,7 +25,7 @@ final class SharedByteLimit {
     private static final int BLOCK_PART = 4;
 
     /**
-     * @param sinceNanos when it began to hold bytes, or last released some
+     * @param sinceNanos when it began to hold bytes, or last released half of them
      */
     private record Holding(ConnectionId holder, long bytes, long sinceNanos) {}
 
@@ -51,11 +51,14 @@ final class SharedByteLimit {
         Holding before = held.remove(connection);
         total += bytes - (before == null ? 0 : before.bytes());
         if (bytes > 0) {
-            long since = before == null || bytes < before.bytes() ? nanoTime.getAsLong() : before.sinceNanos();
+            long since = before == null || bytes <= before.bytes() / 2 ? nanoTime.getAsLong() : before.sinceNanos();
             held.put(connection, new Holding(connection, bytes, since));
         }
-        if (total > max) {
-            giveWay.accept(costliest().holder());
+        while (total > max) {
+            Holding victim = costliest();
+            held.remove(victim.holder());
+            total -= victim.bytes();
+            giveWay.accept(victim.holder());
         }
     }
 

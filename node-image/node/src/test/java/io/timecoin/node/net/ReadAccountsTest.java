@@ -2,6 +2,7 @@ package io.timecoin.node.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.wire.BlockMessage.GetBlocks;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
@@ -166,6 +167,31 @@ class ReadAccountsTest {
         }
 
         assertThat(read).contains("syncing");
+    }
+
+    @Test
+    void aHandshakeDoesNotWaitForThePoolButLaterLinesDo() {
+        new Peer("flood", true).account.chargeWork(100 * ReadAccounts.BYTES_PER_SECOND);
+        ReadAccounts.Account dialling = accounts.open(() -> {});
+
+        int lines = 0;
+        for (; lines < 100 && dialling.mayRead(VOTE_LINE); lines++) {
+            dialling.charge(MESSAGE, VOTE_LINE, 0).run();
+        }
+
+        assertThat(lines).isEqualTo(4);
+        assertThat(accounts.open(() -> {}).mayHandle(new GetBlocks(1, 2))).as("a request in a handshake").isFalse();
+    }
+
+    @Test
+    void requestsForBlocksWaitBehindTheShortLinesOfOthers() {
+        Peer full = new Peer("full", true).send(LONG_LINE, ReadAccounts.POOL_BYTES);
+        assertThat(accounts.open(() -> read.add("request")).mayHandle(new GetBlocks(1, 2))).isFalse();
+        new Peer("payment", true).send(VOTE_LINE, VOTE_LINE);
+
+        full.handle();
+
+        assertThat(read).containsExactly("full", "payment", "request");
     }
 
     @Test

@@ -35,7 +35,8 @@ class SharedByteLimitTest {
         nanos += 1_000;
         LongStream.rangeClosed(1, 6).forEach(faulty -> limit.set(new ConnectionId(faulty), BLOCK * 3 / 4));
         nanos += 1_000;
-        limit.set(HONEST, BLOCK - 1);
+        limit.set(HONEST, 1);
+        limit.set(HONEST, BLOCK);
         nanos += 100;
 
         limit.set(new ConnectionId(7), BLOCK * 3 / 4);
@@ -52,5 +53,26 @@ class SharedByteLimitTest {
         limit.set(faulty, MAX);
 
         assertThat(dropped).containsExactly(faulty);
+    }
+
+    @Test
+    void releasingALittleDoesNotMakeAStalledPeerYoung() {
+        LongStream.rangeClosed(1, 7).forEach(faulty -> limit.set(new ConnectionId(faulty), BLOCK * 3 / 4));
+        nanos += 1_000;
+        limit.set(HONEST, 1);
+        nanos += 100;
+        LongStream.rangeClosed(1, 7).forEach(faulty -> limit.set(new ConnectionId(faulty), BLOCK * 3 / 4 - 1));
+
+        limit.set(HONEST, BLOCK);
+
+        assertThat(dropped).hasSize(1).doesNotContain(HONEST);
+    }
+
+    @Test
+    void eachAnswerAboveTheLimitDropsAnotherHolderBeforeAnySocketHasClosed() {
+        LongStream.rangeClosed(1, 5).forEach(peer -> limit.set(new ConnectionId(peer), MAX * 2 / 3));
+
+        assertThat(dropped).hasSize(4).doesNotHaveDuplicates();
+        assertThat(limit.total()).isLessThanOrEqualTo(MAX);
     }
 }

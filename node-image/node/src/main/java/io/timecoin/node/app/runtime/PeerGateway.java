@@ -9,6 +9,7 @@ import io.timecoin.node.loop.Inbox;
 import io.timecoin.node.net.NetworkSettings;
 import io.timecoin.node.net.PeerNetwork;
 import io.timecoin.node.net.PeerNetworkListener;
+import io.timecoin.node.net.ReadAccounts;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
@@ -32,6 +33,9 @@ final class PeerGateway implements PeerNetworkListener {
 
     private final PeerNetwork network;
     private final Inbox inbox;
+
+    /** Releases the requests for blocks whose answers are in the present tick. Confined to the event loop. */
+    private final List<Runnable> answered = new ArrayList<>();
 
     PeerGateway(NetworkSettings settings, Encryption encryption) {
         network = new PeerNetwork(settings, new MessageCodec(), this);
@@ -76,8 +80,14 @@ final class PeerGateway implements PeerNetworkListener {
                 own.add(onSockets);
             }
         }
-        if (!own.isEmpty()) {
-            network.batch(() -> own.forEach(this::perform));
+        List<Runnable> releases = List.copyOf(answered);
+        answered.clear();
+        if (!own.isEmpty() || !releases.isEmpty()) {
+            network.batch(() -> {
+                own.forEach(this::perform);
+                // Behind the sends, so that an answer is queued and charged before the next request is read.
+                releases.forEach(network::batch);
+            });
         }
     }
 
@@ -104,7 +114,9 @@ final class PeerGateway implements PeerNetworkListener {
 
     @Override
     public void messageReceived(ConnectionId connection, Message message, Runnable handled) {
-        inbox.add(new NodeEvent.Peers(new PeerEvent.MessageReceived(connection, message)), handled);
+        inbox.add(
+                new NodeEvent.Peers(new PeerEvent.MessageReceived(connection, message)),
+                ReadAccounts.isLargeRequest(message) ? () -> answered.add(handled) : handled);
     }
 
     @Override

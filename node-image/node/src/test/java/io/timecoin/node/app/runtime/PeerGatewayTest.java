@@ -1,5 +1,6 @@
 package io.timecoin.node.app.runtime;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.bootstrap.ServerBootstrap;
@@ -14,9 +15,11 @@ import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.loop.InboxReader;
 import io.timecoin.node.net.NetworkSettings;
 import io.timecoin.node.net.Transport;
+import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.TransportContract;
+import io.timecoin.node.wire.BlockMessage.GetBlocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -24,9 +27,11 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** The real transport keeps the contract, over loopback. */
 class PeerGatewayTest extends TransportContract {
@@ -84,6 +89,19 @@ class PeerGatewayTest extends TransportContract {
                 }
             }
         };
+    }
+
+    @Test
+    void aRequestForBlocksStaysChargedUntilItsTickHasSent() throws Exception {
+        SocketHost host = (SocketHost) start();
+        CountDownLatch released = new CountDownLatch(1);
+        host.gateway.messageReceived(new ConnectionId(1), new GetBlocks(1, 2), released::countDown);
+
+        host.next();
+        assertThat(released.getCount()).isOne();
+
+        host.gateway.perform(List.of());
+        released.await();
     }
 
     private static PeerAddress addressOf(InetSocketAddress bound) {
