@@ -13,9 +13,6 @@ import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
 import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
-import io.timecoin.node.wire.MasternodeMessage.HeartbeatAttestation;
-import io.timecoin.node.wire.MasternodeMessage.HeartbeatBroadcast;
-import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
 
 /** Estimates the heap that parsed data takes, in bytes, with the object layout of the node's JVM flags. */
@@ -42,14 +39,14 @@ public final class Footprint {
     private Footprint() {}
 
     /**
-     * Returns the heap of a message in canonical form that may be buffered or relayed.
+     * Returns the heap of a message in canonical form that may be buffered.
      *
      * @throws IllegalArgumentException for another kind of message
      */
     static long of(Message message) {
         return FRAME
                 + switch (message) {
-                    case BlockVote _, MemberNotice _, HeartbeatBroadcast _, HeartbeatAttestation _ -> 0;
+                    case BlockVote _ -> 0;
                     case BlockCommit certificate -> SIGNER * certificate.signatures().size();
                     case BlockProposal proposal ->
                             of(proposal.block())
@@ -57,8 +54,7 @@ public final class Footprint {
                     case CompactProposal compact -> of(compact.outline()) + HASH * compact.txids().size();
                     case TransactionApprovals approvals -> HASH * approvals.txids().size();
                     case LockReports report -> HASH * report.txids().size();
-                    case Message other ->
-                            throw new IllegalArgumentException(other.name() + " is neither buffered nor relayed");
+                    case Message other -> throw new IllegalArgumentException(other.name() + " has no known footprint");
                 };
     }
 

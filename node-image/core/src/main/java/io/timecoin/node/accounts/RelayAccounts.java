@@ -2,18 +2,23 @@ package io.timecoin.node.accounts;
 
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.wire.ConsensusMessage.BlockVote;
+import io.timecoin.node.wire.MasternodeMessage;
+import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Limits what a node relays for one voter. Its subscribers charge all of it to this node, and its own votes wait behind
  * it on their connections, so a voter that signs without end must run out first. An honest voter resends what is left
  * out.
  *
- * <p>A message from anybody but its author may be a replay, so it is charged to a second account of that sender.
+ * <p>A message from anybody but its author may be a replay, so each sender has an account for each author. Votes and
+ * other short messages have their own, so that no block or approval displaces them.
  */
 public final class RelayAccounts {
     /** In heap: a full block every few seconds, and a seventh of what a subscriber reads of this node. */
@@ -22,16 +27,23 @@ public final class RelayAccounts {
     /** How far ahead of that rate an account may be: two full blocks. */
     static final Duration BURST = Duration.ofSeconds(8);
 
-    /** What any message costs a subscriber, which verifies its signature. */
+    /** What a sender may pass on of the long messages of all other authors, as a multiple of one account. */
+    static final int FORWARDED = 3;
+
+    /** What any long message costs a subscriber, which verifies its signature. */
     private static final long MIN_BYTES = 2 * 1024;
 
-    /** Both accounts of each voter of several sets. */
-    private static final int ACCOUNTS = 1_024;
+    /** The charge of a short message, of which an honest voter signs a few each second. */
+    private static final long SHORT_BYTES = 16 * 1024;
+
+    /** More than a node uses that relays for a third of the largest set. */
+    private static final int ACCOUNTS = 8_192;
 
     /**
      * @param sender empty for the pool
+     * @param author empty for all but the sender
      */
-    private record Account(Optional<PublicKey> sender, boolean isAuthor) {}
+    private record Account(Optional<PublicKey> sender, Optional<PublicKey> author, boolean isShort) {}
 
     private record Debt(Instant at, Duration amount) {
         /** A clock that was set back cancels it. */
@@ -49,14 +61,34 @@ public final class RelayAccounts {
      * @param sender the voter that has delivered it, or empty for any other peer
      */
     public boolean admit(Optional<PublicKey> sender, PublicKey author, Message message, Instant now) {
-        Account account = new Account(sender, sender.filter(author::equals).isPresent());
-        Debt last = debts.get(account);
-        Duration debt = last == null ? Duration.ZERO : last.leftAt(now);
-        if (debt.compareTo(BURST) >= 0) {
+        boolean isShort =
+                message instanceof BlockVote || message instanceof MasternodeMessage || message instanceof MemberNotice;
+        long bytes = isShort ? SHORT_BYTES : Math.max(MIN_BYTES, Footprint.of(message));
+        Account ofAuthor = new Account(sender, Optional.of(author), isShort);
+        Account ofOthers = new Account(sender, Optional.empty(), isShort);
+        boolean isForwarded = !isShort && !sender.equals(Optional.of(author));
+        if (isFull(ofAuthor, now) || (isForwarded && isFull(ofOthers, now))) {
             return false;
         }
-        long bytes = Math.max(MIN_BYTES, Footprint.of(message));
-        debts.put(account, new Debt(now, debt.plusNanos(bytes * Duration.ofSeconds(1).toNanos() / BYTES_PER_SECOND)));
+        charge(ofAuthor, bytes, now);
+        if (isForwarded) {
+            charge(ofOthers, bytes / FORWARDED, now);
+        }
         return true;
+    }
+
+    private boolean isFull(Account account, Instant now) {
+        return debtOf(account, now).compareTo(BURST) >= 0;
+    }
+
+    private void charge(Account account, long bytes, Instant now) {
+        debts.put(
+                account,
+                new Debt(now, debtOf(account, now).plusNanos(TimeUnit.SECONDS.toNanos(bytes) / BYTES_PER_SECOND)));
+    }
+
+    private Duration debtOf(Account account, Instant now) {
+        Debt last = debts.get(account);
+        return last == null ? Duration.ZERO : last.leftAt(now);
     }
 }

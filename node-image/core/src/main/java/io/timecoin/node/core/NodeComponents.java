@@ -156,7 +156,7 @@ final class NodeComponents {
                 new CompactProposalBuffer(
                         finality.state().contents()::unconfirmed,
                         finality::requestProposed,
-                        connection -> driver.view().isEmpty() || isLeader(connection),
+                        this::isLeader,
                         buffers,
                         settings.slices(),
                         step);

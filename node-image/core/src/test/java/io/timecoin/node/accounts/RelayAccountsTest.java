@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
@@ -41,6 +42,26 @@ class RelayAccountsTest {
 
         assertThat(relayed(FAULTY, HONEST, NOW)).isZero();
         assertThat(relayed(HONEST, HONEST, NOW)).isGreaterThan(bytesOf(7));
+    }
+
+    @Test
+    void whatARelayPassesOnOfOneAuthorDisplacesNeitherAnothersMessagesNorVotes() {
+        PublicKey relay = PublicKey.fromHex("03".repeat(PublicKey.LENGTH));
+        Message vote = new BlockVote(Hash.ZERO, 1, "", Bytes.EMPTY, true, Optional.empty());
+        relayed(relay, FAULTY, NOW);
+
+        assertThat(relayed(relay, HONEST, NOW)).isGreaterThan(bytesOf(7));
+        assertThat(accounts.admit(Optional.of(relay), HONEST, vote, NOW)).isTrue();
+    }
+
+    @Test
+    void replaysOfManyAuthorsHaveOneLimit() {
+        long bytes =
+                IntStream.range(10, 99)
+                        .mapToLong(i -> relayed(FAULTY, PublicKey.fromHex(("" + i).repeat(PublicKey.LENGTH)), NOW))
+                        .sum();
+
+        assertThat(bytes).isLessThan(RelayAccounts.FORWARDED * bytesOf(9));
     }
 
     @Test

@@ -52,7 +52,7 @@ final class CertificateFetcher {
         this.isHere = isHere;
     }
 
-    /** Replaces the list of missing txids. Open requests stay open. */
+    /** Replaces the list of missing txids. Open requests stay open while any of their txids is missing. */
     void setMissing(List<Hash> txids) {
         wanted = List.copyOf(txids);
     }
@@ -86,6 +86,10 @@ final class CertificateFetcher {
         expireRequests(now);
         Set<Hash> unrequested = new LinkedHashSet<>(wanted);
         asked.keySet().retainAll(unrequested);
+        if (!wanted.isEmpty()) {
+            // A faulty leader's invented txids get no answer, and must not keep the next leader's waiting.
+            open.values().removeIf(request -> request.txids().stream().noneMatch(isHere.or(unrequested::contains)));
+        }
         open.values().forEach(question -> question.txids().forEach(unrequested::remove));
         List<Page> pages = new ArrayList<>();
         for (PublicKey member : responsiveFirst(reachable)) {

@@ -128,6 +128,7 @@ public final class MessageRelay {
         if (!to.isEmpty()
                 && isDue(signature, dedupWindow(from, author, message))
                 && accounts.admit(peers.key(from).filter(chain::isVoter), author, message, step.now())) {
+            passed.put(signature, step.now());
             step.add(new NodeAction.Send(to, message));
         }
     }
@@ -149,9 +150,11 @@ public final class MessageRelay {
 
     private boolean isDue(Signature signature, Duration repetition) {
         Instant last = passed.remove(signature);
-        boolean isDue = last == null || !Cooldown.isRunning(last, repetition, step.now());
-        passed.put(signature, isDue ? step.now() : last);
-        return isDue;
+        if (last != null) {
+            // A message that keeps arriving is remembered the longest.
+            passed.put(signature, last);
+        }
+        return last == null || !Cooldown.isRunning(last, repetition, step.now());
     }
 
     /** Periodically checks which voters are not connected, and subscribes to their messages. */

@@ -134,6 +134,17 @@ class CertificateFetcherTest {
     }
 
     @Test
+    void aRequestForWhatIsWantedNoMoreMakesRoomForAnother() {
+        requests.setMissing(txids(1));
+        requests.next(List.of(one), START);
+        List<Hash> ofNextLeader = txids(2).subList(1, 2);
+
+        requests.setMissing(ofNextLeader);
+
+        assertThat(requests.next(List.of(one), START)).containsExactly(new Page(one, ofNextLeader));
+    }
+
+    @Test
     void aRequestTimesOutWhenTheClockIsSetBack() {
         requests.setMissing(txids(1));
         requests.next(List.of(one, other), START);
