@@ -139,7 +139,9 @@ record HealthConditions(ReconcileContext context, Network network) {
                 EarlyBlocks.gapUntil(context)
                         .map(slot -> "; the newest came early, and the next is due at " + slot)
                         .orElse("");
+        // A single overdue slot, which every new chain has after its first block, is decided at once.
         return CatchUp.of(context.input().chain().status())
+                .filter(progress -> progress.lag().dividedBy(context.input().blockInterval()) > 1)
                 .map(progress -> yes(type, ConditionReason.CATCHING_UP, describe(progress)))
                 .orElse(yes(type, ConditionReason.AS_EXPECTED, "blocks are advancing" + gap));
     }

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The conditions about blocks and their signers are accurate at every reconcile. */
 class BlockConditionsTest {
@@ -95,6 +97,26 @@ class BlockConditionsTest {
         scenario.run(Duration.ofMinutes(6));
         assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getReason()).isEqualTo("AsExpected");
         assertThat(requireNonNull(scenario.status().chain()).catchUp()).isNull();
+    }
+
+    /** A new chain's genesis is dated two slots back, and the advice to start afresh would make no sense. */
+    @ParameterizedTest
+    @CsvSource({"19, AsExpected", "21, CatchingUp"})
+    void aSingleOverdueSlotIsNoCatchUp(int minutesBehind, String reason) {
+        Scenario scenario = Scenario.running(ObservedRollout.voters(4, "10m"));
+        Instant slot = requireNonNull(requireNonNull(scenario.status().chain()).lastBlockTime());
+
+        Decision decision =
+                Rollout.decide(
+                        scenario.resource(),
+                        scenario.network.observe(),
+                        scenario.status().toBuilder().chain(null).build(),
+                        slot.plus(Duration.ofMinutes(minutesBehind)));
+
+        assertThat(decision.status().conditions())
+                .filteredOn(condition -> condition.getType().equals("BlocksAdvancing"))
+                .extracting(Condition::getReason)
+                .containsExactly(reason);
     }
 
     @Test
