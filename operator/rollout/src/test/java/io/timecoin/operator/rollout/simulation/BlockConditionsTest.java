@@ -101,17 +101,18 @@ class BlockConditionsTest {
 
     /** A new chain's genesis is dated two slots back, and the advice to start afresh would make no sense. */
     @ParameterizedTest
-    @CsvSource({"19, AsExpected", "21, CatchingUp"})
+    @CsvSource({"15, AsExpected", "21, CatchingUp"})
     void aSingleOverdueSlotIsNoCatchUp(int minutesBehind, String reason) {
         Scenario scenario = Scenario.running(ObservedRollout.voters(4, "10m"));
-        Instant slot = requireNonNull(requireNonNull(scenario.status().chain()).lastBlockTime());
+        scenario.network.skewClocks(Duration.ofHours(-1));
+        scenario.network.advance(Duration.ofMinutes(minutesBehind));
 
         Decision decision =
                 Rollout.decide(
                         scenario.resource(),
                         scenario.network.observe(),
                         scenario.status().toBuilder().chain(null).build(),
-                        slot.plus(Duration.ofMinutes(minutesBehind)));
+                        scenario.network.now());
 
         assertThat(decision.status().conditions())
                 .filteredOn(condition -> condition.getType().equals("BlocksAdvancing"))
