@@ -16,6 +16,7 @@ import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.simulator.forgery.Flood;
 import io.timecoin.simulator.forgery.Floods;
@@ -28,6 +29,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,6 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -55,6 +60,9 @@ class FaultyPeersTest {
     private static final int UNKNOWN_PEERS = 20;
     private static final int PAYMENTS_PER_SECOND = 5;
 
+    /** The floods do not ask for the head themselves, or a slow node would slow them down. */
+    private static final Duration HEAD_POLL = Duration.ofMillis(500);
+
     /** These are ignored or too long unless a voter sends them. */
     private static final Set<Flood> OF_VOTERS = EnumSet.of(Flood.WIDE_PROPOSALS, Flood.FULL_LISTS, Flood.WIDE_ANSWERS);
 
@@ -63,6 +71,7 @@ class FaultyPeersTest {
 
     private final Ed25519 keys = new Ed25519();
     private final Map<Flood, Line> lines = new EnumMap<>(Flood.class);
+    private volatile Floods.Head head = new Floods.Head(0, Hash.ZERO, 0);
 
     @Test
     void noSlotIsMissedAndPaymentsBecomeFinal(@TempDir Path folder) throws Exception {
@@ -83,11 +92,16 @@ class FaultyPeersTest {
             Eventually.await("blocks of three voters", () -> honest.getFirst().height() > height + 2);
             List<Long> missedBefore = missedSlots(honest);
 
-            List<FloodingPeer> peers = startFloods(network, folder, faulty, honest.getFirst());
+            ScheduledExecutorService observer = Executors.newSingleThreadScheduledExecutor();
+            var _ =
+                    observer.scheduleWithFixedDelay(
+                            () -> noteHead(honest.getFirst()), 0, HEAD_POLL.toMillis(), TimeUnit.MILLISECONDS);
+            List<FloodingPeer> peers = startFloods(network, folder, faulty);
             SignedLoad.Overload payments;
             try {
                 payments = load.offer(PAYMENTS_PER_SECOND, FLOODING, 1);
             } finally {
+                observer.shutdownNow();
                 for (FloodingPeer peer : peers) {
                     peer.close();
                 }
@@ -107,12 +121,11 @@ class FaultyPeersTest {
         }
     }
 
-    private List<FloodingPeer> startFloods(UnsupervisedNetwork network, Path folder, Signer faulty, Node observer)
-            throws IOException {
+    private List<FloodingPeer> startFloods(UnsupervisedNetwork network, Path folder, Signer faulty) throws IOException {
         Hash chainId = Genesis.parse(Files.readString(folder.resolve("genesis.json"))).hash();
         List<Signer> owners = IntStream.range(0, Floods.MAX_INPUTS).mapToObj(i -> key("owner " + i)).toList();
         Floods floods = new Floods(chainId, faulty, owners::get, Floods.MAX_INPUTS, new Random());
-        Function<Flood, byte[]> frames = flood -> line(floods, flood, observer);
+        Function<Flood, byte[]> frames = flood -> line(floods, flood);
         List<Flood> ofAnybody = Stream.of(Flood.values()).filter(flood -> !OF_VOTERS.contains(flood)).toList();
         List<FloodingPeer> peers = new ArrayList<>();
         for (int slot = 0; slot < HONEST; slot++) {
@@ -127,12 +140,17 @@ class FaultyPeersTest {
         return peers;
     }
 
-    private synchronized byte[] line(Floods floods, Flood flood, Node observer) {
+    private void noteHead(Node node) {
+        node.status().stream()
+                .flatMap(status -> status.chain().recent().stream())
+                .max(Comparator.comparingLong(NodeStatus.RecentBlock::height))
+                .ifPresent(newest -> head = new Floods.Head(newest.height(), Hash.fromHex(newest.hash()), 0));
+    }
+
+    private synchronized byte[] line(Floods floods, Flood flood) {
         Line line = lines.get(flood);
         if (line == null || line.made().plus(lifetimeOf(flood)).isBefore(Instant.now())) {
-            long height = observer.height();
-            Hash head = observer.hash(height).map(Hash::fromHex).orElse(Hash.ZERO);
-            line = new Line(FloodingPeer.frame(floods.next(flood, new Floods.Head(height, head, 0))), Instant.now());
+            line = new Line(FloodingPeer.frame(floods.next(flood, head)), Instant.now());
             lines.put(flood, line);
         }
         return line.bytes();
