@@ -60,6 +60,12 @@ public final class ReadAccounts {
     /** The report of a refused line is not charged in heap, so only its rate bounds it. */
     private static final int REFUSED_LINE_BYTES = 64 * 1024;
 
+    /**
+     * How many times a line counts that is refused, or is long and from the pool. Honest peers send few of those, and
+     * what the parser builds for them also costs the event loop and the garbage collector.
+     */
+    static final int UNUSUAL_LINE_WEIGHT = 4;
+
     /** The I/O thread. */
     interface Scheduler {
         long nanoTime();
@@ -287,7 +293,8 @@ public final class ReadAccounts {
 
         /** Charges a parsed message, and returns the callback that releases it, which any thread may run once. */
         Runnable charge(Message message, int lineBytes, long heapBytes) {
-            chargeLine(Math.max(MIN_WORK_BYTES, lineBytes + heapBytes));
+            int weight = isPooled() && lineBytes > SHORT_LINE_BYTES ? UNUSUAL_LINE_WEIGHT : 1;
+            chargeLine(Math.max(MIN_WORK_BYTES, weight * (lineBytes + heapBytes)));
             long bytes = Math.max(heapBytes, leastCharge(message, isPooled()));
             held.addAndGet(bytes);
             if (!usesGroup(lineBytes) && !isLargeRequest(message)) {
@@ -302,7 +309,7 @@ public final class ReadAccounts {
         }
 
         void chargeRefused(int lineBytes, long heapBytes) {
-            chargeLine(Math.max(REFUSED_LINE_BYTES, lineBytes + heapBytes));
+            chargeLine(Math.max(REFUSED_LINE_BYTES, UNUSUAL_LINE_WEIGHT * (lineBytes + heapBytes)));
         }
 
         private void chargeLine(long bytes) {

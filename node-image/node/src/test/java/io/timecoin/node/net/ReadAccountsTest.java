@@ -195,6 +195,21 @@ class ReadAccountsTest {
     }
 
     @Test
+    void refusedLinesAndThePoolsLongOnesUseTheRateUpSooner() {
+        long heap = 3 * ReadAccounts.BYTES_PER_SECOND / ReadAccounts.UNUSUAL_LINE_WEIGHT;
+        Peer voter = new Peer("voter", false).send(LONG_LINE, heap);
+        voter.handle();
+        Peer pooled = new Peer("pooled", true).send(LONG_LINE, heap);
+        pooled.handle();
+        Peer refused = new Peer("refused", false);
+        refused.account.chargeRefused(LONG_LINE, heap);
+
+        assertThat(List.of(voter, pooled, refused))
+                .map(peer -> peer.account.mayRead(VOTE_LINE))
+                .containsExactly(true, false, false);
+    }
+
+    @Test
     void aPeerThatBecomesAVoterNoLongerWaitsForThePool() {
         new Peer("flood", true).send(LONG_LINE, ReadAccounts.POOL_BYTES);
         Peer voter = new Peer("voter", true).send(VOTE_LINE, VOTE_LINE);
