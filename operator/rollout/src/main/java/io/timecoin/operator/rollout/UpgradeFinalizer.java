@@ -2,7 +2,9 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
@@ -27,10 +29,7 @@ final class UpgradeFinalizer {
     /** Runs between rollouts. */
     static PartialDecision next(ReconcileContext context) {
         Optional<Instant> since =
-                context.rollout()
-                        .filter(last -> isPending(context, last))
-                        .map(last -> Objects.requireNonNullElse(last.completedAt(), last.startedAt()))
-                        .flatMap(at -> EarlyBlocks.finalizableSince(context, at));
+                context.rollout().filter(last -> last.finalizedAt() == null).flatMap(last -> dueSince(context, last));
         if (since.isEmpty()) {
             return PartialDecision.of(context);
         }
@@ -49,10 +48,27 @@ final class UpgradeFinalizer {
                 : PartialDecision.of(context);
     }
 
-    private static boolean isPending(ReconcileContext context, RolloutStatus last) {
-        return last.finalizedAt() == null
-                && (last.step() == RolloutStep.COMPLETE
-                        || (last.step() == RolloutStep.ROLLED_BACK && EarlyBlocks.mayDelayFinalization(context)));
+    private static Optional<Instant> dueSince(ReconcileContext context, RolloutStatus last) {
+        Instant ended = Objects.requireNonNullElse(last.completedAt(), last.startedAt());
+        if (last.step() == RolloutStep.COMPLETE) {
+            return EarlyBlocks.finalizableSince(context, ended);
+        }
+        // A rollback may end without a block, and the request for the newest one may have been lost with the status.
+        return last.step() == RolloutStep.ROLLED_BACK && mayFollowRollback(context)
+                ? EarlyBlocks.finalizableSince(context, ended).filter(ended::isBefore)
+                : Optional.empty();
+    }
+
+    /**
+     * An owner whose spec names an earlier image still wants the way back. And no rollback undoes the pull of a moved
+     * tag, so masternodes on the stable revision may run a build that has passed no rollout.
+     */
+    private static boolean mayFollowRollback(ReconcileContext context) {
+        Network network = context.network();
+        boolean wantsEarlierImage = context.isRevert() && !context.history().isStable(context.input().desired().id());
+        return EarlyBlocks.mayDelayFinalization(context)
+                && !wantsEarlierImage
+                && Builds.mismatch(network, network.masternodes(one -> answersOnStable(context, one))).isEmpty();
     }
 
     /** A masternode that a rollback could not reach still runs the failed revision, which must not become permanent. */

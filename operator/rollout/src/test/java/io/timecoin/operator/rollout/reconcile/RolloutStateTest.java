@@ -71,7 +71,7 @@ class RolloutStateTest {
                 new Transition("endRolledBack", BACK + "Starting Preflight Failed", RolloutState::endRolledBack),
                 new Transition("endFailedInPlace", FORWARD, RolloutState::endFailedInPlace),
                 new Transition("endFailed", IN_PROGRESS, RolloutState::endFailed),
-                new Transition("finalizeUpgrade", "Complete", RolloutState::finalizeUpgrade),
+                new Transition("finalizeUpgrade", "Complete RolledBack", RolloutState::finalizeUpgrade),
                 new Transition("forgetFailure", ANY, RolloutState::forgetFailure),
                 new Transition("noteAbortAnnotation", ANY, RolloutState::noteAbortAnnotation));
     }

@@ -4,9 +4,12 @@ import static io.timecoin.operator.rollout.simulation.AheadOfScheduleTest.before
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.network.PreflightResult;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Action;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +54,59 @@ class DelayedFinalizationTest {
         rollout.scenario.operator.loseStatus();
 
         assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(25)))).isEmpty();
+    }
+
+    @Test
+    void norDoesARolloutThatIsRefusedAfterIt() {
+        rollout.scenario.operator.loseStatus();
+        rollout.scenario.operator.runPreflights(_ -> Optional.of(new PreflightResult.Failed("a setting is unknown")));
+        rollout.scenario.upgrade("time-node:1.2.0", Behaviour.GOOD);
+
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(25)))).isEmpty();
+        assertThat(rollout.scenario.rollout().step()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(6)))).hasSize(4);
+    }
+
+    @Test
+    void norDoesOneThatRestartsNobody() {
+        rollout.scenario.operator.loseStatus();
+        rollout.scenario
+                .comparingTemplates()
+                .edit(tree ->
+                        tree.withArray("/masternodes")
+                                .addObject()
+                                .put("name", "rpc")
+                                .put("tier", "None")
+                                .put("replicas", 1));
+
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofMinutes(25)))).isEmpty();
+        assertThat(rollout.scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(rollout.scenario.rollout().wave()).isZero();
+        rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null);
+        assertThat(rollout.network.cameEarly()).isFalse();
+    }
+
+    @Test
+    void aFailedReturnToTheEarlierImageKeepsThatWayOpen() {
+        rollout.scenario.upgrade("time-node:1.0.0", Behaviour.CRASHES);
+
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofHours(1)))).isEmpty();
+        assertThat(rollout.scenario.rollout().step()).isEqualTo(RolloutStep.ROLLED_BACK);
+
+        assertThat(finalizedDuring(() -> rollout.upgrade(Behaviour.GOOD).run(Duration.ofMinutes(1)))).hasSize(4);
+    }
+
+    @Test
+    void aBuildThatAnAbortedRestartHasPulledIsNotFinalized() {
+        rollout.network.nodes().forEach(node -> node.commit = "cc40e74d");
+        rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null);
+        rollout.scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "now"));
+        rollout.network.node(rollout.untilChanged(1).changed().getFirst()).commit = "0f7cba31";
+
+        rollout.scenario.annotate(AbortAnnotation.ANNOTATION, rollout.scenario.revision());
+
+        assertThat(finalizedDuring(() -> rollout.run(Duration.ofHours(1)))).isEmpty();
+        assertThat(rollout.scenario.rollout().step()).isEqualTo(RolloutStep.ROLLED_BACK);
     }
 
     private List<String> finalizedDuring(Runnable time) {
