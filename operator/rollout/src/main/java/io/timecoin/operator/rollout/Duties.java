@@ -24,6 +24,7 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
     static PartialDecision before(ReconcileContext context) {
         return PartialDecision.of(context, RolloutState::countMissedSlots)
                 .then(EarlierOperators::adoptRestartRequests)
+                .then(EarlierOperators::awaitBlocksAnew)
                 .then(RestartRequests::afterDeletion)
                 .then(AbortHandler::handle);
     }

@@ -44,9 +44,15 @@ public final class EarlierOperators {
                 .orElse(PartialDecision.of(context));
     }
 
-    /** Whether the stored status names no processes, as before 1.7.0, so that no block so far proves one. */
-    public static boolean hasRecordedNoProcesses(ReconcileContext context) {
-        return context.stable().isPresent() && context.input().previous().processes().isEmpty();
+    /**
+     * An operator before 1.7.0 records no processes, so no block so far proves one. The voters get all their chances to
+     * sign again. The other gates get no more time.
+     */
+    public static PartialDecision awaitBlocksAnew(ReconcileContext context) {
+        boolean isTakenOver = context.stable().isPresent() && context.input().previous().processes().isEmpty();
+        return isTakenOver && context.active().map(RolloutStatus::deadlineAt).isPresent()
+                ? PartialDecision.of(context, RolloutState::restartWaitForBlocks)
+                : PartialDecision.of(context);
     }
 
     /** Returns the proof of a rollout that an earlier operator has stored without one, or without its restarts. */

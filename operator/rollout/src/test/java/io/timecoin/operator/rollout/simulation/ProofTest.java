@@ -13,6 +13,7 @@ import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -302,6 +303,17 @@ class ProofTest {
     }
 
     @Test
+    void norForTheOneThatWouldRegisterAnUnprovenNewcomer() {
+        ObservedRollout rollout = running(4);
+        rollout.scenario.edit(tree -> addPool(tree, "extra", 1).withObject("/labels").put("team", "b"));
+        rollout.until(() -> rollout.scenario.operator.actions().contains(new Action.Register("extra-0")));
+        rollout.network.nodes().forEach(node -> node.proposes = false);
+        rollout.until(() -> rollout.network.now().isAfter(rollout.network.nextSlot()));
+
+        assertThat(rollout.upgrade(Behaviour.GOOD).toEnd()).isEqualTo(RolloutStep.COMPLETE);
+    }
+
+    @Test
     void aCrashLoopAfterItsWaveStopsTheLaterOnes() {
         ObservedRollout rollout = running(10).upgrade(Behaviour.GOOD).untilChanged(6);
 
@@ -432,17 +444,32 @@ class ProofTest {
     }
 
     /** The blocks that came before the new operator do not tell it which process has signed them. */
-    @Test
-    void alsoIfItsLastBlockCameWhileTheOperatorWasReplaced() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void alsoIfItsLastBlockCameWhileTheOperatorWasReplaced(boolean isNextVoteLate) {
         ObservedRollout rollout = start(early(spec(4), false));
         long height = inFinalGate(rollout.upgrade(Behaviour.GOOD)).network.height();
         rollout.network.voteLate("gold-3");
         rollout.until(() -> rollout.network.height() == height + 1).run(Duration.ofSeconds(570));
         rollout.network.advance(Duration.ofSeconds(40));
+        if (isNextVoteLate) {
+            rollout.network.voteLate("gold-3");
+        }
 
         rollout.scenario.operator.forgetWhat16DoesNotStore();
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+    }
+
+    @Test
+    void anImageThatNeverSyncsGetsNoMoreTimeFromTheNewOperator() {
+        ObservedRollout rollout = inFirstWave(running(4), Behaviour.NEVER_SYNCS);
+        Instant deadline = rollout.scenario.rollout().deadlineAt();
+
+        rollout.scenario.operator.forgetWhat16DoesNotStore();
+
+        assertThat(rollout.run(Duration.ofSeconds(5)).scenario.rollout().deadlineAt()).isNotNull().isEqualTo(deadline);
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
     }
 
     private TimeNetworkSpec spec(int voters) {
