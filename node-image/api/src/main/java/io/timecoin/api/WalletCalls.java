@@ -278,6 +278,22 @@ public final class WalletCalls {
                 "getaddressmempool", List.of(texts(recipients)), list -> Results.list(list, MempoolPayment::of));
     }
 
+    /**
+     * The blocks that a node has.
+     *
+     * @param lowest 0 unless it is pruned
+     * @param height of the newest
+     */
+    public record KeptBlocks(long lowest, long height) {}
+
+    /** The lowest and the newest block of a node, at one moment. */
+    public static Call<KeptBlocks> keptBlocks() {
+        return new Call<>(
+                "getblockchaininfo",
+                List.of(),
+                json -> new KeptBlocks(json.path("pruneheight").longValue(), json.path("blocks").longValue()));
+    }
+
     /** The fee of each transaction in the mempool, oldest first; empty while it waits for a parent. */
     public static Call<Map<Hash, Optional<Long>>> mempoolFees() {
         return new Call<>(

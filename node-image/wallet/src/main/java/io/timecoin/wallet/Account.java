@@ -84,6 +84,13 @@ public final class Account {
      * @param notices receives what the user must read, such as why a fee is higher than usual
      */
     public Account(WalletFile file, WalletNode node, Pace pace, Consumer<String> progress, Consumer<String> notices) {
+        this(file, node, pace, progress, notices, AddressScan.GAP);
+    }
+
+    /**
+     * @param gap see {@link SpendReader}
+     */
+    Account(WalletFile file, WalletNode node, Pace pace, Consumer<String> progress, Consumer<String> notices, int gap) {
         this.notices = notices;
         this.file = file;
         this.node = node;
@@ -92,7 +99,7 @@ public final class Account {
         this.outbox = new Outbox(file, node, pace, progress);
         this.pauses = new Pauses(file, pace, progress);
         this.keys = file.keys();
-        this.copies = new OtherCopies(file, node, keys.keySet(), pace, progress);
+        this.copies = new OtherCopies(file, node, keys.keySet(), gap, pace, progress);
         this.quorum = new QuorumWait(node, pace, notices);
     }
 

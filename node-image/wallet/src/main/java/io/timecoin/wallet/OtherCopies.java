@@ -20,8 +20,9 @@ import java.util.function.Consumer;
  * replaced.
  *
  * @param own the wallet's addresses
+ * @param gap see {@link SpendReader}
  */
-record OtherCopies(WalletFile file, WalletNode node, Set<Address> own, Pace pace, Consumer<String> progress) {
+record OtherCopies(WalletFile file, WalletNode node, Set<Address> own, int gap, Pace pace, Consumer<String> progress) {
     private static final String RECONCILE =
             "Nothing was sent. Compare time-cli wallet history with your books, and stop repeating the ids that are paid; then run time-cli wallet mark-reconciled";
 
@@ -39,6 +40,23 @@ record OtherCopies(WalletFile file, WalletNode node, Set<Address> own, Pace pace
         if (!known.isOpen()) {
             return known;
         }
+        boolean hasReadAll = catchUp();
+        for (Hash txid : readFromBlocks(known)) {
+            Optional<Transaction> transaction = node.transaction(txid);
+            if (transaction.filter(one -> !order.paysAnyRecipient(one)).isPresent()) {
+                throw order.idTaken(", " + txid);
+            }
+            if (!found.doubtful().contains(txid)) {
+                throw unconfirmed(
+                        "another copy of this wallet has paid the id %s as %s. Nothing was sent; %s"
+                                .formatted(
+                                        order.id().get(),
+                                        txid,
+                                        transaction.isPresent()
+                                                ? "repeat the command"
+                                                : "this node has pruned its block, or a rewind has dropped it, so ask a node that keeps all blocks"));
+            }
+        }
         if (!found.doubtful().isEmpty()) {
             throw unconfirmed(
                     "the id %s may be paid already: %s pays the same, and this wallet file did not make it. %s"
@@ -49,7 +67,29 @@ record OtherCopies(WalletFile file, WalletNode node, Set<Address> own, Pace pace
                     "this wallet was restored, and the node cannot tell whether the id %s is paid, because it has pruned old blocks or is too old. %s. Or ask a node that keeps all blocks"
                             .formatted(order.id().get(), RECONCILE));
         }
+        if (!hasReadAll) {
+            throw unconfirmed(mayBeOutdated(order));
+        }
         return known;
+    }
+
+    /** Returns false if the node has pruned blocks that the file has not read. */
+    private boolean catchUp() throws WalletException, NodeException, InterruptedException {
+        try {
+            return new SpendReader(file, node, gap, progress).catchUp();
+        } catch (IOException e) {
+            throw new WalletException(
+                    WalletException.Reason.FILE,
+                    "the wallet file cannot be written: " + e.getMessage() + ". Nothing was sent",
+                    e);
+        }
+    }
+
+    /** Returns the transactions with an order's ID that the file has seen in blocks, and that the order lacks. */
+    private List<Hash> readFromBlocks(Order order) {
+        return file.wallet().reconciliation().spends().taggedWith(PaymentTag.of(file.wallet(), order, false)).stream()
+                .filter(txid -> !order.txids().contains(txid))
+                .toList();
     }
 
     private Order record(Order order, List<PaymentSearch.Tagged> found)
@@ -96,16 +136,23 @@ record OtherCopies(WalletFile file, WalletNode node, Set<Address> own, Pace pace
             order.id().ifPresent(_ -> order.txids().forEach(txid -> orders.put(txid, order)));
         }
         Map<Order, Optional<Hash>> twins = new HashMap<>();
+        boolean hasReadAll = true;
         Map<Hash, SpendOutcome> superseded = new LinkedHashMap<>();
         for (PendingSpend spend : spends) {
             Order order = orders.get(spend.txid());
             if (order != null && node.status(spend.txid()) == WalletNode.Status.UNKNOWN) {
                 if (!twins.containsKey(order)) {
-                    twins.put(order, search(order).tagged().stream().map(one -> one.part().txid()).findFirst());
+                    Optional<Hash> found = search(order).tagged().stream().map(one -> one.part().txid()).findFirst();
+                    hasReadAll = catchUp();
+                    twins.put(order, found.or(() -> readFromBlocks(order).stream().findFirst()));
                 }
-                twins.getOrDefault(order, Optional.empty())
-                        .ifPresent(twin ->
-                                superseded.put(spend.txid(), new SpendOutcome.Pending(paidElsewhere(order, twin))));
+                Optional<Hash> twin = twins.getOrDefault(order, Optional.empty());
+                if (twin.isPresent()) {
+                    superseded.put(spend.txid(), new SpendOutcome.Pending(paidElsewhere(order, twin.get())));
+                } else if (!hasReadAll && new Outbox(file, node, pace, progress).isUnspent(spend)) {
+                    // One whose coins are gone cannot pay again, and submitting it shows its outcome.
+                    superseded.put(spend.txid(), new SpendOutcome.Pending(mayBeOutdated(order)));
+                }
             }
         }
         return superseded;
@@ -113,6 +160,11 @@ record OtherCopies(WalletFile file, WalletNode node, Set<Address> own, Pace pace
 
     private PaymentSearch.Result search(Order order) throws WalletException, NodeException, InterruptedException {
         return new PaymentSearch(node, file.wallet(), own, order, progress).run(pace.now());
+    }
+
+    private static String mayBeOutdated(Order order) {
+        return "the node has pruned blocks that this wallet file has not read, so if the file is an old copy, the id %s may be paid already. Nothing was sent. Repeat the command once with a node that keeps all blocks (--rpc-url). Or, if no other copy has paid since this file was last used, run time-cli wallet mark-reconciled"
+                .formatted(order.id().orElseThrow());
     }
 
     private static String paidElsewhere(Order order, Hash twin) {

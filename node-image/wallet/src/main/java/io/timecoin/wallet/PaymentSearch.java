@@ -81,17 +81,22 @@ final class PaymentSearch {
     /**
      * Reads the locks, the mempool and the blocks. A transaction moves in that direction, so none slips through.
      *
-     * @throws WalletException if the ID has paid these recipients other amounts
+     * @throws WalletException if the ID has paid other recipients or amounts
      */
     Result run(Instant now) throws WalletException, NodeException, InterruptedException {
         for (HeldPayments.Held held : HeldPayments.of(node, wallet, own, now, progress)) {
             isComplete &= held.transaction().isPresent();
-            if (held.transaction().filter(order::paysAnyRecipient).isPresent() && seen.add(held.txid())) {
+            if (held.transaction().isPresent() && seen.add(held.txid())) {
                 judge(held.transaction().get(), held.fee(), OptionalLong.empty());
             }
         }
-        for (WalletNode.Transfer transfer : node.unconfirmedTo(recipients)) {
-            examine(transfer);
+        // A payment to other recipients shows by its change.
+        Set<Address> payees = new HashSet<>(recipients);
+        payees.addAll(own);
+        for (List<Address> batch : OutputScan.batches(payees)) {
+            for (WalletNode.Transfer transfer : node.unconfirmedTo(Set.copyOf(batch))) {
+                examine(transfer);
+            }
         }
         readBlocks();
         judgeSuspects();
@@ -133,7 +138,10 @@ final class PaymentSearch {
     }
 
     private void examine(WalletNode.Transfer transfer) throws WalletException, NodeException, InterruptedException {
-        if (Collections.disjoint(transfer.recipients(), recipients) || seen.contains(transfer.txid())) {
+        // In blocks, the SpendReader finds the payments to other recipients, and reads each only once.
+        boolean isOwnAndUnconfirmed = transfer.height().isEmpty() && isOwn(transfer);
+        if ((Collections.disjoint(transfer.recipients(), recipients) && !isOwnAndUnconfirmed)
+                || seen.contains(transfer.txid())) {
             return;
         }
         if (ofStrangers == MAX_OF_STRANGERS) {

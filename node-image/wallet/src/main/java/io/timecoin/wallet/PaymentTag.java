@@ -40,6 +40,10 @@ record PaymentTag(int sequence) {
         return (sequence | SPLIT) == (other.sequence | SPLIT);
     }
 
+    boolean hasId() {
+        return !hasSameIdAs(NONE);
+    }
+
     boolean isSplit() {
         return (sequence & SPLIT) != 0;
     }

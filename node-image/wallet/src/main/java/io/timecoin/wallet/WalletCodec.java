@@ -45,10 +45,14 @@ final class WalletCodec {
         var watched = root.putArray("watched");
         wallet.book().watched().forEach(address -> watched.add(address.toString()));
         ReconciliationMark books = wallet.reconciliation();
-        root.putObject(RECONCILIATION)
-                .put("restored", books.isRestored())
-                .put("height", books.height())
-                .put("lastUntagged", books.lastUntagged().map(Hash::toHex).orElse(null));
+        ArrayNode spends =
+                root.putObject(RECONCILIATION)
+                        .put("restored", books.isRestored())
+                        .put("height", books.height())
+                        .put("lastUntagged", books.lastUntagged().map(Hash::toHex).orElse(null))
+                        .put("readThrough", books.spends().through())
+                        .putArray("ofOtherCopies");
+        books.spends().ofOtherCopies().forEach(one -> spends.addArray().add(one.txid().toHex()).add(one.tag()));
         try (ByteArrayBuilder bytes = new ByteArrayBuilder()) {
             try (JsonGenerator json = JSON.createGenerator(bytes)) {
                 json.writeStartObject();
@@ -118,7 +122,16 @@ final class WalletCodec {
                                 .flatMap(order -> order.txids().stream())
                                 .findFirst()
                         : Optional.ofNullable(json.path("lastUntagged").textValue()).map(Hash::fromHex);
-        return new ReconciliationMark(json.path("restored").asBoolean(), json.path("height").asLong(), lastUntagged);
+        KnownSpends spends =
+                new KnownSpends(
+                        json.path("readThrough").asLong(),
+                        json.path("ofOtherCopies")
+                                .valueStream()
+                                .map(one ->
+                                        new KnownSpends.Spend(Hash.fromHex(one.path(0).asText()), one.path(1).asInt()))
+                                .toList());
+        return new ReconciliationMark(
+                json.path("restored").asBoolean(), json.path("height").asLong(), lastUntagged, spends);
     }
 
     private static <T> List<T> elements(JsonParser array, Function<JsonNode, T> reader) throws IOException {

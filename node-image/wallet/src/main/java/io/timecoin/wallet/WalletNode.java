@@ -80,6 +80,18 @@ public interface WalletNode {
         }
     }
 
+    /**
+     * The blocks that a node has.
+     *
+     * @param lowest 0 unless it is pruned
+     * @param height of the newest
+     */
+    record KeptBlocks(long lowest, long height) {
+        boolean hasAllAfter(long block) {
+            return lowest <= block + 1;
+        }
+    }
+
     /** Why an output is not spendable. */
     sealed interface Hold {
         /** Spending the output deregisters this masternode. */
@@ -177,6 +189,11 @@ public interface WalletNode {
     default TransferPage transfersBefore(Collection<Address> addresses, Optional<DepositCursor> before, int limit)
             throws NodeException, InterruptedException {
         return new TransferPage(List.of(), Optional.empty(), false);
+    }
+
+    /** Without an answer, an old copy of the wallet file cannot tell that the node has pruned a payment. */
+    default Optional<KeptBlocks> keptBlocks() throws NodeException, InterruptedException {
+        return Optional.empty();
     }
 
     /** Submits or resubmits a transaction. Returns the rejection, or empty if the node accepts it. */

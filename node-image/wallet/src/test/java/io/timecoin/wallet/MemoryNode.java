@@ -231,6 +231,11 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         return replica;
     }
 
+    /** Answers like a node whose lowest block has this height; with 0, like one that keeps all blocks. */
+    void pruneBelow(long lowest) {
+        prunedBelow = (int) lowest;
+    }
+
     private void makeFinal(Transaction transaction) {
         build(Optional.of(transaction), Utxo.createdBy(transaction));
     }
@@ -387,6 +392,11 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     @Override
     public boolean isPruned() {
         return prunedBelow > 0;
+    }
+
+    @Override
+    public Optional<KeptBlocks> keptBlocks() {
+        return Optional.of(new KeptBlocks(prunedBelow, height()));
     }
 
     @Override

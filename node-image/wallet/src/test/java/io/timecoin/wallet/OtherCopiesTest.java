@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a wallet file makes of the payments that it did not sign. */
 class OtherCopiesTest {
     private static final Address SHOP = MemoryNode.outsider(1);
+    private static final int GAP = 30;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final MemoryNode node = new MemoryNode(RuleSet.NEWEST);
@@ -77,7 +78,7 @@ class OtherCopiesTest {
 
         assertThatThrownBy(() -> pay(copy(), "w-1", 10)).hasMessageContainingAll("may be paid already", txid.toHex());
         pay(copy(), "w-2", 7);
-        pay(copy(ReconciliationMark.through(node.height()), node), "w-1", 10);
+        pay(copy(ReconciliationMark.NONE.through(node.height()), node), "w-1", 10);
 
         assertThat(node.received(SHOP)).isEqualTo(27 * TIME);
     }
@@ -85,7 +86,8 @@ class OtherCopiesTest {
     @Test
     void aFileOfAnEarlierReleaseVouchesForThePaymentsBeforeItsLastId() throws Exception {
         payWithoutTag(ownKey(), first, 10);
-        ReconciliationMark upgraded = new ReconciliationMark(false, 0, Optional.of(payWithoutTag(ownKey(), first, 3)));
+        ReconciliationMark upgraded =
+                new ReconciliationMark(false, 0, Optional.of(payWithoutTag(ownKey(), first, 3)), KnownSpends.NONE);
 
         pay(copy(upgraded, node), "w-1", 10);
 
@@ -93,14 +95,103 @@ class OtherCopiesTest {
     }
 
     @Test
-    void onlyARestoredWalletStopsForPrunedBlocks() throws Exception {
+    void aWalletStopsForPrunedBlocksUntilTheOwnerHasReconciled() throws Exception {
         pay(copy(), "w-1", 10);
         node.mint(first, TIME);
         MemoryNode pruned = node.replica((int) node.height(), (int) node.height());
 
         assertThatThrownBy(() -> copy(ReconciliationMark.NONE.restored(), pruned).prepare(order("w-1", 10)))
                 .hasMessageContaining("pruned");
-        assertThat(copy(ReconciliationMark.NONE, pruned).prepare(order("w-2", 10)).plan().drafts()).hasSize(1);
+        assertThatThrownBy(() -> copy(ReconciliationMark.NONE, pruned).prepare(order("w-1", 10)))
+                .hasMessageContainingAll("pruned", "old copy", "keeps all blocks", "mark-reconciled");
+        assertThat(
+                        copy(ReconciliationMark.NONE.through(node.height()), pruned)
+                                .prepare(order("w-2", 10))
+                                .plan()
+                                .drafts())
+                .hasSize(1);
+    }
+
+    @Test
+    void theOnlyCopyKeepsPayingOnAPrunedNodeWhileAnyCommandUsesIt() throws Exception {
+        Account account = copy();
+        pay(account, "w-1", 10);
+        for (int i = 0; i < 5; i++) {
+            buildAndKeep(3);
+            new SpendReader(files.getLast(), node, GAP, _ -> {}).keepUp();
+        }
+        for (int i = 2; i < 5; i++) {
+            pay(account, "w-" + i, 10);
+            buildAndKeep(3);
+        }
+
+        assertThat(node.received(SHOP)).isEqualTo(40 * TIME);
+    }
+
+    @Test
+    void aFileOfAnEarlierReleaseKeepsPayingOnANodeThatHasItsLastPayment() throws Exception {
+        Hash last = payWithoutTag(ownKey(), first, 3);
+        buildAndKeep(2);
+
+        pay(copy(new ReconciliationMark(false, 0, Optional.of(last), KnownSpends.NONE), node), "w-1", 10);
+
+        assertThat(node.received(SHOP)).isEqualTo(13 * TIME);
+    }
+
+    @Test
+    void aFileRemembersThePaymentOfAnotherCopyFromANewerAddressAfterItIsPruned() throws Exception {
+        Wallet newer = MemoryNode.newWallet().withDerived(GAP);
+        Address from = newer.addresses(GAP - 1, GAP).getFirst();
+        Transaction paid =
+                sign(
+                        Objects.requireNonNull(newer.keys().get(from)).signer(),
+                        node.mint(from, 11 * TIME),
+                        Spending.output(10 * TIME, SHOP),
+                        PaymentTag.of(newer, order("w-1", 10), false));
+        node.outvote(paid);
+        node.pruneBelow(1);
+        pay(copy(), "w-2", 1);
+        files.removeLast().close();
+        files.add(WalletFile.open(folder.resolve("copy-0"), MemoryNode.PASSPHRASE));
+        Account reopened = account(node);
+        buildAndKeep(2);
+
+        assertThatThrownBy(() -> pay(reopened, "w-1", 10)).hasMessageContainingAll("has paid", paid.txid().toHex());
+        pay(reopened, "w-3", 1);
+        assertThat(node.received(SHOP)).isEqualTo(12 * TIME);
+    }
+
+    @Test
+    void anOldCopyHoldsBackItsPendingTransactionIfBlocksWerePruned() throws Exception {
+        Account old = copy();
+        node.quorum(false);
+        pay(old, "w-1", 10);
+        node.rewind((int) node.height());
+        node.quorum(true);
+        node.outvote(
+                sign(
+                        ownKey(),
+                        node.mint(first, 11 * TIME),
+                        Spending.output(10 * TIME, SHOP),
+                        PaymentTag.of(MemoryNode.newWallet(), order("w-1", 10), false)));
+        buildAndKeep(1);
+
+        assertThat(old.resend(TIMEOUT).values()).singleElement().asString().contains("old copy");
+        assertThat(node.received(SHOP)).isEqualTo(10 * TIME);
+    }
+
+    @Test
+    void anIdThatPaidOtherRecipientsIsRefusedWhileItIsPendingExpiredOrInABlock() throws Exception {
+        Order other = Order.pay(Optional.of("w-1"), List.of(new Recipient(MemoryNode.outsider(2), 10 * TIME)));
+        node.quorum(false);
+        String txid = pay(copy(), "w-1", 10).txids().getFirst().toHex();
+
+        assertThatThrownBy(() -> copy().prepare(other)).hasMessageContainingAll("other recipients", txid);
+        node.expire();
+        assertThatThrownBy(() -> copy().prepare(other)).hasMessageContainingAll("other recipients", txid);
+        node.quorum(true);
+        copy().resend(TIMEOUT);
+        assertThatThrownBy(() -> copy().prepare(other)).hasMessageContainingAll("other recipients", txid);
     }
 
     @Test
@@ -219,7 +310,17 @@ class OtherCopiesTest {
         files.add(
                 WalletFile.create(
                         folder.resolve("copy-" + files.size()), wallet, MemoryNode.PASSPHRASE, MemoryNode.CHEAP));
-        return new Account(files.getLast(), asked, asked, _ -> {});
+        return account(asked);
+    }
+
+    private Account account(MemoryNode asked) {
+        return new Account(files.getLast(), asked, asked, _ -> {}, _ -> {}, GAP);
+    }
+
+    /** Adds a block, and prunes all but this many. */
+    private void buildAndKeep(int blocks) {
+        node.mint(MemoryNode.outsider(3), TIME);
+        node.pruneBelow(node.height() + 1 - blocks);
     }
 
     private static Order order(String id, long amount) {

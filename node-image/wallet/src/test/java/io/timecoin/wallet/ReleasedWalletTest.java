@@ -105,7 +105,8 @@ class ReleasedWalletTest {
                             new ReconciliationMark(
                                     false,
                                     0,
-                                    release.orders().stream().map(one -> one.txids().getFirst()).findFirst()));
+                                    release.orders().stream().map(one -> one.txids().getFirst()).findFirst(),
+                                    KnownSpends.NONE));
         }
     }
 }

@@ -2,11 +2,14 @@ package io.timecoin.wallet;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxInput;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +24,8 @@ class WalletStoriesTest {
     /** A wallet that leaves out one question to its node, and assumes the harmless answer. */
     enum Defect {
         IGNORES_BLOCKS(WalletStory.PAID_TWICE),
+        IGNORES_PRUNING(WalletStory.PAID_TWICE),
+        IGNORES_PARTS(WalletStory.PAID_TWICE),
         IGNORES_OUTAGES(WalletStory.COIN_LOST),
         IGNORES_NEWER_ADDRESSES(WalletStory.WRONG_FIGURE);
 
@@ -37,9 +42,37 @@ class WalletStoriesTest {
                                 node,
                                 "transfersBefore",
                                 new WalletNode.TransferPage(List.of(), Optional.empty(), true));
+                case IGNORES_PRUNING -> answering(node, "keptBlocks", Optional.empty());
+                case IGNORES_PARTS ->
+                        changing(
+                                node,
+                                "transaction",
+                                found ->
+                                        ((Optional<?>) found)
+                                                .map(Transaction.class::cast)
+                                                .map(Defect::untaggedIfSplit));
                 case IGNORES_OUTAGES -> answering(node, "quorum", QuorumStatus.STEADY);
                 case IGNORES_NEWER_ADDRESSES -> answering(node, "anyUsed", false);
             };
+        }
+
+        private static Transaction untaggedIfSplit(Transaction transaction) {
+            List<TxInput> inputs =
+                    transaction.inputs().stream()
+                            .map(input ->
+                                    new TxInput(
+                                            input.previousOutput(),
+                                            input.scriptSig(),
+                                            PaymentTag.WITHOUT_ID.sequence()))
+                            .toList();
+            return PaymentTag.of(transaction).hasId() && PaymentTag.of(transaction).isSplit()
+                    ? new Transaction(
+                            transaction.version(),
+                            inputs,
+                            transaction.outputs(),
+                            transaction.lockTime(),
+                            transaction.timestamp())
+                    : transaction;
         }
     }
 
@@ -68,13 +101,18 @@ class WalletStoriesTest {
     }
 
     private static WalletNode answering(WalletNode node, String name, Object answer) {
+        return changing(node, name, _ -> answer);
+    }
+
+    private static WalletNode changing(WalletNode node, String name, UnaryOperator<Object> change) {
         return (WalletNode)
                 Proxy.newProxyInstance(
                         WalletNode.class.getClassLoader(),
                         new Class<?>[] {WalletNode.class},
                         (_, method, arguments) -> {
                             try {
-                                return method.getName().equals(name) ? answer : method.invoke(node, arguments);
+                                Object answer = method.invoke(node, arguments);
+                                return method.getName().equals(name) ? change.apply(answer) : answer;
                             } catch (InvocationTargetException e) {
                                 throw e.getCause();
                             }

@@ -3,7 +3,9 @@ package io.timecoin.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,14 +17,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * What an owner does with one wallet, drawn from a seed: pays and repeats IDs from several copies of the file, restores
- * it, forgets, resends and merges, while voters fail and commands are killed. One command runs at a time.
+ * it, forgets, resends and merges, while voters fail and commands are killed. One command runs at a time. Every second
+ * story has a pruned node, and every third a payment of several transactions.
  */
 final class WalletStory {
     static final String PAID_TWICE = "no ID is paid twice";
@@ -31,6 +36,11 @@ final class WalletStory {
 
     private static final int STEPS = 70;
     private static final int GAP = 4;
+
+    /** On a pruned node an emptied address counts as unused, so a scan must reach past all that a story hands out. */
+    private static final int PRUNED_GAP = 60;
+
+    private static final int KEPT_BLOCKS = 6;
     private static final int MAX_COPIES = 3;
     private static final Duration TIMEOUT = Duration.ofMillis(20);
 
@@ -50,6 +60,8 @@ final class WalletStory {
     /** Every transaction that any copy has signed for an order. Orders share recipients and amounts. */
     private final Map<Order, Set<Hash>> signed = new HashMap<>();
 
+    private final boolean prunes;
+    private final OptionalInt splitStep;
     private boolean isOutage;
     private int files;
 
@@ -60,14 +72,19 @@ final class WalletStory {
         this.random = new Random(seed * 7_919L);
         this.folder = Files.createDirectory(folder.resolve("seed-" + seed));
         this.node = view.apply(network);
+        this.prunes = seed % 2 == 1;
+        this.splitStep = seed % 3 == 0 ? OptionalInt.of(random.nextInt(STEPS / 2)) : OptionalInt.empty();
     }
 
     void run() throws Exception {
         for (int i = 0; i < 4; i++) {
             deposits.add(network.mint(handedOut.getFirst(), 50 * MemoryNode.TIME));
         }
-        restoreFromPhrase();
+        create(ReconciliationMark.NONE);
         for (int i = 0; i < STEPS; i++) {
+            if (splitStep.equals(OptionalInt.of(i))) {
+                paySplit();
+            }
             step();
             network.advance();
             checkMoney();
@@ -81,7 +98,7 @@ final class WalletStory {
             case 4, 5, 6, 7, 8 -> pay(orders.isEmpty() ? newOrder() : recent(orders));
             case 9 -> withFaults(WalletStory::resend);
             case 10 -> withFaults(this::forget);
-            case 11 -> withFaults(random.nextBoolean() ? this::merge : this::forgetIds);
+            case 11 -> withFaults(prunes || random.nextBoolean() ? this::merge : this::forgetIds);
             case 12 -> receive();
             case 13 -> keep(Files.copy(pick(copies), nextFile()));
             case 14 -> restoreFromPhrase();
@@ -107,6 +124,26 @@ final class WalletStory {
         }
         network.endOutage();
         pay(random.nextBoolean() ? newOrder() : recent(orders));
+    }
+
+    /** A payment needs all coins, which do not fit one transaction. Its command may be killed between the parts. */
+    private void paySplit() throws Exception {
+        for (int i = 0; i < CoinSelection.MAX_INPUTS + 20; i++) {
+            deposits.add(network.mint(handedOut.getFirst(), MemoryNode.TIME));
+        }
+        long amount = network.unspent(handedOut) - 5 * MemoryNode.TIME;
+        Order order =
+                Order.pay(Optional.of("w-" + orders.size()), List.of(new Recipient(MemoryNode.outsider(0), amount)));
+        orders.add(order);
+        boolean isKilled = random.nextInt(4) > 0;
+        run(
+                (file, account) -> send(order, file, account),
+                () -> isKilled && !finalsOf(order).isEmpty() ? MemoryNode.Fault.UNREACHABLE : MemoryNode.Fault.NONE);
+        // With these, another copy can pay the rest without touching the coins of the unsent part.
+        for (int i = 0; i < 4; i++) {
+            deposits.add(network.mint(handedOut.getFirst(), 50 * MemoryNode.TIME));
+        }
+        pay(order);
     }
 
     private Order newOrder() {
@@ -147,6 +184,7 @@ final class WalletStory {
         }
     }
 
+    /** Only with a node that keeps all blocks: on a pruned one, dropping an ID gives up its protection. */
     private void forgetIds(WalletFile file, Account account) throws IOException {
         file.update(wallet -> wallet.withNewestIds(random.nextInt(2)));
     }
@@ -175,9 +213,14 @@ final class WalletStory {
     }
 
     private void restoreFromPhrase() throws Exception {
-        Wallet restored = MemoryNode.newWallet().withReconciliation(ReconciliationMark.NONE.restored());
+        create(ReconciliationMark.NONE.restored());
+    }
+
+    private void create(ReconciliationMark books) throws Exception {
         Path path = nextFile();
-        WalletFile.create(path, restored, MemoryNode.PASSPHRASE, MemoryNode.CHEAP).close();
+        WalletFile.create(
+                        path, MemoryNode.newWallet().withReconciliation(books), MemoryNode.PASSPHRASE, MemoryNode.CHEAP)
+                .close();
         keep(path);
     }
 
@@ -195,7 +238,16 @@ final class WalletStory {
 
     private void withFaults(Command command) throws Exception {
         List<MemoryNode.Fault> faults = List.of(MemoryNode.Fault.values());
-        network.fail(() -> random.nextInt(10) == 0 ? pick(faults) : MemoryNode.Fault.NONE);
+        // Now and then the owner asks a node that keeps all blocks, as the wallet advises.
+        if (prunes && random.nextInt(4) > 0) {
+            network.pruneBelow(Math.max(0, network.height() - KEPT_BLOCKS));
+        }
+        run(command, () -> random.nextInt(10) == 0 ? pick(faults) : MemoryNode.Fault.NONE);
+        network.pruneBelow(0);
+    }
+
+    private void run(Command command, Supplier<MemoryNode.Fault> faults) throws Exception {
+        network.fail(faults);
         try {
             with(pick(copies), command);
         } catch (MemoryNode.Crash | NodeException _) {
@@ -213,9 +265,11 @@ final class WalletStory {
 
     private void with(Path copy, Command command) throws Exception {
         try (WalletFile file = WalletFile.open(copy, MemoryNode.PASSPHRASE)) {
-            int used = new AddressScan(node, _ -> {}).count(file.wallet(), GAP);
+            int gap = network.isPruned() ? PRUNED_GAP : GAP;
+            int used = new AddressScan(node, _ -> {}).count(file.wallet(), gap);
             file.learn(wallet -> wallet.withDerived(used));
-            command.run(file, new Account(file, node, network, _ -> {}));
+            new SpendReader(file, node, gap, _ -> {}).keepUp();
+            command.run(file, new Account(file, node, network, _ -> {}, _ -> {}, gap));
         }
     }
 
@@ -228,8 +282,20 @@ final class WalletStory {
     }
 
     private void checkMoney() {
-        orders.forEach(order -> assertThat(finalsOf(order)).as(PAID_TWICE).hasSizeLessThan(2));
+        for (Order order : orders) {
+            assertThat(finalsOf(order).stream().mapToLong(this::paidOut).sum())
+                    .as(PAID_TWICE)
+                    .isLessThanOrEqualTo(Recipient.total(order.recipients()));
+        }
         assertThat(network.split()).as(COIN_LOST).isEmpty();
+    }
+
+    private long paidOut(Hash txid) {
+        return network.transaction(txid).orElseThrow().outputs().stream()
+                .filter(output ->
+                        !handedOut.contains(OutputOwner.of(output.scriptPubkey(), MemoryNode.NETWORK).orElseThrow()))
+                .mapToLong(TxOutput::value)
+                .sum();
     }
 
     private void checkFigures(WalletFile file, Account account) throws Exception {
@@ -246,7 +312,7 @@ final class WalletStory {
     /** After the faults, the recovery phrase alone frees every coin, and pays exactly what is still owed. */
     private void finish() throws Exception {
         network.endOutage();
-        deposits.add(network.mint(handedOut.getFirst(), 1_000 * MemoryNode.TIME));
+        deposits.add(network.mint(handedOut.getFirst(), 10_000 * MemoryNode.TIME));
         restoreFromPhrase();
         with(
                 copies.getLast(),

@@ -1,6 +1,7 @@
 package io.timecoin.timecli.wallet;
 
 import io.timecoin.api.Calls;
+import io.timecoin.api.WalletCalls;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Genesis;
@@ -8,6 +9,7 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.SavedResult;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Mnemonic;
+import io.timecoin.wallet.ReconciliationMark;
 import io.timecoin.wallet.Wallet;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,8 +39,13 @@ final class Create extends WalletSubcommand {
         Mnemonic mnemonic = Mnemonic.generate();
         Genesis network =
                 genesis.isPresent() ? SavedResult.genesis(genesis.get()) : node.call(context, Calls.genesis());
+        // A new recovery phrase has paid nothing in the blocks so far, so it does not matter if they are pruned.
+        long height = genesis.isPresent() ? 0 : node.call(context, WalletCalls.keptBlocks()).height();
         try (NewWallet created = new NewWallet(context, wallet)) {
-            created.store(network, Wallet.create(network.type(), network.hash(), mnemonic));
+            created.store(
+                    network,
+                    Wallet.create(network.type(), network.hash(), mnemonic)
+                            .withReconciliation(ReconciliationMark.NONE.through(height)));
         }
         context.terminal()
                 .printErr(

@@ -57,6 +57,7 @@ final class Deposits extends WalletSubcommand {
                     watched
                             ? watchedAddresses(online)
                             : DepositFeed.addressesOf(online.file(), online.scan(), gap.addresses());
+            online.keepUp();
             // The listing may be long, and a withdrawal need not wait for it.
             online.file().close();
             DepositFeed.Reader printer =

@@ -5,7 +5,6 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
-import io.timecoin.wallet.ReconciliationMark;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,7 +28,7 @@ final class MarkReconciled extends WalletSubcommand {
             online.sync().require();
             long height = online.node().height();
             beforeSaving();
-            online.file().update(content -> content.withReconciliation(ReconciliationMark.through(height)));
+            online.file().update(content -> content.withReconciliation(content.reconciliation().through(height)));
             context.terminal().printErr("the payments up to block " + height + " count as reconciled");
         }
         return ExitCode.OK.number();

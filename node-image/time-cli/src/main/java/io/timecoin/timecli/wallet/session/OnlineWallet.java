@@ -17,6 +17,7 @@ import io.timecoin.wallet.Outbox;
 import io.timecoin.wallet.Pace;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.SpendOutcome;
+import io.timecoin.wallet.SpendReader;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletBalance;
 import io.timecoin.wallet.WalletException;
@@ -126,11 +127,17 @@ public record OnlineWallet(
      * @return whether it has found any
      */
     public boolean discoverAllAddresses(int gap) throws NodeException, InterruptedException, IOException {
+        keepUp();
         int known = wallet().derived();
         return addAddresses(
                 node.searchesInBatches(wallet().addresses(known, known + 1))
                         ? scan().count(wallet(), gap)
                         : scan().countIfOutdated(wallet(), 0));
+    }
+
+    /** Lets a wallet that is in regular use go on paying IDs on a pruned node; see {@link SpendReader#keepUp}. */
+    public void keepUp() throws NodeException, InterruptedException, IOException {
+        new SpendReader(file, node, AddressScan.GAP, progress).keepUp();
     }
 
     private boolean addAddresses(int count) throws IOException {
@@ -179,6 +186,7 @@ public record OnlineWallet(
                         .printErr("the earlier transaction " + txid + " has failed and paid nothing: " + reason);
             }
         });
+        keepUp();
         return decided;
     }
 

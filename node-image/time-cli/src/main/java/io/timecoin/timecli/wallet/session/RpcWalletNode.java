@@ -222,6 +222,12 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     @Override
+    public Optional<KeptBlocks> keptBlocks() throws NodeException, InterruptedException {
+        WalletCalls.KeptBlocks kept = query(() -> client.call(WalletCalls.keptBlocks()));
+        return Optional.of(new KeptBlocks(kept.lowest(), kept.height()));
+    }
+
+    @Override
     public Optional<Refusal> submit(Transaction transaction) throws NodeException, InterruptedException {
         try {
             client.call(Calls.send(transaction).asJson());
