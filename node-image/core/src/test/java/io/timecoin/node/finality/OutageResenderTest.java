@@ -213,6 +213,27 @@ class OutageResenderTest extends ScriptedPayers {
         accept(payment);
     }
 
+    /** A node without a vote knows no locks, so it accepts such a spend from its clients and relays it. */
+    @Test
+    void aPeerCannotDisplaceAStrandedPaymentWithOneThatNoVoterHasApproved() {
+        approvedAfter(payment);
+        tick(EXPIRY);
+
+        gossip(conflictingWith(payment));
+
+        assertThat(quorumApproves()).containsExactly(payment.txid());
+    }
+
+    @Test
+    void aStrandedPaymentStaysContestedAfterTheOtherSideHasExpired() {
+        approvedAfter(payment);
+        tick(EXPIRY);
+        contest(payment);
+        tick(EXPIRY);
+
+        assertThat(quorumApproves()).isEmpty();
+    }
+
     @Test
     void aPaymentThatIsEvictedBeforeTheOutageIsNoticedIsResent() {
         Transaction evicted = lockedAndEvicted();
