@@ -30,7 +30,7 @@ class HistoryIT {
     private static final Names NAMES = new Names("testnet");
 
     /** What a node of 1.6.0 logs last. */
-    private static final String REFUSAL = "time-node: genesis.json: not a genesis: genesis.rule_set: is unknown";
+    private static final String REFUSAL = "time-node: genesis.json: not a genesis: genesis.rule_set is unknown";
 
     @Test
     void savedKeysAndGenesisStartNoMasternodeUntilTheOwnerPermitsIt(ApiServer.Running server) {

@@ -22,6 +22,7 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -186,7 +187,7 @@ class InstallIT {
     @ParameterizedTest
     @ValueSource(strings = {"testnet", "mixed-tiers", "mainnet"})
     void everyExampleNetworkAndItsObjectsAreAccepted(String example, ApiServer.Running server, @TempDir Path folder)
-            throws IOException {
+            throws IOException, GeneralSecurityException {
         String own = Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
         String text = Files.readString(MANIFESTS.resolve("networks/" + example + ".yaml"));
         String filledIn =

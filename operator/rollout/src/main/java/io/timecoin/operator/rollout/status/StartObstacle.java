@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 record StartObstacle(ConditionReason reason, String message) {
     /** How a node of any release names the field of a genesis that it cannot follow. */
-    private static final String REFUSED_FIELD = "genesis.rule_set: ";
+    private static final String REFUSED_FIELD = "genesis.rule_set";
 
     /** Time for a node to reach its peers, and to fetch a first block from them. */
     private static final Duration FIRST_SYNC = Duration.ofSeconds(20);

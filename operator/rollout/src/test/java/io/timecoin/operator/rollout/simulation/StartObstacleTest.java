@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** What the status says about a network that cannot start its chain. */
 class StartObstacleTest {
     private static final String REFUSAL =
-            "Restarting: genesis.json: not a genesis: genesis.rule_set: is unknown; known fields: network";
+            "Restarting: genesis.json: not a genesis: genesis.rule_set is unknown; known fields: network";
 
     @Test
     void anImageThatRefusesTheGenesisIsReportedWithTheFieldToSet() {
