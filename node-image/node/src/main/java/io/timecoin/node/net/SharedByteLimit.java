@@ -1,6 +1,7 @@
 package io.timecoin.node.net;
 
 import io.timecoin.node.peers.api.ConnectionId;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +24,9 @@ final class SharedByteLimit {
 
     /** A full block in CBOR is less than one part in this many, so a peer that holds more gives way at once. */
     private static final int BLOCK_PART = 4;
+
+    /** An honest peer reads a backlog of small answers well within this time. */
+    private static final long STALLED_NANOS = Duration.ofSeconds(2).toNanos();
 
     /**
      * @param sinceNanos when it began to hold bytes, or last released half of them
@@ -67,11 +71,15 @@ final class SharedByteLimit {
         boolean isPoolLarge = pooled.stream().mapToLong(Holding::bytes).sum() > max / POOL_PART;
         List<Holding> among = isPoolLarge ? pooled : List.copyOf(held.values());
         Holding largest = Collections.max(among, Comparator.comparingLong(Holding::bytes));
+        if (largest.bytes() > max / BLOCK_PART) {
+            return largest;
+        }
+        // Small holders that are not stalled would go one after the other, and free little.
+        long enough = Math.min(total - max, largest.bytes());
         long now = nanoTime.getAsLong();
-        return largest.bytes() > max / BLOCK_PART
-                ? largest
-                : Collections.max(
-                        among, Comparator.comparingDouble(one -> (double) one.bytes() * (now - one.sinceNanos())));
+        return Collections.max(
+                among.stream().filter(one -> one.bytes() >= enough || now - one.sinceNanos() > STALLED_NANOS).toList(),
+                Comparator.comparingDouble(one -> (double) one.bytes() * (now - one.sinceNanos())));
     }
 
     long total() {

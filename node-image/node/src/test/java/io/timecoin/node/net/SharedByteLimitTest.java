@@ -3,10 +3,13 @@ package io.timecoin.node.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.peers.api.ConnectionId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SharedByteLimitTest {
     private static final int MAX = 240;
@@ -66,6 +69,19 @@ class SharedByteLimitTest {
         limit.set(HONEST, BLOCK);
 
         assertThat(dropped).hasSize(1).doesNotContain(HONEST);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT0.2S, 1", "PT3S, 10"})
+    void smallHoldersGiveWayToBlocksOnlyIfTheyAreStalled(Duration waited, int drops) {
+        LongStream.rangeClosed(11, 20).forEach(small -> limit.set(new ConnectionId(small), 2));
+        nanos += waited.toNanos();
+        LongStream.rangeClosed(1, 5).forEach(peer -> limit.set(new ConnectionId(peer), BLOCK));
+        nanos += 100;
+
+        limit.set(HONEST, BLOCK);
+
+        assertThat(dropped).hasSize(drops).doesNotContain(HONEST);
     }
 
     @Test
