@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Limits what a node relays for one voter. Its subscribers charge all of it to this node, and its own votes wait behind
@@ -84,7 +83,7 @@ public final class RelayAccounts {
     private void charge(Account account, long bytes, Instant now) {
         debts.put(
                 account,
-                new Debt(now, debtOf(account, now).plusNanos(TimeUnit.SECONDS.toNanos(bytes) / BYTES_PER_SECOND)));
+                new Debt(now, debtOf(account, now).plusNanos(Duration.ofSeconds(bytes).toNanos() / BYTES_PER_SECOND)));
     }
 
     private Duration debtOf(Account account, Instant now) {
