@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -122,7 +123,8 @@ class KeyBackupIT {
 
             cluster.awaitCondition("KeysBackedUp", "FundingSecretMissing");
             ConfigMap bundle = cluster.find(ConfigMap.class, "testnet-backup-keys").orElseThrow();
-            assertThat(owner.open(bundle.getData().get(BackupKeysFile.NAME))).contains(funding.getData().values());
+            assertThat(owner.open(requireNonNull(bundle.getData().get(BackupKeysFile.NAME))))
+                    .contains(funding.getData().values());
         }
     }
 

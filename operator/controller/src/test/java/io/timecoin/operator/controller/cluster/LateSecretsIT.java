@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -43,10 +44,11 @@ class LateSecretsIT {
             cluster.awaitTrue("a genesis", () -> cluster.find(ConfigMap.class, "testnet-genesis").isPresent());
             Genesis genesis =
                     Genesis.parse(
-                            cluster.find(ConfigMap.class, "testnet-genesis")
-                                    .orElseThrow()
-                                    .getData()
-                                    .get("genesis.json"));
+                            requireNonNull(
+                                    cluster.find(ConfigMap.class, "testnet-genesis")
+                                            .orElseThrow()
+                                            .getData()
+                                            .get("genesis.json")));
             assertThat(genesis.allocations()).isEqualTo(TestnetFunding.allocations(funding.publicKey()));
             assertThat(genesis.members()).extracting(Member::publicKey).contains(voter.publicKey());
             assertThat(cluster.find(Secret.class, "treasury").orElseThrow().getMetadata().getOwnerReferences())

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.jobs;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -45,12 +46,12 @@ class SealedKeysTest {
     @Test
     void theKeysAreAddedAfterTheBackupAndBeforeItsUpload() {
         TimeNetwork network = network("network: Mainnet", "tier: Gold");
-        BackupSpec backup = network.getSpec().backup();
+        BackupSpec backup = requireNonNull(network.getSpec().backup());
         PodTemplateSpec pool = RevisionContent.of(network).pools().sequencedValues().getFirst();
 
         CronJob backups =
                 new BackupJobs(network, backup)
-                        .toStore(pool, backup.objectStore(), "operator:1", false, Optional.of("00ff"));
+                        .toStore(pool, requireNonNull(backup.objectStore()), "operator:1", false, Optional.of("00ff"));
 
         PodSpec pod = backups.getSpec().getJobTemplate().getSpec().getTemplate().getSpec();
         List<Container> steps = Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()).toList();

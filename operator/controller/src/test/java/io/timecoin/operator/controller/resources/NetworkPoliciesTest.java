@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.resources;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -112,8 +113,9 @@ class NetworkPoliciesTest {
             return peer.getIpBlock().getCidr();
         }
         assertThat(peer.getNamespaceSelector()).isNull();
-        return Map.of(Map.of(Labels.NETWORK, "testnet"), "own", Map.of(Labels.BACKUP_OF, "testnet"), "backups")
-                .get(peer.getPodSelector().getMatchLabels());
+        return requireNonNull(
+                Map.of(Map.of(Labels.NETWORK, "testnet"), "own", Map.of(Labels.BACKUP_OF, "testnet"), "backups")
+                        .get(peer.getPodSelector().getMatchLabels()));
     }
 
     private static List<NetworkPolicyPeer> rpcCallers(String service) {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
@@ -58,7 +59,7 @@ class LostVoterTest {
                         "absent but still seated: gold-2; a block needs 3 of 4 voters, so the chain tolerates no further loss");
         assertThat(ConditionType.READY.findIn(status).orElseThrow().getMessage()).endsWith("gold-2 (lost)");
         assertThat(ConditionType.DEGRADED.findIn(status).orElseThrow().getMessage()).contains(LOST);
-        assertThat(status.chain().masternodes()).hasSize(4).allMatch(ChainMemberStatus::here);
+        assertThat(requireNonNull(status.chain()).masternodes()).hasSize(4).allMatch(ChainMemberStatus::here);
     }
 
     @Test
@@ -71,7 +72,7 @@ class LostVoterTest {
 
         scenario.edit(spec -> spec.withObject("/rollout").put("strategy", "AllAtOnce"));
         scenario.runUntil(RolloutStep.COMPLETE);
-        assertThat(scenario.status().stable().image()).isEqualTo("time-node:1.1.0");
+        assertThat(requireNonNull(scenario.status().stable()).image()).isEqualTo("time-node:1.1.0");
     }
 
     @Test
