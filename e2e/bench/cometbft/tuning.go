@@ -9,7 +9,7 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/opt"
 )
 
-// This file has every setting that departs from CometBFT's defaults and bears on speed. docs/benchmarks.md lists them.
+// This file has every setting that departs from CometBFT's defaults and bears on speed. docs/design/benchmarks.md lists them.
 const (
 	// defaultTimeoutCommit is the pause after each block, which adds directly to the latency. CometBFT's own default
 	// is 1 s.

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** docs/timenetwork.md lists every field as the CRD describes it. */
+/** docs/reference/timenetwork.md lists every field as the CRD describes it. */
 class FieldsPageTest {
-    private static final Path PAGE = Path.of("../docs/timenetwork.md");
+    private static final Path PAGE = Path.of("../docs/reference/timenetwork.md");
     private static final String BEGIN = "<!-- fields -->\n";
 
     @Test

@@ -29,7 +29,7 @@ class ManualFragmentsTest {
 
     static List<String> fragments() throws IOException {
         List<String> fragments = new ArrayList<>();
-        try (Stream<Path> pages = Files.list(Path.of("..", "docs"))) {
+        try (Stream<Path> pages = Files.walk(Path.of("..", "docs"))) {
             for (Path page : pages.filter(file -> file.toString().endsWith(".md")).toList()) {
                 String text = Files.readString(page);
                 BLOCK.matcher(text).results().forEach(found -> fragments.add(found.group()));

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Enforces the layers of docs/architecture.md on the main classes of all modules. */
+/** Enforces the layers of docs/design/architecture.md on the main classes of all modules. */
 class ArchitectureTest {
     private static final String CRDS = "crds";
     private static final String PROTOCOL = "node-image/protocol";

@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every link in the docs, and every page and section that a comment cites, exists. */
 class LinksTest {
@@ -82,6 +84,37 @@ class LinksTest {
         }
     }
 
+    /** Installed alerts, manifests and programs keep citing the manual after it has changed. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "accepting-payments.md#after-a-rewind",
+                "automate-upgrades.md",
+                "backup-reference.md#unproven-backups",
+                "backups.md#disk-snapshots",
+                "backups.md#schedule-backups-on-kubernetes",
+                "backups.md#two-networks-on-one-prefix",
+                "disaster-recovery.md#a-dead-host",
+                "disaster-recovery.md#a-lost-quorum",
+                "install.md",
+                "production.md#clock-synchronisation-ntp",
+                "production.md#fund-a-new-mainnet",
+                "production.md#sizing-cpu-memory-and-disk",
+                "rollouts.md#hold-at-the-canary",
+                "security.md#tls",
+                "security.md#what-stopping-payments-costs",
+                "troubleshoot.md#a-node-does-not-start",
+                "troubleshoot.md#a-rollout-is-stuck",
+                "troubleshoot.md#collect-a-report",
+                "troubleshoot.md#reasons-and-what-to-do",
+                "watch.md#disk-space",
+                "watch.md#find-a-missing-connection",
+                "watch.md#logs",
+            })
+    void everyLinkInAReleasedAlertOrMessageLeadsSomewhere(String link) throws IOException {
+        assertThat(leadsSomewhere(PROJECT.resolve("docs/README.md"), link)).as(link).isTrue();
+    }
+
     private boolean leadsSomewhere(Path page, String target) throws IOException {
         String[] parts = target.split("#", 2);
         Path file = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
@@ -120,7 +153,7 @@ class LinksTest {
     @Test
     void everyDecisionThatIsCitedIsThere() throws IOException {
         Set<Integer> decisions = new HashSet<>();
-        try (Stream<Path> files = Files.list(PROJECT.resolve("docs/decisions"))) {
+        try (Stream<Path> files = Files.list(PROJECT.resolve("docs/design/decisions"))) {
             files.map(file -> file.getFileName().toString())
                     .filter(name -> Character.isDigit(name.charAt(0)))
                     .forEach(name -> decisions.add(Integer.parseInt(name.substring(0, 4))));
@@ -142,7 +175,7 @@ class LinksTest {
         }
         List<String> named =
                 NAME_OF_CODE
-                        .matcher(Files.readString(PROJECT.resolve("docs/architecture.md")))
+                        .matcher(Files.readString(PROJECT.resolve("docs/design/architecture.md")))
                         .results()
                         .flatMap(name -> words(name.group(1)).stream())
                         .toList();
@@ -155,7 +188,8 @@ class LinksTest {
 
     private boolean isThere(String page, @Nullable String section) throws IOException {
         Path file =
-                Stream.of(PROJECT.resolve("docs").resolve(page), PROJECT.resolve(page))
+                Stream.of("docs/reference", "docs/design", "docs", "")
+                        .map(folder -> PROJECT.resolve(folder).resolve(page))
                         .filter(Files::exists)
                         .findFirst()
                         .orElse(null);

@@ -116,7 +116,7 @@ class PaymentVectorsTest {
 
     private static Stream<JsonNode> list(String name) throws IOException {
         return new JsonMapper()
-                .readTree(Path.of("../../docs/payment-vectors.json").toFile())
+                .readTree(Path.of("../../docs/reference/payment-vectors.json").toFile())
                 .required(name)
                 .valueStream();
     }

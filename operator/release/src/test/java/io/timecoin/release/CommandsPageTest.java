@@ -23,9 +23,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** docs/commands.md matches each command's help. Shared exit codes and options appear once per program. */
+/** docs/reference/commands.md matches each command's help. Shared exit codes and options appear once per program. */
 class CommandsPageTest {
-    private static final Path PAGE = Path.of("../../docs/commands.md");
+    private static final Path PAGE = Path.of("../../docs/reference/commands.md");
     private static final String BEGIN = "<!-- commands -->\n";
     private static final int WIDTH = 110;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** docs/metrics.md lists every node metric, and the dashboard and alerts query only metrics that exist. */
+/** docs/reference/metrics.md lists every node metric, and the dashboard and alerts query only metrics that exist. */
 class MetricsDocumentTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern HELP = Pattern.compile("# HELP (\\S+)(.*)");
@@ -69,9 +69,9 @@ class MetricsDocumentTest {
 
         assertThat(types).hasSizeGreaterThan(30);
         assertThat(help.values()).as("every meter has help").doesNotContain("");
-        assertThat(Files.readAllLines(ROOT.resolve("docs/metrics.md")))
+        assertThat(Files.readAllLines(ROOT.resolve("docs/reference/metrics.md")))
                 .filteredOn(line -> line.startsWith("| `time_node_"))
-                .as("docs/metrics.md has exactly these rows")
+                .as("docs/reference/metrics.md has exactly these rows")
                 .isEqualTo(rows);
     }
 
@@ -79,7 +79,7 @@ class MetricsDocumentTest {
     @ValueSource(strings = {"dashboard.json", "alerts.yaml"})
     void monitoringAsksForExistingMetersOnly(String file) throws Exception {
         List<String> listed =
-                METER.matcher(Files.readString(ROOT.resolve("docs/metrics.md")))
+                METER.matcher(Files.readString(ROOT.resolve("docs/reference/metrics.md")))
                         .results()
                         .map(found -> found.group())
                         .toList();

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Every released node setting, command, exit code and metric still exists. New ones may be added. */
 class ReleasedSettingsTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/settings.txt");
-    private static final Path METERS = Path.of("../../docs/metrics.md");
+    private static final Path METERS = Path.of("../../docs/reference/metrics.md");
 
     private final SortedSet<String> today = new TreeSet<>();
 

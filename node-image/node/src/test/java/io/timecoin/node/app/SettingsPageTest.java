@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/node-settings.md lists every setting with its default. */
+/** docs/reference/node-settings.md lists every setting with its default. */
 class SettingsPageTest {
-    private static final Path PAGE = Path.of("../../docs/node-settings.md");
+    private static final Path PAGE = Path.of("../../docs/reference/node-settings.md");
     private static final String BEGIN = "<!-- settings -->\n";
 
     @TempDir private Path folder;

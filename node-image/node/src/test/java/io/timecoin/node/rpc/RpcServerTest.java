@@ -67,12 +67,12 @@ class RpcServerTest extends ServedNode {
                                 + "\"pending_transactions\":0,\"finalized_transactions\":0}");
     }
 
-    /** The table in docs/api.md with this heading has exactly one row for each field of the response. */
+    /** The table in docs/reference/api.md with this heading has exactly one row for each field of the response. */
     @ParameterizedTest
     @ValueSource(strings = {"/status", "/consensus_info", "/health/live", "/health/ready"})
     void manualSaysWhatEachFieldMeans(String path) throws Exception {
         List<String> named =
-                Files.readAllLines(Path.of("../../docs/api.md")).stream()
+                Files.readAllLines(Path.of("../../docs/reference/api.md")).stream()
                         .dropWhile(line -> !line.startsWith("| `GET " + path + "` |"))
                         .skip(1)
                         .takeWhile(line -> line.startsWith("|"))

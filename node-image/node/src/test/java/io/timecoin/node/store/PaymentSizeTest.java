@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The disk space that docs/benchmarks.md states for a payment. */
+/** The disk space that docs/design/benchmarks.md states for a payment. */
 @Tag("slow")
 class PaymentSizeTest {
     private static final int COINS = 2_000;

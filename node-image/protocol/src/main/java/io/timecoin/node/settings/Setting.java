@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The settings of a node, with the defaults and descriptions shown in docs/node-settings.md. */
+/** The settings of a node, with the defaults and descriptions shown in docs/reference/node-settings.md. */
 public enum Setting {
     NAME("name", "node", "Name of the node: up to 63 lowercase letters, digits, hyphens and dots."),
     NETWORK(

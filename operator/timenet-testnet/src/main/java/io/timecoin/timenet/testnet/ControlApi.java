@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HTTP API by which tests control the network (docs/testing-reference.md). */
+/** The HTTP API by which tests control the network (docs/reference/testing-reference.md). */
 final class ControlApi implements HttpHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ControlApi.class);
     private static final JsonMapper JSON =

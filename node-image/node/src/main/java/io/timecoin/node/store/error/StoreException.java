@@ -228,7 +228,7 @@ public final class StoreException extends RuntimeException {
                 Reason.UNPROVEN,
                 backup,
                 "the backup was written, but is " + description,
-                "Keep your earlier backups, and see \"Unproven backups\" in docs/backup-reference.md");
+                "Keep your earlier backups, and see \"Unproven backups\" in docs/reference/backup-reference.md");
     }
 
     /** Reports a format that is too new, with the last finalized version if the store records one. */

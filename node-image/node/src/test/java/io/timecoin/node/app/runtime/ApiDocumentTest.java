@@ -10,9 +10,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands in docs/api.md work as written and print the documented output. */
+/** The commands in docs/reference/api.md work as written and print the documented output. */
 class ApiDocumentTest {
-    private static final Path PAGE = Path.of("../../docs/api.md");
+    private static final Path PAGE = Path.of("../../docs/reference/api.md");
 
     /** The node address used on the page. */
     private static final String ADDRESS = "127.0.0.1:24101";

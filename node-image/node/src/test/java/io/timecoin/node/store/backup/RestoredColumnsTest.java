@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every column of a backup is verified, rebuilt or dropped, as the table in backup-reference.md says. */
 class RestoredColumnsTest {
-    private static final Path MANUAL = Path.of("../../docs/backup-reference.md");
+    private static final Path MANUAL = Path.of("../../docs/reference/backup-reference.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[^|]+`) \\| (verified|rebuilt|dropped) \\|");
     private static final Bytes JUNK = Bytes.fromHex("ab".repeat(36));
 
