@@ -26,10 +26,6 @@
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>
-      <artifactId>timenet-images</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.timecoin</groupId>
       <artifactId>time-node</artifactId>
     </dependency>
     <dependency>

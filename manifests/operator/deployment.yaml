@@ -43,7 +43,7 @@ spec:
             httpGet: {path: /health/ready, port: http}
             periodSeconds: 5
             timeoutSeconds: 5
-          # About 160 MB resident; ./timenet bench rollout --on … measures memory, CPU and startup time.
+          # About 160 MB resident.
           resources:
             requests: {cpu: 50m, memory: 192Mi}
             limits: {memory: 320Mi}

@@ -29,16 +29,11 @@ public final class BenchCommand {
     private static CommandLine commandLine(CliContext context) {
         return new CommandLine(new BenchCommand())
                 .addSubcommand(new BenchStart(context))
-                .addSubcommand(new BenchTestnet(context))
-                .addSubcommand(new BenchNode(context))
-                .addSubcommand(new BenchRollout(context))
                 .addSubcommand(new BenchUpgrade(context))
                 .addSubcommand(new BenchMoney(context))
                 .addSubcommand(new BenchCpu(context))
                 .addSubcommand(new BenchFullBlock(context))
-                .addSubcommand(new BenchWallet(context))
                 .addSubcommand(new BenchAge(context))
-                .addSubcommand(new BenchGrowth(context))
                 .addSubcommand(new BenchScale(context))
                 .addSubcommand(new BenchWan(context));
     }

@@ -75,7 +75,7 @@ class ArchitectureTest {
                     entry(CHECK, sharedAnd(LOCAL, IMAGES, CLUSTER)),
                     entry(TIMENET, sharedAnd(CONSOLE, LOCAL, TESTNET, IMAGES, CLUSTER, CHECK)),
                     entry(SIMULATOR, Set.of(CRDS, PROTOCOL, CORE, API, ROLLOUT)),
-                    entry(BENCH, sharedAnd(CORE, NODE, CONSOLE, LOCAL, TESTNET, IMAGES, CLUSTER, TIMENET, SIMULATOR)),
+                    entry(BENCH, sharedAnd(CORE, NODE, CONSOLE, LOCAL, CLUSTER, TIMENET, SIMULATOR)),
                     entry(
                             "operator/release",
                             Set.of(CRDS, API, NODE, CLI_SUPPORT, TIME_CLI, SHARED, TESTNET, IMAGES, TIMENET, BENCH)));

@@ -3,7 +3,6 @@ package io.timecoin.simulator.scenario;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-import java.time.Duration;
 
 /** Defines scenarios with many masternodes. */
 public final class LargeNetworkScenarios {
@@ -21,14 +20,5 @@ public final class LargeNetworkScenarios {
             simulation.require(node.status().chain().missedSlots() == 0, node + " missed a slot");
             simulation.require(node.status().peers().size() == HUNDRED - 1, node + " lacks a peer");
         }
-    }
-
-    /** Runs a network of this size for this time, and requires that no node is late. */
-    public static VirtualNetwork runOnSchedule(Simulation simulation, int size, Duration time) {
-        VirtualNetwork network = simulation.network(size);
-        network.startAll();
-        network.run(time);
-        simulation.require(network.reached(network.due() - 1), "a node is late");
-        return network;
     }
 }

@@ -106,7 +106,7 @@ public final class OutageScenarios {
     }
 
     /** Runs until 100 ms before the slot of this height, then crashes the next leader and returns it. */
-    public static VirtualNode crashLeaderBefore(VirtualNetwork network, long height) {
+    private static VirtualNode crashLeaderBefore(VirtualNetwork network, long height) {
         Instant slot = network.genesis().slotTime(height);
         network.run(Duration.between(network.now(), slot).minusMillis(100));
         VirtualNode leader = network.nextLeader();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.simulator.check.Simulation;
-import io.timecoin.simulator.scenario.LargeNetworkScenarios;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,8 +12,11 @@ import org.junit.jupiter.api.Test;
 class BlocksInMemoryTest {
     @Test
     void aNodeNamesItsRecentBlocksAndHoldsOnlyTwoOfThem() {
-        VirtualNode node =
-                LargeNetworkScenarios.runOnSchedule(new Simulation(1, List.of()), 4, Duration.ofMinutes(1)).node(0);
+        VirtualNetwork network = new Simulation(1, List.of()).network(4);
+        network.startAll();
+        network.run(Duration.ofMinutes(1));
+        assertThat(network.reached(network.due() - 1)).isTrue();
+        VirtualNode node = network.node(0);
 
         node.disk().pruneBelow(node.height());
 

@@ -165,7 +165,7 @@ final class ClusterReportSource implements ReportSource {
             return own;
         }
         try {
-            return ClusterOperator.podsAmong(client.pods().inAnyNamespace()).stream()
+            return OperatorInstaller.podsAmong(client.pods().inAnyNamespace()).stream()
                     .filter(pod -> InstalledOperators.watches(pod, pod.getSpec(), objects.namespace()))
                     .toList();
         } catch (KubernetesClientException e) {
@@ -177,7 +177,7 @@ final class ClusterReportSource implements ReportSource {
     }
 
     private List<Pod> operatorsIn(String namespace) {
-        return ClusterOperator.podsAmong(client.pods().inNamespace(namespace));
+        return OperatorInstaller.podsAmong(client.pods().inNamespace(namespace));
     }
 
     private void addOperator(Contents contents, List<Pod> replicas) {

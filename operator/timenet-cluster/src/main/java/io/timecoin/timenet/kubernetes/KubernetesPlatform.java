@@ -109,10 +109,6 @@ public final class KubernetesPlatform implements Platform {
         return new ForwardedConsole(client(), network.desired(), port);
     }
 
-    public ClusterOperator operator() {
-        return new ClusterOperator(client());
-    }
-
     private ClusterNetwork named(String name) {
         return new ClusterNetwork(context, cluster, client(), namespace, name);
     }

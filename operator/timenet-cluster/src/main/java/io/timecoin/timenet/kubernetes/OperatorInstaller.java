@@ -2,15 +2,19 @@ package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.VersionInfo;
+import io.fabric8.kubernetes.client.dsl.AnyNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.platform.kubernetes.Labels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -186,7 +190,7 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
     }
 
     private Optional<String> missingImage(String namespace) {
-        return ClusterOperator.podsAmong(client.pods().inNamespace(namespace)).stream()
+        return podsAmong(client.pods().inNamespace(namespace)).stream()
                 .flatMap(OperatorInstaller::waiting)
                 .filter(waiting ->
                         List.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull").contains(waiting.getReason()))
@@ -198,5 +202,10 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
         return pod.getStatus().getContainerStatuses().stream()
                 .flatMap(status -> Stream.ofNullable(status.getState()))
                 .flatMap(state -> Stream.ofNullable(state.getWaiting()));
+    }
+
+    /** Lists the operator's Pods in one namespace or in all. */
+    static List<Pod> podsAmong(AnyNamespaceOperation<Pod, PodList, PodResource> pods) {
+        return pods.withLabel(Labels.APPLICATION, NAME).list().getItems();
     }
 }
