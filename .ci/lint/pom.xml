@@ -30,6 +30,10 @@
     <!-- These bring every other module and its libraries. -->
     <dependency>
       <groupId>io.timecoin</groupId>
+      <artifactId>time-bench</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
       <artifactId>time-release</artifactId>
     </dependency>
     <dependency>

@@ -32,6 +32,11 @@
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>
+      <artifactId>time-bench</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
       <artifactId>time-release</artifactId>
       <scope>test</scope>
     </dependency>

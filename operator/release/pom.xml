@@ -24,7 +24,11 @@
   <dependencies>
     <dependency>
       <groupId>io.timecoin</groupId>
-      <artifactId>time-bench</artifactId>
+      <artifactId>timenet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-node</artifactId>
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>

@@ -78,7 +78,7 @@ class ArchitectureTest {
                     entry(BENCH, sharedAnd(CORE, NODE, CONSOLE, LOCAL, CLUSTER, TIMENET, SIMULATOR)),
                     entry(
                             "operator/release",
-                            Set.of(CRDS, API, NODE, CLI_SUPPORT, TIME_CLI, SHARED, TESTNET, IMAGES, TIMENET, BENCH)));
+                            Set.of(CRDS, API, NODE, CLI_SUPPORT, TIME_CLI, SHARED, TESTNET, IMAGES, TIMENET)));
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()

@@ -76,8 +76,6 @@ final class Launcher {
                     Stream.concat(
                             timenetJars().stream(),
                             Stream.of(
-                                            "e2e/bench/target/time-bench.jar",
-                                            "e2e/simulator/target/time-simulator.jar",
                                             "node-image/node/target/time-node.jar",
                                             "node-image/node/target/lib/*",
                                             "operator/release/target/time-release.jar",

@@ -1,11 +1,11 @@
 package io.timecoin.release;
 
-import io.timecoin.bench.BenchCommand;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.app.Main;
 import io.timecoin.timecli.TimeCliCommand;
+import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
@@ -54,7 +54,7 @@ record HostPackages(CliContext context, String version, Instant time, Path work,
     static HostPackages of(CliContext context, String version, Instant time, Path work) throws IOException {
         List<CommandLine> programs =
                 List.of(
-                        BenchCommand.timenetWithBenchmarks(context),
+                        TimenetCommand.commandLine(context),
                         TimeCliCommand.commandLine(context),
                         new CommandLine(Main.class));
         SortedMap<String, PackageEntry> help = new TreeMap<>();

@@ -116,6 +116,32 @@ class LauncherTest {
         assertThat(takeCalls()).noneMatch(call -> call.startsWith("mvn"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"sim", "bench"})
+    void theLaboratoryIsBuiltOnlyForItsOwnCommands(String command) throws Exception {
+        assertThat(buildsOf("up")).singleElement().asString().contains("node-image/node").doesNotContain("e2e/");
+        assertThat(buildsOf(command)).singleElement().asString().contains("e2e/bench");
+        assertThat(buildsOf(command)).isEmpty();
+
+        touchLater(checkout.resolve("e2e/simulator/src/main/A.java"));
+        assertThat(buildsOf("up")).isEmpty();
+        assertThat(buildsOf(command)).hasSize(1);
+    }
+
+    @Test
+    void theLaboratoryIsBuiltAgainAfterACleanAndABuildWithoutIt() throws Exception {
+        buildsOf("sim");
+        StateFiles.deleteTree(checkout.resolve("node-image/node/target"));
+
+        assertThat(buildsOf("up")).hasSize(1);
+        assertThat(buildsOf("sim")).singleElement().asString().contains("e2e/bench");
+    }
+
+    private List<String> buildsOf(String command) throws Exception {
+        assertThat(launch("jdk 25", command).code()).isZero();
+        return takeCalls().stream().filter(call -> call.startsWith("mvn")).toList();
+    }
+
     @Test
     void theProgramLearnsHowTheShellReachesIt() throws Exception {
         script(tools.resolve("in checkout"), "#!/bin/sh\ncd \"$CHECKOUT\" && exec ./timenet ls\n");
@@ -272,19 +298,20 @@ class LauncherTest {
                 .containsSubsequence("java io.timecoin.release.Release", "java --registry", "java r.example");
     }
 
-    @Test
-    void aPackageRunsOnItsOwnJavaAndBuildsNothing() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"test", "sim", "bench", "release"})
+    void aPackageRunsOnItsOwnJavaAndBuildsNothing(String ofACheckout) throws Exception {
         script(checkout.resolve("java/bin/java"), JAVA);
         Files.createDirectories(checkout.resolve(".timenet"));
 
         Result listed = launch("jdk 17", "ls");
         List<String> started = takeCalls();
-        Result tested = launch("jdk 17", "test");
+        Result tested = launch("jdk 17", ofACheckout);
 
         assertThat(listed.code()).as(listed.output()).isZero();
         assertThat(started).contains("java ls").noneMatch(call -> call.startsWith("mvn"));
         assertThat(tested.code()).isEqualTo(2);
-        assertThat(tested.output()).contains("test works in a checkout of the project only");
+        assertThat(tested.output()).contains(ofACheckout + " works in a checkout of the project only");
     }
 
     @Test

@@ -44,8 +44,6 @@ public record Distribution(List<Path> jars, List<Path> natives, List<String> jvm
                     "time-node",
                     "operator/timenet/target/lib",
                     "node-image/time-cli/target/lib",
-                    "e2e/bench/target/time-bench.jar",
-                    "e2e/simulator/target/time-simulator.jar",
                     NODE + OWN_JAR,
                     NODE + "jvm.options",
                     NODE + "lib",

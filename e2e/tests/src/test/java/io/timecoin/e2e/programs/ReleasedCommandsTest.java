@@ -1,9 +1,10 @@
-package io.timecoin.release;
+package io.timecoin.e2e.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.bench.BenchCommand;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.release.Release;
 import io.timecoin.timecli.TimeCliCommand;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.timecoin.release;
+package io.timecoin.e2e.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;

@@ -1,10 +1,11 @@
-package io.timecoin.release;
+package io.timecoin.e2e.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.bench.BenchCommand;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.app.Main;
+import io.timecoin.release.Release;
 import io.timecoin.timecli.TimeCliCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ class CommandsPageTest {
 
         assertThat(page)
                 .as(
-                        "%s is out of date; renew it: mvn -pl operator/release -am test -Dtest=CommandsPageTest -Ddocs.update=true -Dsurefire.failIfNoSpecifiedTests=false",
+                        "%s is out of date; renew it: ./timenet test e2e/tests -Dtest=CommandsPageTest -DskipITs -Ddocs.update=true",
                         PAGE)
                 .isEqualTo(head + commands);
     }

@@ -1,10 +1,11 @@
-package io.timecoin.release;
+package io.timecoin.e2e.programs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.bench.BenchCommand;
 import io.timecoin.node.app.Main;
+import io.timecoin.release.Release;
 import io.timecoin.simulator.Simulate;
 import io.timecoin.timecli.TimeCli;
 import io.timecoin.timenet.Timenet;

@@ -1,10 +1,11 @@
-package io.timecoin.release;
+package io.timecoin.e2e.programs;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.bench.BenchCommand;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.app.Main;
+import io.timecoin.release.Release;
 import io.timecoin.timenet.command.TimenetCommand;
 import java.io.IOException;
 import java.nio.file.Files;
