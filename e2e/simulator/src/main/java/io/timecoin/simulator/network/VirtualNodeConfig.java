@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Holds the software version and settings of a simulated node. A change takes effect at its next start. */
 public final class VirtualNodeConfig {
@@ -164,13 +163,6 @@ public final class VirtualNodeConfig {
     /** Imitates a release that stops without asking the other masternodes. */
     public void runEarlierRelease() {
         capabilities = capabilities.stream().filter(one -> !one.equals(Capability.STOPPING)).toList();
-    }
-
-    /** Announces long chains and compact proposals, or neither, like release 1.0.0. */
-    public void supportLongChains(boolean supported) {
-        List<String> newer = List.of(Capability.PROPOSALS, Capability.CHAINS);
-        Stream<String> others = capabilities.stream().filter(one -> !newer.contains(one));
-        capabilities = Stream.concat(others, supported ? newer.stream() : Stream.empty()).toList();
     }
 
     public boolean coordinatesShutdown() {

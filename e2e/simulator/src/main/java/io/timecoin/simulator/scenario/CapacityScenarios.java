@@ -4,9 +4,7 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.simulator.actor.Treasury;
 import io.timecoin.simulator.check.InclusionChecker;
 import io.timecoin.simulator.check.Simulation;
@@ -29,9 +27,6 @@ final class CapacityScenarios {
 
     /** Payments with change that fill a block, and a few more. */
     private static final int FULL_BLOCK = 14_200;
-
-    /** Chained payments that release 1.0.0 accepts between two blocks. */
-    private static final int SHORT_CHAIN = 26;
 
     private CapacityScenarios() {}
 
@@ -107,7 +102,7 @@ final class CapacityScenarios {
                 bytes > BlockRules.MAX_BLOCK_BYTES * 0.999 / scale, "the block has only " + bytes + " bytes");
     }
 
-    /** On a new network, a chain of a thousand payments between two blocks fits into one block. */
+    /** A chain of a thousand payments between two blocks fits into one block. */
     static void longChain(Simulation simulation) {
         VirtualNetwork network = running(simulation, 4, TEN_MINUTES);
         long height = network.height();
@@ -116,58 +111,6 @@ final class CapacityScenarios {
 
         requireInBlocks(network, chain);
         simulation.require(network.height() == height + 1, "the chain takes several blocks");
-    }
-
-    /**
-     * Payment chains stay short while a masternode runs release 1.0.0 or can roll back to it, so that a rollback loses
-     * nothing from the mempool. Long chains are allowed once the rollout is final.
-     */
-    static void longChainsAfterAnUpgrade(Simulation simulation) {
-        VirtualNetwork network = simulation.network(4, Duration.ofMinutes(1), Treasury.allocations());
-        network.nodes().forEach(node -> node.config().supportLongChains(false));
-        network.startAll();
-        network.run(STARTUP_TIME);
-        Treasury treasury = new Treasury(network);
-
-        network.nodes().subList(0, 3).forEach(node -> restart(network, node, true));
-        requireShortChains(simulation, network, treasury, () -> restart(network, network.node(3), true));
-        requireShortChains(
-                simulation, network, treasury, () -> network.nodes().forEach(node -> restart(network, node, false)));
-
-        for (VirtualNode node : network.nodes()) {
-            node.config().configure(RuleSettings.agreeingAfter(Duration.ZERO));
-            restart(network, node, true);
-        }
-        network.nodes().forEach(node -> node.deliver(new NodeEvent.RolloutKnown(true)));
-        network.await(
-                TEN_MINUTES,
-                () -> network.nodes().stream().allMatch(node -> node.disk().rules().allowsLongChains()),
-                "the rule set for long chains activates");
-        requireInBlocks(network, submitChain(simulation, network, treasury, 4 * SHORT_CHAIN));
-    }
-
-    /** Checks the chain length limit; {@code meanwhile} runs while the longest allowed chain is pending. */
-    private static void requireShortChains(
-            Simulation simulation, VirtualNetwork network, Treasury treasury, Runnable meanwhile) {
-        long next = network.height() + 1;
-        network.awaitHeight(TEN_MINUTES, next, "the next block comes");
-        List<Transaction> chain = submitChain(simulation, network, treasury, SHORT_CHAIN);
-        Transaction beyond = treasury.pay(1, 1);
-        for (VirtualNode node : network.nodes()) {
-            simulation.require(!becomesFinal(network, node, beyond), "a long chain begins before the rollout is final");
-        }
-        meanwhile.run();
-        requireInBlocks(network, chain);
-        simulation.require(becomesFinal(network, network.node(0), beyond), "a block makes no room in the chain");
-        requireInBlocks(network, List.of(beyond));
-    }
-
-    private static void restart(VirtualNetwork network, VirtualNode node, boolean upgraded) {
-        node.crash();
-        node.config().supportLongChains(upgraded);
-        network.start(node);
-        node.deliver(new NodeEvent.RolloutKnown(false));
-        network.run(STARTUP_TIME);
     }
 
     private static VirtualNetwork running(Simulation simulation, int size, Duration interval) {

@@ -59,7 +59,6 @@ public enum Scenario {
     FULL_BLOCK(simulation -> CapacityScenarios.fullBlock(simulation, 1)),
     BLOCK_ON_SLOW_LINKS(simulation -> CapacityScenarios.fullBlock(simulation, 10)),
     LONG_CHAIN(CapacityScenarios::longChain),
-    LONG_CHAINS_AFTER_AN_UPGRADE(CapacityScenarios::longChainsAfterAnUpgrade),
     GROW_AND_SHRINK(MembershipScenarios::growAndShrink),
     MASTERNODES_COME_AND_GO(MembershipScenarios::churn),
     ALL_TOLD_TO_STOP(ShutdownScenarios::allAtOnce),

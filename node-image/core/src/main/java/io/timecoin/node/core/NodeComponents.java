@@ -205,7 +205,7 @@ final class NodeComponents {
         voters.setMessageLimit(connection, peer);
         notices.peerReady(connection, peer);
         heartbeats.peerReady(connection, peer);
-        finality.peerReady(connection, peer);
+        finality.peerReady(connection);
         if (consensusPeers.supportsConsensus(connection)) {
             peer.nodeId().ifPresent(node -> sync.peerReady(connection, node, voters.isVoter(peer)));
         }

@@ -49,15 +49,13 @@ public final class MempoolView implements KnownPayments {
      *
      * @param budget total serialized size in bytes. The oldest transaction is included whatever its size, or it would
      *     block all others forever
-     * @param longChains whether all masternodes accept more than {@link Mempool#MAX_ANCESTORS} ancestors; if not,
-     *     transactions with more wait for a later block
      */
-    public BlockContent selectForBlock(Instant time, long budget, boolean longChains) {
+    public BlockContent selectForBlock(Instant time, long budget) {
         List<Transaction> transactions = new ArrayList<>();
         long bytes = 0;
         long fees = 0;
         for (PendingTransaction next : mempool.certified()) {
-            if (!next.isUnconfirmed() || (!longChains && mempool.isChainTooLong(next.transaction().spends()))) {
+            if (!next.isUnconfirmed()) {
                 continue;
             }
             bytes += next.bytes();

@@ -165,7 +165,7 @@ final class TransactionIntake {
     private static boolean isLasting(SubmissionOutcome.Refused refusal) {
         return switch (refusal.reason()) {
             case INVALID, CONFLICT -> true;
-            case UNKNOWN_INPUT, CHAIN_TOO_LONG, HIGH_FEE -> false;
+            case UNKNOWN_INPUT, HIGH_FEE -> false;
             case BUSY -> !refusal.equals(BusyCause.LATE_BLOCK.refusal());
         };
     }

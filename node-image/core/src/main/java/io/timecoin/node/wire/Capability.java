@@ -32,7 +32,7 @@ public final class Capability {
     /** Accepts proposals that list their payments by txid: {@link ExtensionMessage.CompactProposal}. */
     public static final String PROPOSALS = "proposals/1";
 
-    /** Admits final payments with any number of ancestors in its mempool. */
+    /** Admits payments with any number of ancestors in its mempool. Nodes of 1.6.0 limit chains without it. */
     public static final String CHAINS = "chains/1";
 
     /** As a dialer, reads why its handshake is refused: {@link ConnectionMessage.Refusal}. */

@@ -156,11 +156,11 @@ class CertificatesTest extends ScriptedVoters {
         long bytes = Bincode.size(payment);
         long fee = Fees.least(OneApprover.COIN);
 
-        assertThat(node.contents().selectForBlock(NOW.plusSeconds(1), 2 * bytes, false))
+        assertThat(node.contents().selectForBlock(NOW.plusSeconds(1), 2 * bytes))
                 .isEqualTo(new BlockContent(payments.subList(0, 2), 2 * fee));
-        assertThat(node.contents().selectForBlock(NOW.plusSeconds(1), 1, false).transactions())
+        assertThat(node.contents().selectForBlock(NOW.plusSeconds(1), 1).transactions())
                 .isEqualTo(payments.subList(0, 1));
-        assertThat(node.contents().selectForBlock(NOW, bytes, false).transactions())
+        assertThat(node.contents().selectForBlock(NOW, bytes).transactions())
                 .as("before the others have the certificates")
                 .isEmpty();
     }

@@ -62,7 +62,7 @@ class MempoolCleanerTest {
         assertThat(finality.contents().pending()).extracting(PendingView::transaction).containsExactly(child);
         assertThat(finality.contents().pending(last.txid())).isEmpty();
         assertThat(finality.state(last.spends().getFirst())).isEmpty();
-        assertThat(finality.contents().selectForBlock(NOW.plusSeconds(2), Long.MAX_VALUE, true).transactions())
+        assertThat(finality.contents().selectForBlock(NOW.plusSeconds(2), Long.MAX_VALUE).transactions())
                 .containsExactly(child);
     }
 

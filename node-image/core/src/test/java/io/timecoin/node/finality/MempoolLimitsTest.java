@@ -49,9 +49,9 @@ class MempoolLimitsTest {
         certify(largest);
         certify(world.payment());
 
-        assertThat(includable(SMALL_BLOCK, true)).containsExactly(largest.txid());
+        assertThat(includable(SMALL_BLOCK)).containsExactly(largest.txid());
         commit(List.of(largest));
-        assertThat(includable(SMALL_BLOCK, true)).containsExactly(world.payment().txid());
+        assertThat(includable(SMALL_BLOCK)).containsExactly(world.payment().txid());
         assertThat(refusal(world.sweep(MOST_INPUTS + 1))).contains(Reason.INVALID);
     }
 
@@ -64,24 +64,19 @@ class MempoolLimitsTest {
     }
 
     @Test
-    void untilLongChainsAreEnabledAPaymentMayHave25Ancestors() {
+    void aPaymentMayHaveAnyNumberOfAncestors() {
         List<Transaction> chain = chain(27);
         chain.subList(0, 26).forEach(this::certify);
 
-        assertThat(refusal(chain.getLast())).contains(Reason.CHAIN_TOO_LONG);
-        world.activate(RuleSet.THIRD);
         assertThat(refusal(chain.getLast())).isEmpty();
     }
 
     @Test
-    void aFinalPaymentIsAdmittedWithAnyAncestorsAndWaitsForABlockThatOldMasternodesAccept() {
+    void aChainThatOthersHaveMadeFinalFitsIntoOneBlock() {
         List<Transaction> chain = chain(30);
         chain.forEach(this::certifyAtOthers);
 
-        assertThat(includable(SMALL_BLOCK, true)).isEqualTo(txids(chain));
-        assertThat(includable(SMALL_BLOCK, false)).isEqualTo(txids(chain.subList(0, 26)));
-        commit(chain.subList(0, 26));
-        assertThat(includable(SMALL_BLOCK, false)).isEqualTo(txids(chain.subList(26, 30)));
+        assertThat(includable(SMALL_BLOCK)).isEqualTo(txids(chain));
     }
 
     /** The store lists transactions by txid, not parents first, and at most 2,000 fit among the orphans. */
@@ -95,7 +90,7 @@ class MempoolLimitsTest {
         finality = world.restarted();
 
         assertThat(step(new FinalityEvent.Started())).allMatch(FinalityEffect.Arm.class::isInstance);
-        assertThat(includable(BlockRules.MAX_BLOCK_BYTES, true)).isEqualTo(txids(chain));
+        assertThat(includable(BlockRules.MAX_BLOCK_BYTES)).isEqualTo(txids(chain));
     }
 
     @Test
@@ -105,7 +100,7 @@ class MempoolLimitsTest {
 
         chain.reversed().forEach(this::certifyAtOthers);
 
-        assertThat(includable(BlockRules.MAX_BLOCK_BYTES, true)).isEqualTo(txids(chain));
+        assertThat(includable(BlockRules.MAX_BLOCK_BYTES)).isEqualTo(txids(chain));
     }
 
     @Test
@@ -254,8 +249,8 @@ class MempoolLimitsTest {
         step(new FinalityEvent.Committed(new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), all, List.of())));
     }
 
-    private List<Hash> includable(long budget, boolean longChains) {
-        return txids(finality.contents().selectForBlock(now.plusSeconds(1), budget, longChains).transactions());
+    private List<Hash> includable(long budget) {
+        return txids(finality.contents().selectForBlock(now.plusSeconds(1), budget).transactions());
     }
 
     private static List<Hash> relayed(List<FinalityEffect> effects) {

@@ -67,7 +67,7 @@ abstract class ScriptedVoters {
     }
 
     List<Transaction> includable() {
-        return node.contents().selectForBlock(NOW.plusSeconds(10), Long.MAX_VALUE, true).transactions();
+        return node.contents().selectForBlock(NOW.plusSeconds(10), Long.MAX_VALUE).transactions();
     }
 
     /** The payment with another timestamp, which its signatures do not cover. */

@@ -167,8 +167,7 @@ final class SimulatedApprover implements FinalityChain {
 
     List<Transaction> includable() {
         List<Transaction> certified =
-                finality.map(machine ->
-                                machine.contents().selectForBlock(world.now(), Long.MAX_VALUE, true).transactions())
+                finality.map(machine -> machine.contents().selectForBlock(world.now(), Long.MAX_VALUE).transactions())
                         .orElse(List.of());
         return defect == FinalityDefect.OLD_CERTIFICATES && certified.isEmpty() ? certifiedBefore() : certified;
     }

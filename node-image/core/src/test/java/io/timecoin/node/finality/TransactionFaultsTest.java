@@ -126,7 +126,7 @@ class TransactionFaultsTest {
     }
 
     private List<Transaction> includable() {
-        return world.finality.contents().selectForBlock(NOW.plusSeconds(10), 1_000_000, true).transactions();
+        return world.finality.contents().selectForBlock(NOW.plusSeconds(10), 1_000_000).transactions();
     }
 
     private List<FinalityEffect> step(FinalityEvent event) {

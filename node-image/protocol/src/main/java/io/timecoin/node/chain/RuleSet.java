@@ -9,7 +9,7 @@ public enum RuleSet {
     FIRST(1),
     /** Masternodes that stop signing are removed from the set, and change outputs incur no fee. */
     SECOND(2),
-    /** Motions grant and revoke voting seats, and a payment may have any number of ancestors in the mempool. */
+    /** Motions grant and revoke voting seats. */
     THIRD(3);
 
     public static final RuleSet NEWEST = THIRD;
@@ -61,11 +61,6 @@ public enum RuleSet {
 
     /** Whether a registration creates a standby, and every coinbase commits to the membership. */
     public boolean hasSeats() {
-        return compareTo(THIRD) >= 0;
-    }
-
-    /** Whether every node that follows the chain accepts payments with any number of ancestors in the mempool. */
-    public boolean allowsLongChains() {
         return compareTo(THIRD) >= 0;
     }
 }

@@ -16,7 +16,7 @@ public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) 
     /** Coins per unit of rate: each coin idles this many seconds between spends, which keeps chains short. */
     private static final int COINS_PER_RATE = 3;
 
-    /** Spends of one coin between two blocks: well below the 25 ancestors that every release accepts. */
+    /** Spends of one coin between two blocks: well below the 25 ancestors that a node of 1.6.0 may insist on. */
     private static final int SPENDS_PER_BLOCK = 10;
 
     private static final int MIN_COINS = 100;

@@ -5,7 +5,6 @@ import static io.timecoin.node.finality.admission.PaymentSource.STORE;
 import static java.util.function.Predicate.not;
 
 import io.timecoin.node.accounts.CheckAccounts;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TransactionVerdict.Invalid;
@@ -70,7 +69,6 @@ public final class MempoolAdmission {
                     Rule.always(this::checkForm),
                     Rule.always(this::checkConflicts),
                     Rule.unlessFinal(PaymentSource::isGossip, this::checkLocks),
-                    Rule.unlessFinal(not(STORE::equals), this::checkAncestors),
                     Rule.always(this::checkInputs),
                     Rule.unlessFinal(not(PaymentSource::isLocked), this::checkDust),
                     Rule.unlessFinal(CLIENT::equals, this::checkLeftoverSpace),
@@ -153,16 +151,6 @@ public final class MempoolAdmission {
     private Optional<Refused> checkLocks(Candidate candidate) {
         return store.isLockedOut(candidate.transaction())
                 ? conflict("one of its inputs is locked for another transaction")
-                : Optional.empty();
-    }
-
-    private Optional<Refused> checkAncestors(Candidate candidate) {
-        return !chain.allowsLongChains() && mempool.isChainTooLong(candidate.transaction().spends())
-                ? Optional.of(
-                        new Refused(
-                                Reason.CHAIN_TOO_LONG,
-                                "it has more than %d unconfirmed ancestors, the limit until rule set %d activates; try again after a block"
-                                        .formatted(Mempool.MAX_ANCESTORS, RuleSet.THIRD.number())))
                 : Optional.empty();
     }
 

@@ -74,11 +74,6 @@ public interface FinalityChain {
         return nextSlot().minus(blockInterval()).minus(EarlySlots.lead(blockInterval()));
     }
 
-    /** Whether a new payment may have any number of ancestors in the mempool. */
-    default boolean allowsLongChains() {
-        return rules().allowsLongChains();
-    }
-
     /** Returns what the rest of the node knows about its key. */
     KeyState keyState();
 }

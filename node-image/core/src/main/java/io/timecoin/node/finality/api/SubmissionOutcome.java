@@ -29,8 +29,6 @@ public sealed interface SubmissionOutcome {
         UNKNOWN_INPUT,
         /** A transaction that arrived earlier spends one of its inputs. */
         CONFLICT,
-        /** It has more than 25 ancestors in the mempool, and long chains are not enabled yet: wait for a block. */
-        CHAIN_TOO_LONG,
         /** It is valid, but its fee is above the {@link FeeLimit} of the submission. */
         HIGH_FEE,
         /** It may be accepted later; see {@link BusyCause}. */

@@ -12,10 +12,8 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.MempoolSize;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,11 +30,6 @@ import org.jspecify.annotations.Nullable;
  * Transaction count and total bytes are bounded, and at the bound a newcomer evicts others by {@link Priority}.
  */
 public final class Mempool {
-    /**
-     * Maximum number of mempool ancestors until long chains are enabled: release 1.0.0 rejects a transaction with more,
-     * even if it is final (finality.md).
-     */
-    public static final int MAX_ANCESTORS = 25;
 
     /** Number of blocks that certified transactions may fill before approvals pause (finality.md). */
     private static final int BUSY_BLOCKS = 2;
@@ -223,18 +216,6 @@ public final class Mempool {
     /** Returns the transactions that spend outputs of this one. */
     public List<PendingTransaction> childrenOf(Hash txid) {
         return List.copyOf(children.getOrDefault(txid, Set.of()));
-    }
-
-    /** Whether a transaction with these inputs has more than {@link #MAX_ANCESTORS} ancestors. */
-    public boolean isChainTooLong(List<OutPoint> spends) {
-        Set<Hash> ancestors = new LinkedHashSet<>();
-        Deque<OutPoint> open = new ArrayDeque<>(spends);
-        while (!open.isEmpty() && ancestors.size() <= MAX_ANCESTORS) {
-            find(open.remove().txid())
-                    .filter(parent -> ancestors.add(parent.txid()))
-                    .ifPresent(parent -> open.addAll(parent.transaction().spends()));
-        }
-        return ancestors.size() > MAX_ANCESTORS;
     }
 
     public void add(PendingTransaction pending) {

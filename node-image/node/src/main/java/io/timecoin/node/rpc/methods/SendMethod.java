@@ -58,7 +58,7 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
         return switch (reason) {
             case INVALID, CONFLICT -> new CallException(ErrorCode.TRANSACTION_REFUSED, reason.name(), sentence);
             case HIGH_FEE -> new CallException(ErrorCode.MAX_FEE_EXCEEDED, sentence);
-            case CHAIN_TOO_LONG, BUSY -> new CallException(ErrorCode.BUSY, reason.name(), sentence);
+            case BUSY -> new CallException(ErrorCode.BUSY, reason.name(), sentence);
             // This very transaction may have spent the input, in a pruned block.
             case UNKNOWN_INPUT -> PrunedHistory.of(node).unknown(ErrorCode.BUSY, reason.name(), sentence);
         };
