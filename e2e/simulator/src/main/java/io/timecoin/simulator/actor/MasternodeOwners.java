@@ -43,7 +43,7 @@ public final class MasternodeOwners {
     }
 
     public void requestShutdown(VirtualNode node) {
-        if (node.isUp() && node.config().coordinatesShutdown() && shuttingDown.add(node)) {
+        if (node.isUp() && shuttingDown.add(node)) {
             node.requestShutdown(reason -> stopped(node, reason));
         }
     }

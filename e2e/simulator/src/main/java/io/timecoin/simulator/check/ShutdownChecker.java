@@ -16,7 +16,6 @@ import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.shutdown.ShutdownReason;
-import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.StopMessage;
 import io.timecoin.node.wire.StopMessage.AskToStop;
@@ -207,16 +206,9 @@ final class ShutdownChecker implements Checker {
     private void spared(VirtualNode node, ShutdownRecord process, Duration uptime) {
         Request request = process.request.orElseThrow(() -> new Violation(node + " stops without having asked"));
         MemberSet voters = node.core().membership().set();
-        // A release before coordinated shutdowns grants nothing, and answers with its height.
-        long unaware =
-                process.peers.values().stream()
-                        .filter(peer -> !peer.hasCapability(Capability.STOPPING))
-                        .flatMap(peer -> peer.publicKey().stream())
-                        .distinct()
-                        .count();
         require(uptime.minus(request.at).compareTo(ANSWER_TTL) <= 0, "%s stops on expired answers", node);
         require(
-                2L * (request.agreeing.size() + (request.mayCountItself ? 1 : 0)) > voters.size() - unaware,
+                2L * (request.agreeing.size() + (request.mayCountItself ? 1 : 0)) > voters.size(),
                 "%s stops with the grants of %d other voters of %d",
                 node,
                 request.agreeing.size(),
@@ -225,7 +217,7 @@ final class ShutdownChecker implements Checker {
                 process.waitingSince.filter(since -> uptime.minus(since).compareTo(QUORUM_WAIT) >= 0).isPresent();
         boolean fitsBetweenBlocks =
                 !node.clock().plus(BETWEEN_BLOCKS).minus(ANSWER_TTL).isAfter(genesis.slotTime(process.height + 1));
-        long staying = request.staying.stream().filter(key -> !request.gone.contains(key)).count() + unaware;
+        long staying = request.staying.stream().filter(key -> !request.gone.contains(key)).count();
         require(
                 staying >= Quorums.of(voters) - (hasWaited && fitsBetweenBlocks ? 1 : 0),
                 "%s stops while %d of %d voters stay",

@@ -60,8 +60,6 @@ public enum Feature {
     FORMER_KEYS(60),
     RULE_SET_3(50),
     GRACEFUL_STOPS(35),
-    /** One node knows no coordinated shutdown: it grants nothing, and answers with its height. */
-    EARLIER_RELEASE(15),
     /** Resync, restore and snapshot import, of one node or of several at once. */
     REPAIRS(40),
     REWIND(20),

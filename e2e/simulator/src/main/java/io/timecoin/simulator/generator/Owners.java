@@ -56,11 +56,7 @@ public final class Owners {
     }
 
     private void stop(VirtualNode node) {
-        if (node.config().coordinatesShutdown()) {
-            node.requestShutdown(_ -> faults.startLater(node));
-        } else {
-            faults.takeDown(node);
-        }
+        node.requestShutdown(_ -> faults.startLater(node));
     }
 
     /**

@@ -9,11 +9,10 @@ import io.timecoin.simulator.network.VirtualNode;
  * @param archive keeps every block, and runs to the end even if it leaves the voters
  * @param liar the one voter that may be faulty
  * @param forgetful the one node that may lose its disk
- * @param earlierRelease the one node that may run an earlier release
  */
-public record Roles(VirtualNode archive, VirtualNode liar, VirtualNode forgetful, VirtualNode earlierRelease) {
+public record Roles(VirtualNode archive, VirtualNode liar, VirtualNode forgetful) {
     /** Assigns the roles in a network that has only its three or more founders. */
     public static Roles of(VirtualNetwork network) {
-        return new Roles(network.node(0), network.node(1), network.node(2), network.nodes().getLast());
+        return new Roles(network.node(0), network.node(1), network.node(2));
     }
 }

@@ -70,7 +70,7 @@ public final class VirtualNodeConfig {
     private PeerSettings peers = TEST_NETWORK;
     private SyncSettings sync = SyncSettings.DEFAULT;
     private RuleSettings rules = RuleSettings.agreeingAfter(Duration.ofDays(1));
-    private List<String> capabilities =
+    private final List<String> capabilities =
             List.of(
                     Capability.CONSENSUS,
                     Capability.FINALITY,
@@ -158,15 +158,6 @@ public final class VirtualNodeConfig {
 
     public void runVersion(String text) {
         version = text;
-    }
-
-    /** Imitates a release that stops without asking the other masternodes. */
-    public void runEarlierRelease() {
-        capabilities = capabilities.stream().filter(one -> !one.equals(Capability.STOPPING)).toList();
-    }
-
-    public boolean coordinatesShutdown() {
-        return capabilities.contains(Capability.STOPPING);
     }
 
     void endorse(NodeId masternode) {

@@ -290,9 +290,6 @@ final class GeneratedScenario {
         if (has(Feature.FULL_NODE)) {
             fullNodes.add(setup.add("shop"));
         }
-        if (has(Feature.EARLIER_RELEASE)) {
-            roles.earlierRelease().config().runEarlierRelease();
-        }
         if (Feature.hasFaultyVoter(features)) {
             corrupt(roles.liar(), owner);
         }
@@ -390,7 +387,7 @@ final class GeneratedScenario {
             case RECOVERY -> owners.recover();
             case QUIET_STRETCHES -> keepQuiet();
             case EARLY_BLOCKS -> early.runAhead(node, fullNodes);
-            case LIAR, FORGER, EARLIER_RELEASE, MEMBERSHIP_CHANGES, TURNOVER, FULL_NODE, FROZEN_SEATS, RULE_SET_3 -> {}
+            case LIAR, FORGER, MEMBERSHIP_CHANGES, TURNOVER, FULL_NODE, FROZEN_SEATS, RULE_SET_3 -> {}
         }
     }
 

@@ -68,12 +68,10 @@ public final class ShutdownScenarios {
         }
     }
 
-    /** Some nodes do not support shutdown requests, messages are late or lost, and a requester may crash. */
+    /** Messages are late or lost, and a requester may crash. */
     static void withFaults(Simulation simulation) {
         Random random = simulation.random();
         VirtualNetwork network = simulation.network(random.nextInt(4, 10));
-        List<VirtualNode> unaware = network.nodes().subList(0, random.nextInt(network.nodes().size() / 2));
-        unaware.forEach(one -> one.config().runEarlierRelease());
         network.startAll();
         network.run(SETTLE_TIME);
         MasternodeOwners owners = new MasternodeOwners(simulation, network, 8_000);

@@ -150,13 +150,6 @@ class ScenarioTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1_200_019, 1_200_180, 1_200_231})
-    @Tag("slow")
-    void anEarlierReleaseThatFetchesBlocksOrIsCutOffDoesNotCountAsStaying(long seed) {
-        run(Scenario.STOPS_AND_FAULTS, seed);
-    }
-
-    @ParameterizedTest
     @ValueSource(longs = 1_300_644)
     @Tag("slow")
     void whoHasNotHeardHowFarTheChainGoesDoesNotSayThatItStays(long seed) {

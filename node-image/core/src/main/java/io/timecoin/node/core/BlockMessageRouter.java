@@ -39,7 +39,6 @@ record BlockMessageRouter(
         ConflictingVoters conflicting,
         ReportedChains reported,
         RewindDriver rewind,
-        ShutdownDriver shutdown,
         QueryResponder responder,
         Step<NodeEffect> step) {
     void received(ConnectionId from, ConsensusMessage message) {
@@ -115,7 +114,6 @@ record BlockMessageRouter(
             case ChainStatus status -> {
                 reported.add(from, status);
                 conflicting.check(from);
-                shutdown.heightReported(from, status.height());
                 sync.lowestReported(from, status.lowestHeight().orElse(1L));
                 proved(from, status.height(), status.certificate());
             }

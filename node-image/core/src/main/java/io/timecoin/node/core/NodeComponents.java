@@ -174,7 +174,6 @@ final class NodeComponents {
                         conflicting,
                         reported,
                         rewind,
-                        shutdown,
                         responder,
                         step);
         MessageRouter router =

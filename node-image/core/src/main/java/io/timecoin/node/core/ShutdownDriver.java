@@ -22,7 +22,6 @@ import io.timecoin.node.shutdown.ShutdownEvent;
 import io.timecoin.node.shutdown.ShutdownTimer;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
-import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.StopMessage;
 import java.time.Duration;
@@ -37,9 +36,6 @@ import java.util.TreeSet;
 final class ShutdownDriver {
     /** A voter still counts as needed this long after losing its quorum: redialling takes up to 18 s. */
     private static final Duration RECONNECT_GRACE = Duration.ofSeconds(30);
-
-    /** A voter of an earlier release is assumed to be signing once it has been connected for this long. */
-    private static final Duration STARTUP_PERIOD = Duration.ofSeconds(5);
 
     /** The chain counts as stalled when a block is overdue by this long. */
     private static final Duration STALL_THRESHOLD = Duration.ofMinutes(1);
@@ -98,16 +94,6 @@ final class ShutdownDriver {
         peers.key(from).ifPresent(key -> handle(new ShutdownEvent.Received(key, message)));
     }
 
-    /** Treats the height of a peer of an earlier release as its answer. A peer that just started is not signing yet. */
-    void heightReported(ConnectionId from, long told) {
-        peers.status(from)
-                .filter(status -> !status.peer().hasCapability(Capability.STOPPING))
-                .ifPresent(status -> {
-                    boolean keepsUp = told >= chain.height() && hasElapsed(status.connectedSince(), STARTUP_PERIOD);
-                    status.peer().publicKey().ifPresent(key -> handle(new ShutdownEvent.Probed(key, keepsUp)));
-                });
-    }
-
     /** Handles a connection that has opened or closed. */
     void connectionsChanged(PeerInfo peer) {
         connected = Optional.empty();
@@ -147,18 +133,15 @@ final class ShutdownDriver {
         coordinator.step(event, peerView(), step.now()).forEach(this::perform);
     }
 
-    /** The connected voters of one set, by whether they support shutdown requests. */
-    private record ConnectedVoters(MemberSet members, SortedSet<PublicKey> asked, SortedSet<PublicKey> unaware) {}
+    /** The connected voters of one set that answer shutdown requests. One that still asks for its genesis does not. */
+    private record ConnectedVoters(MemberSet members, SortedSet<PublicKey> asked) {}
 
     private ConnectedVoters connectedVoters() {
         SortedSet<PublicKey> asked = new TreeSet<>();
-        SortedSet<PublicKey> unaware = new TreeSet<>();
-        for (ConnectionId connection : peers.ready()) {
-            PeerInfo peer = peers.peer(connection).orElseThrow();
-            SortedSet<PublicKey> group = peer.hasCapability(Capability.STOPPING) ? asked : unaware;
-            peer.publicKey().filter(chain.members()::contains).ifPresent(key -> group.add(key));
+        for (ConnectionId connection : peers.ready(peer -> peer.hasCapability(Capability.STOPPING))) {
+            peers.key(connection).filter(chain.members()::contains).ifPresent(key -> asked.add(key));
         }
-        return new ConnectedVoters(chain.members(), asked, unaware);
+        return new ConnectedVoters(chain.members(), asked);
     }
 
     private PeerView peerView() {
@@ -167,7 +150,7 @@ final class ShutdownDriver {
         connected = Optional.of(voters);
         Duration untilNextBlock = Duration.between(step.now(), genesis.slotTime(chain.height() + 1));
         boolean takesPart = updateParticipation() && readiness.hasHeardQuorum() && canVoteIn(untilNextBlock);
-        return new PeerView(chain.members(), takesPart, isNeeded(), voters.asked(), voters.unaware(), untilNextBlock);
+        return new PeerView(chain.members(), takesPart, isNeeded(), voters.asked(), untilNextBlock);
     }
 
     /** A restarted node is ready before it has the next block's payments. A precommit shows that it has caught up. */
@@ -198,7 +181,6 @@ final class ShutdownDriver {
     private void perform(ShutdownEffect effect) {
         switch (effect) {
             case ShutdownEffect.Send(List<PublicKey> to, StopMessage message) -> send(to, message);
-            case ShutdownEffect.Probe(List<PublicKey> members) -> send(members, new GetChainStatus());
             case ShutdownEffect.Arm(ShutdownTimer timer, Duration after) ->
                     step.add(new NodeEffect.Arm(new NodeTimer.Shutdown(timer), after));
             case ShutdownEffect.Wait(int lacking) -> step.add(new NodeReport.ShutdownDelayed(lacking));

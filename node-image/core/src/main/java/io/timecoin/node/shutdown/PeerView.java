@@ -13,20 +13,13 @@ import java.util.TreeSet;
  * @param members the voters of the next height
  * @param takesPart whether this node is signing blocks and has caught up
  * @param isNeeded whether this node is helping to commit blocks, or was until a moment ago
- * @param asked the other connected voters that support shutdown requests
- * @param unaware the connected voters of an earlier release, which do not
+ * @param asked the other connected voters that answer shutdown requests
  * @param untilNextBlock the time until the next slot opens; negative after that
  */
 public record PeerView(
-        MemberSet members,
-        boolean takesPart,
-        boolean isNeeded,
-        SortedSet<PublicKey> asked,
-        SortedSet<PublicKey> unaware,
-        Duration untilNextBlock) {
+        MemberSet members, boolean takesPart, boolean isNeeded, SortedSet<PublicKey> asked, Duration untilNextBlock) {
     public PeerView {
         asked = Collections.unmodifiableSortedSet(new TreeSet<>(asked));
-        unaware = Collections.unmodifiableSortedSet(new TreeSet<>(unaware));
     }
 
     /** Whether the chain tolerates losing one voter when all others are up. */

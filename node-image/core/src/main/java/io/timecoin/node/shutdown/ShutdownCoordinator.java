@@ -101,8 +101,6 @@ public final class ShutdownCoordinator {
             case ShutdownEvent.Started() -> arm(new ShutdownTimer.EarlierGrantsExpired(), GRANT_TTL);
             case ShutdownEvent.Requested(Duration grace) -> onShutdownRequested(grace, peerView);
             case ShutdownEvent.Received(PublicKey from, StopMessage message) -> received(from, message, peerView);
-            case ShutdownEvent.Probed(PublicKey member, boolean keepsUp) ->
-                    received(member, new StopAnswer(asked, false, keepsUp, List.of()), peerView);
             case ShutdownEvent.Disconnected(PublicKey peer) -> {
                 leftLine(peer);
                 request.ifPresent(open -> open.addGone(List.of(peer)));
@@ -149,9 +147,6 @@ public final class ShutdownCoordinator {
         int needed = needed(peerView);
         request = Optional.of(new ShutdownRequest(asked, needed, peerView, ownYes, step.now()));
         send(peerView, new AskToStop(asked, needed, ownWait.map(PendingShutdown::lacking).orElse(0)));
-        if (!peerView.unaware().isEmpty()) {
-            step.add(new ShutdownEffect.Probe(List.copyOf(peerView.unaware())));
-        }
         arm(new ShutdownTimer.RequestExpired(), REQUEST_TIMEOUT);
         decide(peerView);
     }
@@ -260,9 +255,7 @@ public final class ShutdownCoordinator {
     private StopAnswer answer(PublicKey from, AskToStop ask, PeerView peerView) {
         List<PublicKey> gone = grant.gone().stream().filter(member -> !member.equals(from)).toList();
         long others =
-                Stream.concat(peerView.asked().stream(), peerView.unaware().stream())
-                        .filter(member -> !member.equals(from) && !gone.contains(member))
-                        .count();
+                peerView.asked().stream().filter(member -> !member.equals(from) && !gone.contains(member)).count();
         boolean stays = peerView.takesPart() && others + 1 >= ask.staying();
         return new StopAnswer(ask.number(), tryGrant(from, ask.number()), stays, gone);
     }

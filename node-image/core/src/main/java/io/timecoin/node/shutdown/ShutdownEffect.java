@@ -31,13 +31,4 @@ public sealed interface ShutdownEffect {
 
     /** Stops the node. Nothing may be sent after the messages that precede this effect. */
     record Stop(ShutdownReason reason) implements ShutdownEffect {}
-
-    /**
-     * Requests the heights of voters that do not support shutdown requests, and delivers {@link ShutdownEvent.Probed}.
-     */
-    record Probe(List<PublicKey> members) implements ShutdownEffect {
-        public Probe {
-            members = List.copyOf(members);
-        }
-    }
 }

@@ -28,7 +28,4 @@ public sealed interface ShutdownEvent {
 
     /** A timer that was armed has fired. */
     record TimerFired(ShutdownTimer timer) implements ShutdownEvent {}
-
-    /** A voter that does not support shutdown requests has reported its height. */
-    record Probed(PublicKey member, boolean keepsUp) implements ShutdownEvent {}
 }

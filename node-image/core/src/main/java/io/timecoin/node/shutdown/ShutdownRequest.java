@@ -21,7 +21,6 @@ final class ShutdownRequest {
     private final long number;
     private final int needed;
     private final MemberSet members;
-    private final int voters;
     private final Instant sentAt;
     private final SortedSet<PublicKey> open;
     private final SortedSet<PublicKey> staying = new TreeSet<>();
@@ -41,9 +40,6 @@ final class ShutdownRequest {
         this.needed = needed;
         this.members = peerView.members();
         this.open = new TreeSet<>(peerView.asked());
-        open.addAll(peerView.unaware());
-        // An earlier release never requests a grant and never gives one.
-        this.voters = peerView.members().size() - peerView.unaware().size();
         this.agreed = ownYes ? 1 : 0;
     }
 
@@ -87,7 +83,7 @@ final class ShutdownRequest {
     }
 
     private boolean isMajority(int yes) {
-        return 2 * yes > voters;
+        return 2 * yes > members.size();
     }
 
     /** Treats the masternodes that have not answered as down. */

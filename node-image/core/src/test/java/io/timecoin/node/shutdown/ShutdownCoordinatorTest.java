@@ -292,20 +292,13 @@ class ShutdownCoordinatorTest {
         assertThat(sent(effects)).first().isEqualTo(new AskToStop(2, staying, 0));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void thoseOfAnEarlierReleaseCountIfTheyKeepUp(boolean keepsUp) {
+    @Test
+    void aVoterThatCannotBeAskedDoesNotCountAsStaying() {
         settle(4);
-        SortedSet<PublicKey> aware = new TreeSet<>(List.of(key(1)));
-        SortedSet<PublicKey> unaware = new TreeSet<>(List.of(key(2), key(3)));
-        PeerView mixed = new PeerView(set(4), true, true, aware, unaware, SOON);
-        assertThat(coordinator.step(new ShutdownEvent.Requested(GRACE), mixed, NOW))
-                .contains(new ShutdownEffect.Probe(List.copyOf(unaware)));
-        coordinator.step(received(1, yes()), mixed, NOW);
-        coordinator.step(new ShutdownEvent.Probed(key(2), true), mixed, NOW);
+        PeerView view = around(4, new TreeSet<>(List.of(key(1), key(2))), true, SOON);
 
-        assertThat(coordinator.step(new ShutdownEvent.Probed(key(3), keepsUp), mixed, NOW))
-                .contains(keepsUp ? new ShutdownEffect.Stop(ShutdownReason.SPARED) : new ShutdownEffect.Wait(1));
+        assertThat(coordinator.step(new ShutdownEvent.Requested(GRACE), view, NOW))
+                .contains(new ShutdownEffect.Wait(1));
     }
 
     @Test
@@ -385,7 +378,7 @@ class ShutdownCoordinatorTest {
     }
 
     private PeerView around(int members, SortedSet<PublicKey> connected, boolean isNeeded, Duration untilNext) {
-        return new PeerView(set(members), true, isNeeded, connected, new TreeSet<>(), untilNext);
+        return new PeerView(set(members), true, isNeeded, connected, untilNext);
     }
 
     private MemberSet set(int size) {

@@ -176,7 +176,7 @@ final class ShutdownSimulation {
     }
 
     private PeerView around(Node node) {
-        return new PeerView(members, true, true, node.connected, new TreeSet<>(), UNTIL_NEXT_BLOCK);
+        return new PeerView(members, true, true, node.connected, UNTIL_NEXT_BLOCK);
     }
 
     private void perform(Node node, ShutdownEffect effect) {
@@ -188,7 +188,7 @@ final class ShutdownSimulation {
                             timer,
                             defect.insteadOf(timer, inReleaseOf(node, timer, after)),
                             () -> step(node, new ShutdownEvent.TimerFired(timer)));
-            case ShutdownEffect.Wait _, ShutdownEffect.Probe _ -> {}
+            case ShutdownEffect.Wait _ -> {}
             case ShutdownEffect.Stop _ -> {
                 end(node, false);
                 check(node);
