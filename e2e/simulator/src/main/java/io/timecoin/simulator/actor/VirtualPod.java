@@ -1,6 +1,7 @@
 package io.timecoin.simulator.actor;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.ContainerState;
@@ -75,11 +76,11 @@ final class VirtualPod {
         }
     }
 
-    /** {@code POST /finalize}; an imitated earlier build must not agree to rules that only the current core knows. */
+    /** {@code POST /finalize}; an image must not agree to rules that it claims not to know. */
     void finalizeUpgrade() {
         running()
                 .map(Started::image)
-                .filter(image -> image.build() == VirtualImage.Build.CURRENT)
+                .filter(image -> image.newestRules() == RuleSet.NEWEST)
                 .ifPresent(image -> {
                     finalized = Optional.of(image);
                     node.deliver(new NodeEvent.RolloutKnown(true));
@@ -102,7 +103,7 @@ final class VirtualPod {
     }
 
     private Health health(Started now, NodeStatus status) {
-        String json = now.image().statusJson(status, network.genesis());
+        String json = now.image().statusJson(status);
         return Health.fromResponse(json, network.now(), now.instance().id());
     }
 

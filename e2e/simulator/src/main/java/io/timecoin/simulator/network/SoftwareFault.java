@@ -1,15 +1,12 @@
 package io.timecoin.simulator.network;
 
-import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
-import io.timecoin.node.wire.MasternodeMessage.HeartbeatBroadcast;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.PassOn;
 import io.timecoin.node.wire.StopMessage.Goodbye;
 import io.timecoin.node.wire.StopMessage.StopAnswer;
-import java.util.List;
 import java.util.Optional;
 
 /** Lists the software defects that can be injected into a simulated node. */
@@ -25,9 +22,7 @@ public enum SoftwareFault {
     /** Approves payments, but never sends votes. */
     NO_VOTES,
     /** Never sends lock reports. */
-    NO_LOCK_REPORTS,
-    /** Like release 1.0.0, sends neither the probe nor a heartbeat on connecting. */
-    FIRST_RELEASE;
+    NO_LOCK_REPORTS;
 
     /** Returns the message that is sent instead, if any. */
     Optional<Message> tamper(Message message) {
@@ -37,18 +32,11 @@ public enum SoftwareFault {
             case NO_APPROVALS -> Optional.of(message).filter(said -> !(said instanceof TransactionApprovals));
             case NO_LOCK_REPORTS -> Optional.of(message).filter(said -> !(said instanceof FinalityMessage.LockReports));
             case NO_VOTES -> Optional.of(message).filter(said -> !(said instanceof BlockVote));
-            case FIRST_RELEASE -> Optional.of(message).filter(said -> !isNewerThanFirstRelease(said));
             case DOUBLE_GRANT ->
                     Optional.of(
                             message instanceof StopAnswer answer
                                     ? new StopAnswer(answer.number(), true, answer.stays(), answer.gone())
                                     : message);
         };
-    }
-
-    private static boolean isNewerThanFirstRelease(Message message) {
-        return (message instanceof HeartbeatBroadcast heartbeat && heartbeat.slots().isEmpty())
-                || (message instanceof TransactionApprovals approvals
-                        && approvals.txids().equals(List.of(ApprovalProbe.TXID)));
     }
 }

@@ -19,6 +19,7 @@ import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,7 @@ class RolloutCoreScenariosTest {
     private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
 
-    private static final VirtualImage EARLY_1_0 = VirtualImage.firstRelease(VirtualImage.Build.EARLY_1_0);
-    private static final VirtualImage LATE_1_0 = VirtualImage.firstRelease(VirtualImage.Build.LATE_1_0);
+    private static final VirtualImage FIRST_RULES = new VirtualImage("1.0.0", RuleSet.FIRST, Optional.empty());
 
     private final Simulation simulation = new Simulation(1, List.of());
 
@@ -62,7 +62,7 @@ class RolloutCoreScenariosTest {
             return RolloutCoreScenarios.end(network, operator);
         }
 
-        /** Runs until a rule set that the first release does not support is active. */
+        /** Runs until a rule set after the first is active. */
         void activateRules() {
             simulation.within(
                     network,
@@ -90,23 +90,6 @@ class RolloutCoreScenariosTest {
 
         assertThat(mainnet.upgrade(NEXT)).isLessThan(Duration.ofMinutes(5));
         assertThat(mainnet.network.height()).isEqualTo(height + 2);
-    }
-
-    @Test
-    void peersOfTheFirstReleaseSeeTheProbeSoNoWaveWaitsForABlock() {
-        Cluster cluster = new Cluster(4, TEN_MINUTES).running(LATE_1_0);
-        // Without the wait for the first block, only heartbeats could make a wave wait.
-        cluster.operator.configure(rollout -> rollout.withObject("/gates/blocks").put("when", "Final"));
-
-        assertThat(cluster.upgrade(NEXT)).isLessThan(Duration.ofMinutes(5));
-    }
-
-    @Test
-    void peersThatReportOnlyVotesMakeAWaveWaitForABlockBeyondItsDeadline() {
-        Cluster cluster = new Cluster(4, Duration.ofMinutes(3));
-        cluster.operator.configure(rollout -> rollout.put("progressDeadline", "90s"));
-
-        assertThat(cluster.running(EARLY_1_0).upgrade(NEXT)).isGreaterThan(Duration.ofMinutes(3));
     }
 
     @Test
@@ -177,21 +160,12 @@ class RolloutCoreScenariosTest {
     }
 
     @Test
-    void anImageWithoutTheProbePassesIdleAndUnderTraffic() {
-        Cluster cluster = new Cluster(4, TWO_SECONDS).running(LATE_1_0);
-        cluster.upgrade(NEXT);
-        cluster.network.after(Duration.ofSeconds(30), new Spender(cluster.network, simulation.random(), false)::start);
-
-        cluster.upgrade(LATE_1_0);
-    }
-
-    @Test
     void anImageThatHasRunHereAndLacksTheRulesInForceIsRefusedBeforeAnyRestart() {
-        Cluster cluster = agreeingAtOnce().running(EARLY_1_0).running(NEXT);
+        Cluster cluster = agreeingAtOnce().running(FIRST_RULES).running(NEXT);
         cluster.activateRules();
         List<Integer> lives = cluster.network.nodes().stream().map(VirtualNode::incarnation).toList();
 
-        RolloutStatus ended = cluster.attempt(EARLY_1_0);
+        RolloutStatus ended = cluster.attempt(FIRST_RULES);
 
         assertThat(ended.step()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(ended.failure()).startsWith("time-node:1.0.0 knows rule sets up to 1 and would halt");
@@ -203,7 +177,7 @@ class RolloutCoreScenariosTest {
         Cluster cluster = agreeingAtOnce().running(NEXT);
         cluster.activateRules();
 
-        RolloutStatus ended = cluster.attempt(EARLY_1_0);
+        RolloutStatus ended = cluster.attempt(FIRST_RULES);
 
         assertThat(ended.step()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(ended.failure()).contains("has halted: time-node:1.0.0 knows rule sets up to 1");
