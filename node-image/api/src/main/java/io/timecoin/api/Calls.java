@@ -26,7 +26,7 @@ import java.util.function.Function;
 
 /**
  * Creates typed calls for a node's methods: {@code long height = client.call(Calls.blockCount())}. Amounts are units of
- * 10^-8 TIME. Optional parameters are sent only when given, because older nodes reject unknown ones.
+ * 10^-8 TIME.
  */
 public final class Calls {
     /** Outputs in a full page of {@link #unspent}. */
@@ -51,10 +51,7 @@ public final class Calls {
         return new Call<>("getblockchaininfo", List.of(), json -> json.path("pruneheight").longValue());
     }
 
-    /**
-     * Whether blocks are so crowded that a payment may get BUSY unless it pays for its size. Never so before release
-     * 1.4.0.
-     */
+    /** Whether blocks are so crowded that a payment may get BUSY unless it pays for its size. */
     public static Call<Boolean> needsFeeBySize() {
         return new Call<>("getmempoolinfo", List.of(), json -> json.path("sizefee").decimalValue().signum() > 0);
     }

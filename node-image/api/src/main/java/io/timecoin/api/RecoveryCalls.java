@@ -37,7 +37,7 @@ public final class RecoveryCalls {
         }
     }
 
-    /** The node's recovery state. Release 1.0.0 lacks this method: see {@link RpcException#isUnknownMethod}. */
+    /** The node's recovery state. */
     public static Call<State> state() {
         return new Call<>(
                 "getrecovery",

@@ -32,6 +32,10 @@ public final class RpcException extends Exception {
     private static final Set<String> TEMPORARY = Set.of("BUSY", "LIMIT_EXCEEDED", "CHAIN_TOO_LONG");
 
     private static final int METHOD_NOT_FOUND = -32_601;
+    private static final int INVALID_PARAMETER = -32_602;
+
+    private static final String UNSUPPORTED_ADVICE =
+            ". Add the method to the node's setting rpc.methods, or upgrade the node; one that is older than 1.6.0 must run 1.6.0 first";
 
     /** Stands for a number that the error lacks, because an optional is not serializable. */
     private static final int ABSENT = -1;
@@ -58,10 +62,12 @@ public final class RpcException extends Exception {
     }
 
     static RpcException of(JsonNode error) {
+        int code = error.path("code").asInt();
+        String message = error.path("message").asText();
         return new RpcException(
-                error.path("code").asInt(),
+                code,
                 error.at("/data/reason").asText(),
-                error.path("message").asText(),
+                isUnsupported(code, message) ? message + UNSUPPORTED_ADVICE : message,
                 error.path("data"));
     }
 
@@ -166,5 +172,13 @@ public final class RpcException extends Exception {
     /** Whether the node's release lacks the method, or the node does not serve it. */
     public boolean isUnknownMethod() {
         return code == METHOD_NOT_FOUND;
+    }
+
+    boolean isUnsupported() {
+        return isUnsupported(code, String.valueOf(getMessage()));
+    }
+
+    private static boolean isUnsupported(int code, String message) {
+        return code == METHOD_NOT_FOUND || (code == INVALID_PARAMETER && message.contains("too many"));
     }
 }

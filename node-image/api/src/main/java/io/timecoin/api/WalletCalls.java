@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Typed calls for wallets, which nodes serve from release 1.1.0 on. Amounts are units of 10^-8 TIME. */
+/** Typed calls for wallets. Amounts are units of 10^-8 TIME. */
 public final class WalletCalls {
     /** Maximum number of addresses per call. */
     public static final int MAX_ADDRESSES = 1_000;
@@ -259,8 +259,8 @@ public final class WalletCalls {
     }
 
     /**
-     * The totals of up to {@link #MAX_ADDRESSES} addresses, from release 1.5.0 on. {@link WalletQueries#summary} also
-     * waits for a node that is still counting.
+     * The totals of up to {@link #MAX_ADDRESSES} addresses. {@link WalletQueries#summary} also waits for a node that is
+     * still counting.
      */
     public static Call<Summary> summary(Collection<Address> owners) {
         return new Call<>("getaddresssummary", List.of(texts(owners)), Summary::of);
@@ -328,15 +328,14 @@ public final class WalletCalls {
         return new Call<>("getmasternode", List.of(key.toHex()), WalletCalls::member);
     }
 
-    /** The newest final registration of a key, from release 1.5.0 on. */
+    /** The newest final registration of a key. */
     public static Call<NewestRegistration> registration(PublicKey key) {
         return new Call<>("getregistration", List.of(key.toHex()), NewestRegistration::of);
     }
 
     /** Whether a call failed because the node lacks or does not serve the method, or one of its parameters. */
     public static boolean isUnsupported(RpcException failure) {
-        return failure.isUnknownMethod()
-                || (failure.code() == -32_602 && String.valueOf(failure.getMessage()).contains("too many"));
+        return failure.isUnsupported();
     }
 
     private static Member member(JsonNode json) {

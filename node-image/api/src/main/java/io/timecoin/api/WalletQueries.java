@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Queries that take several calls, or need a fallback for older nodes. */
+/** Queries that take several calls. */
 public final class WalletQueries {
     /** Each counts for four seconds, so this is an hour: years of rewards on a slow disk. */
     private static final int MAX_COUNTING_CALLS = 900;
@@ -33,8 +33,8 @@ public final class WalletQueries {
     }
 
     /**
-     * Returns the totals of addresses; empty if the node lacks the method. While the node counts their coins, the call
-     * is repeated at once, because the node counts only during a call.
+     * Returns the totals of addresses; empty if its {@code rpc.methods} leaves the method out. While the node counts
+     * their coins, the call is repeated at once, because the node counts only during a call.
      *
      * @param progress receives the node's report on each unfinished count
      */
@@ -53,10 +53,8 @@ public final class WalletQueries {
         }
     }
 
-    /** Returns the active rule set. If the node reports none, returns the first, whose fee suffices on any chain. */
+    /** Returns the rule set in force, or the newest known one if that is newer still: it accepts the same payments. */
     public static RuleSet ruleSet(RpcClient node) throws RpcException, InterruptedException {
-        return node.callIfSupported(Calls.rules())
-                .map(rules -> RuleSet.of(rules.inForce()).orElse(RuleSet.NEWEST))
-                .orElse(RuleSet.FIRST);
+        return RuleSet.of(node.call(Calls.rules()).inForce()).orElse(RuleSet.NEWEST);
     }
 }

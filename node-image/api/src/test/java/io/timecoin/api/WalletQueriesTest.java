@@ -38,7 +38,7 @@ class WalletQueriesTest {
     }
 
     @Test
-    void anOlderNodeHasNoSummary() throws Exception {
+    void aNodeThatDoesNotServeTheMethodHasNoSummary() throws Exception {
         assertThat(summary("{'error':{'code':-32601,'message':'no method'}}")).isEmpty();
     }
 

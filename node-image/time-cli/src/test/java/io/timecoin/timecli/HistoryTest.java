@@ -2,6 +2,7 @@ package io.timecoin.timecli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.NetworkType;
@@ -54,14 +55,7 @@ class HistoryTest {
         PendingSpend foreign = spend(OTHER, Hash.ZERO, 2, 4 * TIME, output(3, THEM));
         shell.node().refuse("gettransaction[\"" + unsent.txid() + "\"]", StubNode.NOT_FOUND);
         shell.node().answer("getrawmempool", "[\"%s\",\"%s\"]".formatted(foreign.txid(), coming.txid()));
-        shell.node()
-                .answerWith(
-                        "getaddresshistory",
-                        parameters ->
-                                List.of(shell.address(), THEM.toString()).contains(parameters.path(0).asText())
-                                        ? "[{\"txid\":\"%s\",\"height\":8},{\"txid\":\"%s\",\"height\":7}]"
-                                                .formatted(out.txid(), in.txid())
-                                        : "[]");
+        shell.node().answerWith("listtransfers", this::transfers);
         shell.node().refuse("gettransaction[\"" + Hash.ZERO + "\"]", StubNode.NOT_FOUND);
         known(foreign, "\"state\":\"pending\",\"timestamp\":100");
         known(coming, "\"state\":\"final\",\"timestamp\":100");
@@ -76,7 +70,7 @@ class HistoryTest {
 
     @Test
     void whatCameInAndWentOutIsTold() {
-        assertThat(shell.run("wallet", "history", "-o", "csv")).as(shell.err()).isZero();
+        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "csv")).as(shell.err()).isZero();
 
         assertThat(shell.out().lines())
                 .containsExactly(
@@ -89,22 +83,22 @@ class HistoryTest {
 
     @Test
     void programsGetJsonAndPeopleATable() {
-        assertThat(shell.run("wallet", "history", "-o", "json", "--limit", "2")).isZero();
+        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "json", "--limit", "2")).isZero();
         assertThat(shell.out())
                 .contains("\"received\" : 3.00000000", "\"with\" : [ \"" + THEM + "\" ]")
                 .doesNotContain(out.txid().toHex());
 
-        assertThat(shell.run("wallet", "history")).isZero();
+        assertThat(shell.run("wallet", "history", "--gap=20")).isZero();
         assertThat(shell.out().lines()).hasSize(5).first().asString().startsWith("TIME   ");
     }
 
     @Test
     void whatIsWatchedHasAHistoryOfItsOwn() {
-        assertThat(shell.run("wallet", "history", "--watched")).isZero();
+        assertThat(shell.run("wallet", "history", "--gap=20", "--watched")).isZero();
         assertThat(shell.out().strip()).isEqualTo("none");
 
         shell.offline("wallet", "watch", THEM.toString());
-        assertThat(shell.run("wallet", "history", "--watched", "-o", "csv")).isZero();
+        assertThat(shell.run("wallet", "history", "--gap=20", "--watched", "-o", "csv")).isZero();
 
         assertThat(shell.out().lines())
                 .contains("1970-01-01T00:01:20Z,confirmed,12,0,0,%s,,%s,".formatted(shell.address(), out.txid()))
@@ -113,14 +107,62 @@ class HistoryTest {
 
     @Test
     void whatANodeHasPrunedIsNotGuessed() {
-        shell.node().refuse("gettransaction[\"" + in.txid() + "\"]", StubNode.NOT_FOUND);
+        // The block of the first is gone, and with it the input of the second.
+        shell.node()
+                .answerWith(
+                        "listtransfers",
+                        query ->
+                                !isAbout(query, shell.address())
+                                        ? page()
+                                        : page(
+                                                "{\"cursor\":\"8:1\",\"txid\":\"%s\",\"time\":80,\"senders\":[\"%s\"],\"recipients\":[\"%s\"]}"
+                                                        .formatted(out.txid(), shell.address(), THEM),
+                                                "{\"cursor\":\"7:1\",\"txid\":\"%s\"}".formatted(in.txid())));
 
-        assertThat(shell.run("wallet", "history", "-o", "csv")).isZero();
+        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "csv")).isZero();
 
         assertThat(shell.out().lines())
                 .contains(
                         "1970-01-01T00:01:20Z,confirmed,,,," + THEM + ",'=shop," + out.txid() + ",",
                         ",confirmed,,,,,," + in.txid() + ",");
+    }
+
+    /** The two transactions in blocks, as the wallet or the other side sees them. */
+    private String transfers(JsonNode query) {
+        String us = shell.address();
+        String them = THEM.toString();
+        if (isAbout(query, us)) {
+            return page(transfer(8, out, 20, us, 7, us, them), transfer(7, in, 0, us, 20, them, us));
+        }
+        return isAbout(query, them)
+                ? page(transfer(8, out, 0, them, 12, us, them), transfer(7, in, 25, them, 4, them, us))
+                : page();
+    }
+
+    private static boolean isAbout(JsonNode query, String address) {
+        return query.path(0).toString().contains(address);
+    }
+
+    private static String page(String... transfers) {
+        return "{\"transfers\":%s,\"complete_from\":0}".formatted(List.of(transfers));
+    }
+
+    /** A node names the recipients only to a sender. */
+    private static String transfer(
+            int height, PendingSpend spend, int spent, String owner, int received, String from, String to) {
+        return """
+        {"cursor":"%d:1","txid":"%s","time":%d,"fee":1,"spent":%d,"senders":["%s"],"recipients":[%s],
+         "received":[{"address":"%s","vout":0,"amount":%d}]}
+        """
+                .formatted(
+                        height,
+                        spend.txid(),
+                        height * 10,
+                        spent,
+                        from,
+                        spent > 0 ? "\"" + to + "\"" : "",
+                        owner,
+                        received);
     }
 
     private void known(PendingSpend spend, String more) {

@@ -42,22 +42,17 @@ class LabelTest {
     @Test
     @Tag("slow")
     void whatIsWatchedIsTheWalletsBalanceNot() {
-        shell.node().answer("listunspent", "[]");
-        shell.node()
-                .answer(
-                        "listunspent[0,%d,[\"%s\"],1000,null,true]".formatted(Long.MAX_VALUE, OTHER),
-                        "[{\"txid\":\"%064x\",\"vout\":0,\"amount\":20,\"spendable\":true,\"address\":\"%s\"}]"
-                                .formatted(1, OTHER));
-        shell.run("wallet", "balance");
+        shell.node().answer("listunspent", StubNode.coins(OTHER, 20));
+        shell.run("wallet", "balance", "--gap=20");
         assertThat(shell.out()).doesNotContain("watched");
 
         shell.offline("wallet", "watch", OTHER);
-        assertThat(shell.run("wallet", "balance")).isZero();
+        assertThat(shell.run("wallet", "balance", "--gap=20")).isZero();
         assertThat(shell.out().lines())
                 .containsExactly("balance    0.0", "spendable  0.0", "coins      0", "watched    20.00000000");
 
         shell.offline("wallet", "watch", OTHER, "--stop");
-        shell.run("wallet", "balance");
+        shell.run("wallet", "balance", "--gap=20");
         assertThat(shell.out()).doesNotContain("watched");
     }
 

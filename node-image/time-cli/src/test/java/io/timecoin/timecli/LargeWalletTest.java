@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Wallets with more addresses, coins and transactions than one call to a node covers, and coins that are not spendable.
@@ -78,7 +80,7 @@ class LargeWalletTest {
         try (WalletFile file = shell.open()) {
             paid = file.wallet().addresses(1_500, 1_501).getFirst().toString();
         }
-        shell.node().answer("listtransfers", "{\"transfers\":[],\"complete_from\":0}");
+
         shell.node()
                 .answerWith(
                         "listunspent",
@@ -194,18 +196,15 @@ class LargeWalletTest {
         assertThat(shell.out()).contains("1000 TIME locked: collateral of the masternode mine", "20 TIME frozen: ");
     }
 
-    @Test
-    void aNodeOfTheFirstReleaseSaysWhatItCannotShow() {
-        shell.node().answer("listunspent", "[" + coin(1, 5, shell.address(), "") + "]");
-        shell.node()
-                .refuse(
-                        "listunspent[0,%d,[\"%s\"],1000,null,true]".formatted(Long.MAX_VALUE, shell.address()),
-                        "{\"code\":-32602,\"message\":\"6 parameters are too many\"}");
+    @ParameterizedTest
+    @CsvSource({"listtransfers,-32601,no such method", "listunspent,-32602,6 parameters are too many"})
+    void aNodeThatLacksACallGivesNoBalanceAndTheCureIsNamed(String method, int code, String message) {
+        shell.node().refuse(method, "{\"code\":%d,\"message\":\"%s\"}".formatted(code, message));
 
-        assertThat(shell.run("wallet", "balance")).isZero();
+        assertThat(shell.run("wallet", "balance")).isEqualTo(1);
 
-        assertThat(shell.out()).contains("spendable  5.0");
-        assertThat(shell.err()).contains("does not list collateral");
+        assertThat(shell.out()).isEmpty();
+        assertThat(shell.err()).contains(message, "rpc.methods", "run 1.6.0 first");
     }
 
     /** Lists rewards newest first. The reward of height n arrives at noon on day n. */

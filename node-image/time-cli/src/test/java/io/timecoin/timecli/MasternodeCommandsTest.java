@@ -56,7 +56,6 @@ class MasternodeCommandsTest {
                                 .formatted(1, shell.address()));
         shell.node().acceptAs("final");
         shell.node().answer("getrawmempool", "[]");
-        shell.node().refuse("getmasternode", StubNode.NOT_FOUND);
     }
 
     @AfterEach
@@ -176,7 +175,7 @@ class MasternodeCommandsTest {
     @Test
     void aVoterThatHasAskedToLeaveJoinsAgainWithTheSameCollateral() throws IOException {
         chain(3, 4, 1, 2, 3, 4);
-        shell.node().answer("getregistration", "{\"awaits_block\":false}");
+
         shell.node()
                 .answer(
                         "listunspent",
@@ -190,17 +189,6 @@ class MasternodeCommandsTest {
         assertThat(run(4, List.of("join", "--tier", "Bronze", "--name", "mine"))).as(shell.err()).isZero();
 
         assertThat(shell.node().submitted().getFirst().spends()).hasSize(2);
-    }
-
-    @Test
-    void withAnOlderNodeASecondChangeWaitsForTheBlock() throws IOException {
-        chain(3, 4, 1, 2, 3, 4, NEWCOMER);
-        assertThat(join()).isZero();
-        shell.node().answer("getrawmempool", "[\"%s\"]".formatted(shell.node().submitted().getFirst().txid()));
-
-        assertThat(join("--reward", shell.address())).isEqualTo(2);
-
-        assertThat(shell.err()).contains("awaits its block");
     }
 
     @Test
@@ -242,8 +230,8 @@ class MasternodeCommandsTest {
     private int leave(int voter, String... options) throws IOException {
         shell.node()
                 .answer(
-                        "getmasternode",
-                        "{\"public_key\":\"%s\",\"tier\":\"Free\",\"reward_address\":\"%s\",\"name\":\"mine\"}"
+                        "getregistration",
+                        "{\"awaits_block\":false,\"masternode\":{\"public_key\":\"%s\",\"tier\":\"Free\",\"reward_address\":\"%s\",\"name\":\"mine\"}}"
                                 .formatted(key(voter).toHex(), shell.address()));
         return run(voter, List.of("leave"), options);
     }

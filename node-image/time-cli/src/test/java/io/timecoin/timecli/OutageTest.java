@@ -103,7 +103,7 @@ class OutageTest {
             shell.node()
                     .answer("listunspent", StubNode.coins(file.wallet().addresses(50, 51).getFirst().toString(), 3));
         }
-        shell.node().answer("listtransfers", "{\"transfers\":[],\"complete_from\":0}");
+
         shell.node().status(status(2, 60));
 
         assertThat(shell.run("wallet", "balance", "--gap", "60", "-o", "json")).isZero();
@@ -118,7 +118,6 @@ class OutageTest {
             shell.node()
                     .answer("listunspent", StubNode.coins(file.wallet().addresses(50, 51).getFirst().toString(), 3));
         }
-        shell.node().answer("listtransfers", "{\"transfers\":[],\"complete_from\":0}");
 
         assertThat(shell.run("wallet", command)).isZero();
 

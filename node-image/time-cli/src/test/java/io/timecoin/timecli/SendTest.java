@@ -172,6 +172,21 @@ class SendTest {
     }
 
     @Test
+    void anIdIsSoughtInTheWholeMempoolOfANodeThatCannotFilterIt() throws IOException {
+        shell.node().refuse("getaddressmempool", StubNode.NO_METHOD);
+        shell.node().answer("getrawmempool[true]", "{}");
+        byte[] backup = Files.readAllBytes(shell.wallet());
+        assertThat(shell.run("send", RECEIVER, "12.5", "--id", "order-7")).isZero();
+        String txid = shell.out().strip();
+        shell.node().answer("getrawmempool[true]", "{\"%s\":{\"fee\":0.01998001}}".formatted(txid));
+        Files.write(shell.wallet(), backup);
+
+        assertThat(shell.run("send", RECEIVER, "12.5", "--id", "order-7", "-o", "json")).isZero();
+
+        assertThat(shell.out()).contains(txid, "\"repeated\" : true");
+    }
+
+    @Test
     void anIdThatNamesAFileWithAnAtSignIsTakenAsTyped() {
         String id = "@" + shell.wallet().resolveSibling("passphrase");
 

@@ -3,6 +3,7 @@ package io.timecoin.timecli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
@@ -13,6 +14,8 @@ import io.timecoin.stub.JsonRpcStub;
 import io.timecoin.stub.JsonRpcStub.Refusal;
 import io.timecoin.stub.StubServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,7 @@ final class StubNode implements AutoCloseable {
 
     static final String NOT_FOUND = "{\"code\":-5,\"message\":\"unknown\",\"data\":{\"reason\":\"NOT_FOUND\"}}";
 
+    static final String NO_METHOD = "{\"code\":-32601,\"message\":\"no such method\"}";
     static final String SYNCED = "{\"synced\":true}";
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -48,24 +52,19 @@ final class StubNode implements AutoCloseable {
     StubNode() throws IOException {
         server = new StubServer(this::serve);
         server.route("/status", exchange -> StubServer.respond(exchange, 200, status.get()));
-        // Behave like a 1.0.0 node until a test prepares a response.
-        for (String method :
-                List.of(
-                        "getrules",
-                        "listtransfers",
-                        "getmasternode",
-                        "getrecovery",
-                        "getaddressmempool",
-                        "getaddresssummary",
-                        "getregistration")) {
-            refuse(method, "{\"code\":-32601,\"message\":\"no such method\"}");
-        }
+        answer("getrules", "{\"inForce\":1}");
+        answer("listtransfers", "{\"transfers\":[],\"complete_from\":0}");
+        answer("getrecovery", "{\"completed\":[]}");
+        answer("getaddressmempool", "[]");
+        answer("getregistration", "{\"awaits_block\":false}");
+        answerWith("getaddresssummary", this::summary);
         refuse("getfinalityproof", NOT_FOUND);
         answer("masternodelist", "{\"masternodes\":[]}");
         answer("getblockchaininfo", "{\"pruned\":false}");
+
         answer("getaddresshistory", "[]");
         answer("listunspent", "[]");
-        answer("getrawmempool[true]", "{}");
+
         refuse("getrawtransaction", NOT_FOUND);
     }
 
@@ -157,6 +156,11 @@ final class StubNode implements AutoCloseable {
         if (!error.isEmpty()) {
             throw new Refusal(error);
         }
+        return prepared(method, parameters);
+    }
+
+    private JsonNode prepared(String method, JsonNode parameters) throws IOException {
+        String call = method + parameters;
         String prepared = results.containsKey(call) ? call : method;
         JsonNode result = JSON.readTree(Objects.requireNonNull(results.get(prepared), call).apply(parameters));
         if (method.equals("listunspent")) {
@@ -165,6 +169,49 @@ final class StubNode implements AutoCloseable {
             return page(result, parameters);
         }
         return result;
+    }
+
+    /** Sums up the coins that {@code listunspent} has for the same addresses. */
+    private String summary(JsonNode parameters) {
+        JsonNode query = JSON.createArrayNode().add(0).add(Long.MAX_VALUE).add(parameters.path(0));
+        ObjectNode summary = JSON.createObjectNode().put("height", 0).put("held_complete", true);
+        ArrayNode held = summary.putArray("held");
+        Map<String, List<JsonNode>> byAddress;
+        try {
+            byAddress =
+                    prepared("listunspent", query)
+                            .valueStream()
+                            .collect(Collectors.groupingBy(coin -> coin.path("address").asText()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        ArrayNode addresses = summary.putArray("addresses");
+        byAddress.forEach((address, coins) -> {
+            ObjectNode totals = addresses.addObject().put("address", address);
+            putTotal(totals, "confirmed", coins);
+            for (String state : List.of("spendable", "collateral", "locked")) {
+                putTotal(totals, state, coins.stream().filter(coin -> stateOf(coin).equals(state)).toList());
+            }
+            coins.stream().filter(coin -> !stateOf(coin).equals("spendable")).forEach(held::add);
+        });
+        return summary.toString();
+    }
+
+    private static String stateOf(JsonNode coin) {
+        if (coin.has("spender")) {
+            return "locked";
+        }
+        return coin.has("masternode") ? "collateral" : "spendable";
+    }
+
+    private static void putTotal(ObjectNode totals, String name, List<JsonNode> coins) {
+        totals.putObject(name)
+                .put(
+                        "amount",
+                        coins.stream()
+                                .map(coin -> coin.path("amount").decimalValue())
+                                .reduce(BigDecimal.ZERO, BigDecimal::add))
+                .put("coins", coins.size());
     }
 
     /** Applies the order, {@code limit} and {@code after} of {@code listunspent}. */

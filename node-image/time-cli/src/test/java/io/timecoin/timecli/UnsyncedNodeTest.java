@@ -36,7 +36,7 @@ class UnsyncedNodeTest {
     void aBalanceSaysThatItMayBeIncomplete() {
         shell.node().status(SYNCING);
 
-        assertThat(shell.run("wallet", "balance", "-o", "json")).isZero();
+        assertThat(shell.run("wallet", "balance", "--gap=20", "-o", "json")).isZero();
 
         assertThat(shell.out()).contains("\"complete\" : false");
         assertThat(shell.err()).contains("the node is not synced");
@@ -70,14 +70,14 @@ class UnsyncedNodeTest {
         String warning = "block times lag: the newest block is dated 2020-01-03T18:00:00Z";
 
         shell.node().status(head.formatted(true, Instant.now()));
-        assertThat(shell.run("wallet", "balance")).isZero();
+        assertThat(shell.run("wallet", "balance", "--gap=20")).isZero();
         assertThat(shell.err()).doesNotContain("block times lag");
         shell.node().status(head.formatted(false, "2020-01-03T18:00:00Z"));
-        assertThat(shell.run("wallet", "balance")).isZero();
+        assertThat(shell.run("wallet", "balance", "--gap=20")).isZero();
         assertThat(shell.err()).doesNotContain("block times lag");
 
         shell.node().status(head.formatted(true, "2020-01-03T18:00:00Z"));
-        assertThat(shell.run("wallet", "balance", "-o", "json")).isZero();
+        assertThat(shell.run("wallet", "balance", "--gap=20", "-o", "json")).isZero();
         assertThat(shell.out()).contains("\"complete\" : true");
         assertThat(shell.err()).containsOnlyOnce(warning);
         assertThat(shell.run("send", RECEIVER, "1")).isZero();

@@ -64,7 +64,7 @@ record OtherCopies(WalletFile file, WalletNode node, Set<Address> own, int gap, 
         }
         if (!found.isComplete() && file.wallet().reconciliation().isRestored()) {
             throw unconfirmed(
-                    "this wallet was restored, and the node cannot tell whether the id %s is paid, because it has pruned old blocks or is too old. %s. Or ask a node that keeps all blocks"
+                    "this wallet was restored, and the node cannot tell whether the id %s is paid, because it has pruned old blocks. %s. Or ask a node that keeps all blocks"
                             .formatted(order.id().get(), RECONCILE));
         }
         if (!hasReadAll) {

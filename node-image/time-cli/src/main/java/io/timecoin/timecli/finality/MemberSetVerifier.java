@@ -11,16 +11,11 @@ import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Ed25519;
-import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
-import io.timecoin.node.masternode.MembershipChange;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Derives masternode sets from the genesis by verifying the certified blocks that a node serves. */
-public final class MemberSetVerifier {
+final class MemberSetVerifier {
     private final RpcClient node;
     private final MembershipProof proof;
     private long last;
@@ -35,11 +30,8 @@ public final class MemberSetVerifier {
     }
 
     /** For a caller that trusts the node with the genesis, and so with the recoveries of its chain. */
-    public static MemberSetVerifier trusting(Genesis genesis, RpcClient node)
-            throws RpcException, InterruptedException {
-        List<RecoveryId> recoveries =
-                node.callIfSupported(RecoveryCalls.state()).map(RecoveryCalls.State::completed).orElse(List.of());
-        return new MemberSetVerifier(genesis, node, recoveries);
+    static MemberSetVerifier trusting(Genesis genesis, RpcClient node) throws RpcException, InterruptedException {
+        return new MemberSetVerifier(genesis, node, node.call(RecoveryCalls.state()).completed());
     }
 
     /**
@@ -60,26 +52,6 @@ public final class MemberSetVerifier {
                 .setOf(number)
                 .orElseThrow(
                         () -> unproven("the blocks skip set " + number + ", as they do if a rewind has dropped it"));
-    }
-
-    /** Returns a key's registration as of the newest block, even if it has not taken effect yet. */
-    public Optional<Member> registered(PublicKey key) throws RpcException, InterruptedException {
-        for (List<Long> heights = node.call(Calls.membershipChanges(last));
-                !heights.isEmpty();
-                heights = node.call(Calls.membershipChanges(last))) {
-            for (long height : heights) {
-                verifyBlock(height);
-            }
-        }
-        Stream<Member> joining =
-                proof.members().waiting().stream()
-                        .flatMap(change ->
-                                change instanceof MembershipChange.Join join
-                                        ? Stream.of(join.member())
-                                        : Stream.empty());
-        return Stream.concat(proof.members().registered().members().stream(), joining)
-                .filter(member -> member.publicKey().equals(key))
-                .findFirst();
     }
 
     private void verifyChanges(long number) throws RpcException, InterruptedException {

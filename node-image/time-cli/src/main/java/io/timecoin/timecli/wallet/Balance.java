@@ -61,13 +61,9 @@ final class Balance extends WalletSubcommand {
                 result.set("unspendable", causes);
             }
             if (!output.isText()) {
-                result.put("complete", synced && online.node().listsHeldCoins());
+                result.put("complete", synced);
             }
             output.print(context.terminal(), result);
-            if (output.isText() && !online.node().listsHeldCoins()) {
-                context.terminal()
-                        .printErr("this node is older than release 1.1.0 and does not list collateral or frozen coins");
-            }
         }
         return ExitCode.OK.number();
     }

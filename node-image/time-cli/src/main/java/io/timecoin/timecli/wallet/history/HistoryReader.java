@@ -2,12 +2,10 @@ package io.timecoin.timecli.wallet.history;
 
 import io.timecoin.api.Amounts;
 import io.timecoin.api.Calls;
-import io.timecoin.api.Results.HistoryEntry;
 import io.timecoin.api.Results.KnownTransaction;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.api.WalletCalls;
-import io.timecoin.api.WalletQueries;
 import io.timecoin.cli.Plural;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
@@ -25,7 +23,6 @@ import io.timecoin.wallet.Holdings;
 import io.timecoin.wallet.PendingSpend;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,9 +36,6 @@ import java.util.stream.Stream;
 
 /** Reads the transaction history of a set of addresses from one node. */
 final class HistoryReader {
-    /** The maximum page size of {@code getaddresshistory}. */
-    private static final int HISTORY_PAGE = 1_000;
-
     private final RpcClient node;
     private final NetworkType network;
     private final Set<Address> own;
@@ -89,19 +83,9 @@ final class HistoryReader {
         int wanted = Math.clamp(limit + 1L, 1, Integer.MAX_VALUE);
         int pageSize =
                 period.to().isPresent() ? WalletCalls.MAX_TRANSFERS : Math.min(wanted, WalletCalls.MAX_TRANSFERS);
-        WalletCalls.TransferPage page;
-        try {
-            // One starting point for all addresses, or a new block would be seen by some only.
-            page = transfers.before(new WalletCalls.Cursor(node.call(Calls.blockCount()) + 1, 0), pageSize);
-        } catch (RpcException e) {
-            if (!WalletCalls.isUnsupported(e)) {
-                throw e;
-            }
-            List<HistoryRow> confirmed = oneByOne(period, wanted);
-            confirmed.forEach(row -> unconfirmed.remove(row.txid()));
-            Stream.concat(unconfirmed.values().stream(), confirmed.stream()).forEach(rows::add);
-            return rows.isCut;
-        }
+        // One starting point for all addresses, or a new block would be seen by some only.
+        WalletCalls.TransferPage page =
+                transfers.before(new WalletCalls.Cursor(node.call(Calls.blockCount()) + 1, 0), pageSize);
         page.transfers().forEach(transfer -> unconfirmed.remove(transfer.txid()));
         unconfirmed.values().forEach(rows::add);
         while (add(page, unconfirmed.keySet(), rows)) {
@@ -187,36 +171,8 @@ final class HistoryReader {
                 found.putIfAbsent(txid, toRow(known.get()));
             }
         }
-        frozen.forEach(txid -> found.putIfAbsent(txid, unknown(txid, "pending")));
+        frozen.forEach(txid -> found.putIfAbsent(txid, pendingAndUnknown(txid)));
         return found;
-    }
-
-    /** Fallback for a node of release 1.0.0, which needs one call per address and per transaction. */
-    private List<HistoryRow> oneByOne(TimeRange period, int limit) throws RpcException, InterruptedException {
-        Map<Hash, Long> heights = new LinkedHashMap<>();
-        for (Address address : own) {
-            WalletQueries.<HistoryEntry>readPages(
-                    HISTORY_PAGE,
-                    last -> node.call(Calls.history(address, HISTORY_PAGE, last.map(HistoryEntry::txid))),
-                    entry -> heights.put(entry.txid(), entry.height()));
-        }
-        List<HistoryRow> movements = new ArrayList<>();
-        for (Hash txid :
-                heights.entrySet().stream()
-                        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                        .map(Map.Entry::getKey)
-                        .toList()) {
-            Optional<KnownTransaction> known = fetch(txid);
-            HistoryRow movement = known.isPresent() ? toRow(known.get()) : unknown(txid, "confirmed");
-            if (movements.size() == limit || period.startsAfter(movement.time())) {
-                break;
-            }
-            if (period.contains(movement.time())) {
-                movements.add(movement);
-            }
-            progress.accept("reading the history: " + Plural.of(movements.size(), "transaction") + " so far");
-        }
-        return movements;
     }
 
     /** Fetches and caches a transaction; empty if the node does not have it. */
@@ -232,8 +188,9 @@ final class HistoryReader {
                 .anyMatch(own::contains);
     }
 
-    private HistoryRow unknown(Hash txid, String state) {
-        return new HistoryRow(txid, Optional.empty(), state, Optional.empty(), List.of(), notes.getOrDefault(txid, ""));
+    private HistoryRow pendingAndUnknown(Hash txid) {
+        return new HistoryRow(
+                txid, Optional.empty(), "pending", Optional.empty(), List.of(), notes.getOrDefault(txid, ""));
     }
 
     private HistoryRow toRow(WalletCalls.Transfer transfer) {

@@ -9,7 +9,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
-import io.timecoin.timecli.finality.MemberSetVerifier;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.Holdings;
@@ -52,24 +51,15 @@ record CurrentRegistration(Optional<Member> masternode, Optional<Coin> deposit, 
                         .filter(entry -> entry.masternode().map(Member::publicKey).equals(Optional.of(key)))
                         .map(Holdings.Entry::coin)
                         .toList();
-        Optional<WalletCalls.NewestRegistration> newest =
-                online.client().callIfSupported(WalletCalls.registration(key));
-        if (newest.isPresent()) {
-            return new CurrentRegistration(
-                    newest.get().masternode(),
-                    deposits.stream()
-                            .filter(coin ->
-                                    newest.get().masternode().isEmpty()
-                                            || newest.get().collateral().equals(Optional.of(coin.outpoint())))
-                            .findFirst(),
-                    newest.get().awaitsBlock());
-        }
-        // Before release 1.5.0 a node reports the registration as of its newest block.
-        if (inMempool(online).stream().anyMatch(record -> record.key().equals(key))) {
-            throw CommandException.badInput(
-                    "a change of this masternode awaits its block; nothing was sent. Repeat the command after the next block");
-        }
-        return new CurrentRegistration(registered(online, key), deposits.stream().findFirst(), false);
+        WalletCalls.NewestRegistration newest = online.client().call(WalletCalls.registration(key));
+        return new CurrentRegistration(
+                newest.masternode(),
+                deposits.stream()
+                        .filter(coin ->
+                                newest.masternode().isEmpty()
+                                        || newest.collateral().equals(Optional.of(coin.outpoint())))
+                        .findFirst(),
+                newest.awaitsBlock());
     }
 
     /** Follows a refusal that rests on this registration. */
@@ -92,18 +82,5 @@ record CurrentRegistration(Optional<Member> masternode, Optional<Coin> deposit, 
     private static Stream<MembershipRecord> records(Transaction transaction, Wallet wallet) {
         return transaction.outputs().stream()
                 .flatMap(output -> MembershipRecord.parse(output.scriptPubkey(), wallet.network()).stream());
-    }
-
-    private static Optional<Member> registered(OnlineWallet online, PublicKey key)
-            throws RpcException, InterruptedException {
-        try {
-            return online.client().find(WalletCalls.masternode(key));
-        } catch (RpcException e) {
-            if (!WalletCalls.isUnsupported(e)) {
-                throw e;
-            }
-            // A node of release 1.0.0 lacks this method, so derive the result from its blocks.
-            return MemberSetVerifier.trusting(online.genesis(), online.client()).registered(key);
-        }
     }
 }

@@ -70,9 +70,6 @@ final class Leave extends MembershipRequest {
 
     private Change byCollateral(OnlineWallet online, Holdings holdings, String name)
             throws RpcException, InterruptedException {
-        if (!online.node().listsHeldCoins()) {
-            throw CommandException.failed("this node does not list collateral; ask a node of release 1.1.0 or later");
-        }
         List<PublicKey> matching =
                 holdings.entries().stream()
                         .flatMap(entry -> entry.masternode().stream())

@@ -120,19 +120,14 @@ public record OnlineWallet(
 
     /**
      * Like {@link #discoverUsedAddresses}, but also past many unused addresses, which takes about a second. Every
-     * figure that claims to cover the whole wallet needs that. A node of release 1.0.0 would need a request for each
-     * address, so it gets the quick check.
+     * figure that claims to cover the whole wallet needs that.
      *
      * @param gap the number of consecutive unused addresses that ends the scan
      * @return whether it has found any
      */
     public boolean discoverAllAddresses(int gap) throws NodeException, InterruptedException, IOException {
         keepUp();
-        int known = wallet().derived();
-        return addAddresses(
-                node.searchesInBatches(wallet().addresses(known, known + 1))
-                        ? scan().count(wallet(), gap)
-                        : scan().countIfOutdated(wallet(), 0));
+        return addAddresses(scan().count(wallet(), gap));
     }
 
     /** Lets a wallet that is in regular use go on paying IDs on a pruned node; see {@link SpendReader#keepUp}. */

@@ -37,9 +37,6 @@ record QuorumView(NodeStatus node) {
     /** Describes the missing quorum; empty if there is one, or the node cannot tell. */
     Optional<String> missing() {
         List<Seats.Voter> voters = node.seats().voters();
-        if (voters.isEmpty()) {
-            return missing(node.consensus().activeMasternodes(), node.consensus().totalMasternodes());
-        }
         if (node.seats().voter(node.nodeId()).isPresent()) {
             return missing(voters.stream().filter(Seats.Voter::live).count(), voters.size());
         }

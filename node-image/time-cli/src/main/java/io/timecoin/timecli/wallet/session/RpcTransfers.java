@@ -68,17 +68,9 @@ record RpcTransfers(RpcClient client) {
     /** See {@link WalletNode#transfersBefore}. */
     WalletNode.TransferPage before(Collection<Address> addresses, Optional<DepositCursor> before, int limit)
             throws RpcException, InterruptedException {
-        WalletCalls.TransferPage page;
-        try {
-            page =
-                    new TransferReader(client, addresses)
-                            .before(before.map(at -> new WalletCalls.Cursor(at.height(), at.position())), limit);
-        } catch (RpcException e) {
-            if (!WalletCalls.isUnsupported(e)) {
-                throw e;
-            }
-            return new WalletNode.TransferPage(List.of(), Optional.empty(), false);
-        }
+        WalletCalls.TransferPage page =
+                new TransferReader(client, addresses)
+                        .before(before.map(at -> new WalletCalls.Cursor(at.height(), at.position())), limit);
         return new WalletNode.TransferPage(
                 page.transfers().stream()
                         .map(one ->

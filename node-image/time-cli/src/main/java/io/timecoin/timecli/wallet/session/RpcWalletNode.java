@@ -30,12 +30,10 @@ import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Adapts a node's JSON-RPC API to the wallet, falling back to the older methods for a node of release 1.0.0. */
+/** Adapts a node's JSON-RPC API to the wallet. */
 public final class RpcWalletNode implements WalletNode, ChainHistory {
     private final RpcClient client;
     private final Consumer<String> progress;
-    private boolean listsHeldCoins = true;
-    private boolean hasSummaries = true;
 
     private interface RpcQuery<T> {
         T run() throws RpcException, InterruptedException;
@@ -49,11 +47,6 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     /** Splits addresses into batches of the maximum size for one call. */
     static List<List<Address>> batches(Collection<Address> addresses) {
         return addresses.stream().gather(Gatherers.windowFixed(WalletCalls.MAX_ADDRESSES)).toList();
-    }
-
-    /** False once the node has turned out to list spendable coins only. */
-    public boolean listsHeldCoins() {
-        return listsHeldCoins;
     }
 
     @Override
@@ -78,21 +71,15 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     @Override
     public OutputPage outputsAfter(Collection<Address> owners, Optional<OutPoint> after, int limit)
             throws NodeException, InterruptedException {
-        Optional<List<Output>> page = query(() -> withHeld(owners, after, limit));
-        // A node of release 1.0.0 cannot start a page at any position.
-        return page.isPresent()
-                ? new OutputPage(page.get(), page.get().size() >= limit)
-                : WalletNode.super.outputsAfter(owners, after, limit);
+        List<Output> page = query(() -> page(owners, after, limit));
+        return new OutputPage(page, page.size() >= limit);
     }
 
     @Override
     public Optional<Summary> summary(Collection<Address> owners) throws NodeException, InterruptedException {
-        if (!hasSummaries) {
-            return Optional.empty();
-        }
-        Optional<WalletCalls.Summary> summary = query(() -> WalletQueries.summary(client, owners, progress));
-        hasSummaries = summary.isPresent();
-        return summary.filter(WalletCalls.Summary::isHeldComplete).map(RpcWalletNode::summary);
+        return query(() -> WalletQueries.summary(client, owners, progress))
+                .filter(WalletCalls.Summary::isHeldComplete)
+                .map(RpcWalletNode::summary);
     }
 
     private static Summary summary(WalletCalls.Summary summary) {
@@ -106,29 +93,9 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
                 summary.held().stream().map(RpcWalletNode::output).toList());
     }
 
-    /** Empty for a node that lists spendable coins only. */
-    private Optional<List<Output>> withHeld(Collection<Address> owners, Optional<OutPoint> after, int limit)
+    private List<Output> page(Collection<Address> owners, Optional<OutPoint> after, int limit)
             throws RpcException, InterruptedException {
-        if (listsHeldCoins) {
-            Optional<List<WalletCalls.HeldOutput>> held =
-                    client.callIfSupported(WalletCalls.outputs(owners, after, limit));
-            if (held.isPresent()) {
-                return Optional.of(held.get().stream().map(RpcWalletNode::output).toList());
-            }
-            listsHeldCoins = false;
-        }
-        return Optional.empty();
-    }
-
-    private List<Output> page(List<Address> owners, Optional<OutPoint> after, int limit)
-            throws RpcException, InterruptedException {
-        Optional<List<Output>> page = withHeld(owners, after, limit);
-        if (page.isPresent()) {
-            return page.get();
-        }
-        return client.call(Calls.unspent(owners, 0, after)).stream()
-                .map(one -> new Output(coin(one), Optional.empty()))
-                .toList();
+        return client.call(WalletCalls.outputs(owners, after, limit)).stream().map(RpcWalletNode::output).toList();
     }
 
     private static Output output(WalletCalls.HeldOutput held) {
@@ -149,24 +116,8 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
         return query(() -> hasHistory(addresses) || !page(addresses, Optional.empty(), 1).isEmpty());
     }
 
-    /** Whether {@link #anyUsed} takes one request for many addresses, found by asking for the history of these. */
-    boolean searchesInBatches(List<Address> sample) throws NodeException, InterruptedException {
-        return query(
-                () -> client.callIfSupported(WalletCalls.transfers(sample, Optional.empty(), 1, true)).isPresent());
-    }
-
     private boolean hasHistory(List<Address> addresses) throws RpcException, InterruptedException {
-        Optional<WalletCalls.TransferPage> newest =
-                client.callIfSupported(WalletCalls.transfers(addresses, Optional.empty(), 1, true));
-        if (newest.isPresent()) {
-            return !newest.get().transfers().isEmpty();
-        }
-        for (Address address : addresses) {
-            if (!client.call(Calls.history(address, 1, Optional.empty())).isEmpty()) {
-                return true;
-            }
-        }
-        return false;
+        return !client.call(WalletCalls.transfers(addresses, Optional.empty(), 1, true)).transfers().isEmpty();
     }
 
     @Override
