@@ -2,7 +2,7 @@ package io.timecoin.console.page;
 
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.WaveList;
+import io.timecoin.operator.rollout.forecast.WaveList;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.util.List;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.platform.health.RolloutProgress;
-import io.timecoin.operator.rollout.WaveList;
+import io.timecoin.operator.rollout.forecast.WaveList;
 import io.timecoin.operator.rollout.gates.FirstBlock;
 import io.timecoin.operator.rollout.gates.GateName;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.WaveList;
+import io.timecoin.operator.rollout.forecast.WaveList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -10,6 +10,8 @@ import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
+import io.timecoin.operator.rollout.scaling.HibernationPlanner;
+import io.timecoin.operator.rollout.scaling.Scaling;
 import java.util.List;
 import java.util.Optional;
 

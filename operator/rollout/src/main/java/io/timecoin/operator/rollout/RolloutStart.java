@@ -14,12 +14,12 @@ import io.timecoin.operator.rollout.plan.WaveLimits;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Move;
-import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.Strategies;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
@@ -102,8 +102,8 @@ final class RolloutStart {
             // An image that no host can pull cures no halt, and would make a short one long.
             return Preflight.evaluate(context);
         }
-        if (needsNoBlocks(context)) {
-            return PartialDecision.of(context, state -> state.excuseNone(!isFirstStart(context)))
+        if (Strategies.needsNoBlocks(context)) {
+            return PartialDecision.of(context, state -> state.excuseNone(!Strategies.isFirstStart(context)))
                     .then(next -> Preflight.skip(next, "the chain has halted"))
                     .then(RolloutStart::beginWaves);
         }
@@ -113,27 +113,13 @@ final class RolloutStart {
     }
 
     private static PartialDecision beginWaves(ReconcileContext context) {
-        return PartialDecision.of(context, state -> state.chooseStrategy(strategy(context)))
+        return PartialDecision.of(context, state -> state.chooseStrategy(Strategies.choose(context)))
                 .then(RolloutStart::announce)
                 .to(new Move.NextWave());
     }
 
-    /** The strategy of a rollout that begins now. */
-    static RolloutStrategy strategy(ReconcileContext context) {
-        return needsNoBlocks(context) ? RolloutStrategy.ALL_AT_ONCE : context.input().spec().rollout().strategy();
-    }
-
-    /** Whether there is no block production to protect. */
-    private static boolean needsNoBlocks(ReconcileContext context) {
-        return isFirstStart(context) || Outages.haveStoppedChain(context);
-    }
-
-    private static boolean isFirstStart(ReconcileContext context) {
-        return context.stable().isEmpty() && context.network().live() < context.network().quorum().votes();
-    }
-
     private static PartialDecision announce(ReconcileContext context) {
-        boolean firstStart = isFirstStart(context);
+        boolean firstStart = Strategies.isFirstStart(context);
         WaveLimits limits = context.limits();
         List<List<String>> waves = Planner.plan(context.network(), Scopes.current(context), limits);
         String how =

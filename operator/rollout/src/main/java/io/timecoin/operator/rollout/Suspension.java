@@ -1,5 +1,8 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.forecast.RemainingWaves;
+import io.timecoin.operator.rollout.network.Workloads;
+import io.timecoin.operator.rollout.reconcile.MaintenanceWindow;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
@@ -14,7 +17,6 @@ import java.util.Optional;
  * status shows the plan.
  */
 final class Suspension {
-    static final String LASTING_COPY = "a volume that keeps the chain, which the condition VolumesMatch explains";
 
     private Suspension() {}
 
@@ -27,7 +29,7 @@ final class Suspension {
             return RolloutEnd.settle(context);
         }
         return mustNotStop
-                ? suspend(context, LASTING_COPY, false).because(WaitReason.VOLUME_LOST)
+                ? suspend(context, Workloads.LASTING_COPY, false).because(WaitReason.VOLUME_LOST)
                 : suspend(context, PauseText.END, false);
     }
 

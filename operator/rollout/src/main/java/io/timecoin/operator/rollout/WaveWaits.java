@@ -13,6 +13,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
+import io.timecoin.operator.rollout.scaling.RemovalPrecedence;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;

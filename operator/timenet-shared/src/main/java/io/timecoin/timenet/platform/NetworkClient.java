@@ -7,7 +7,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.ChangePlan;
+import io.timecoin.operator.rollout.forecast.ChangePlan;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.load.Funds;

@@ -3,7 +3,7 @@ package io.timecoin.timenet.platform;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
-import io.timecoin.operator.rollout.ChangePlan;
+import io.timecoin.operator.rollout.forecast.ChangePlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

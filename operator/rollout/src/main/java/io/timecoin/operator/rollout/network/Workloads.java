@@ -18,6 +18,10 @@ public record Workloads(
         Map<String, String> missingObjects,
         Optional<String> lastCopies,
         Optional<String> restoreAdvice) {
+    /** What a change waits for while there are {@link #lastCopies}. */
+    public static final String LASTING_COPY =
+            "a volume that keeps the chain, which the condition VolumesMatch explains";
+
     /** The findings of a platform that has none. */
     public static final Workloads NONE = new Workloads(Optional.empty(), Map.of(), Optional.empty(), Optional.empty());
 

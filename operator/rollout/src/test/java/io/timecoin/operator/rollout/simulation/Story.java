@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
-import io.timecoin.operator.rollout.ChangePlan;
-import io.timecoin.operator.rollout.Forecast;
-import io.timecoin.operator.rollout.StoredObservation;
+import io.timecoin.operator.rollout.forecast.ChangePlan;
+import io.timecoin.operator.rollout.forecast.Forecast;
+import io.timecoin.operator.rollout.forecast.StoredObservation;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.status.ConditionType;

@@ -1,8 +1,8 @@
 package io.timecoin.operator.rollout.simulation;
 
-import static io.timecoin.operator.rollout.WaveList.State.CURRENT;
-import static io.timecoin.operator.rollout.WaveList.State.PASSED;
-import static io.timecoin.operator.rollout.WaveList.State.TO_COME;
+import static io.timecoin.operator.rollout.forecast.WaveList.State.CURRENT;
+import static io.timecoin.operator.rollout.forecast.WaveList.State.PASSED;
+import static io.timecoin.operator.rollout.forecast.WaveList.State.TO_COME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -10,8 +10,8 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
-import io.timecoin.operator.rollout.WaveList;
-import io.timecoin.operator.rollout.WaveList.Entry;
+import io.timecoin.operator.rollout.forecast.WaveList;
+import io.timecoin.operator.rollout.forecast.WaveList.Entry;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;

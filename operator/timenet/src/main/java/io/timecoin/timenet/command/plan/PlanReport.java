@@ -3,7 +3,7 @@ package io.timecoin.timenet.command.plan;
 import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
-import io.timecoin.operator.rollout.ChangePlan;
+import io.timecoin.operator.rollout.forecast.ChangePlan;
 import io.timecoin.timenet.output.ResourceText;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.timecoin.timenet.command.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.operator.rollout.ChangePlan;
+import io.timecoin.operator.rollout.forecast.ChangePlan;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -15,7 +15,7 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.KeyedMasternode;
-import io.timecoin.operator.rollout.ChangePlan;
+import io.timecoin.operator.rollout.forecast.ChangePlan;
 import io.timecoin.timenet.Timenet;
 import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.image.ImageStore;

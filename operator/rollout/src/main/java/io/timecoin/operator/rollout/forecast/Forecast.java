@@ -1,4 +1,4 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.forecast;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Promotion;
@@ -19,10 +19,14 @@ import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.DroppedMasternodes;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
+import io.timecoin.operator.rollout.reconcile.MaintenanceWindow;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.scaling.HibernationPlanner;
+import io.timecoin.operator.rollout.scaling.RemovalPrecedence;
+import io.timecoin.operator.rollout.scaling.Scaling;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.PauseText;
 import io.timecoin.operator.rollout.text.RolloutText;
@@ -34,7 +38,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Predicts what {@link Rollout} would do, using the same rules, without side effects. */
+/** Predicts what {@code Rollout} would do, using the same rules, without side effects. */
 public final class Forecast {
     private final ReconcileContext context;
     private final boolean resumes;
@@ -51,7 +55,7 @@ public final class Forecast {
     }
 
     /**
-     * Plans the changes that bring a network to the desired state. The parameters are those of {@link Rollout#decide}.
+     * Plans the changes that bring a network to the desired state. The parameters are those of {@code Rollout.decide}.
      *
      * @param resumes whether the network is stopped, and first starts unchanged
      */

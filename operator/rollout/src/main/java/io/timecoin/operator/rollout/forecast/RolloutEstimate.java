@@ -1,4 +1,4 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.forecast;
 
 import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
@@ -9,7 +9,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.node.chain.EarlySlots;
-import io.timecoin.operator.rollout.RolloutTimeline.Course;
+import io.timecoin.operator.rollout.forecast.RolloutTimeline.Course;
 import io.timecoin.operator.rollout.network.GenesisTime;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.RevisionFields;

@@ -1,4 +1,4 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.scaling;
 
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
@@ -20,14 +20,14 @@ import java.util.stream.Stream;
  * while a rollout waits for it. A live voter may only while no rollout is in progress and the quorum can tolerate
  * losing it. A hibernated masternode stays hibernated, regardless of the others.
  */
-final class HibernationPlanner {
+public final class HibernationPlanner {
     private HibernationPlanner() {}
 
     /**
      * Stops the unresponsive ones of the hibernated masternodes immediately, and all if the network hibernates and has
      * all voters of its chain. A shared chain continues, so there they shut down gracefully, one at a time.
      */
-    static List<Action.Terminate> terminations(ReconcileContext context, HibernatedNodes nodes) {
+    public static List<Action.Terminate> terminations(ReconcileContext context, HibernatedNodes nodes) {
         Network network = context.network();
         boolean stopsAll = context.input().isHibernated() && network.hasWholeChain();
         return Stream.concat(
@@ -39,7 +39,7 @@ final class HibernationPlanner {
                 .toList();
     }
 
-    static HibernatedNodes plan(ReconcileContext context) {
+    public static HibernatedNodes plan(ReconcileContext context) {
         Network network = context.network();
         int spare = network.live() - network.quorum().votes();
         List<String> asleep = new ArrayList<>();

@@ -1,4 +1,4 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.forecast;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.PendingChange;
@@ -87,7 +87,7 @@ public record ChangePlan(
     }
 
     /** Converts the plan to {@code status.pending} of a paused network. */
-    PendingChange pending() {
+    public PendingChange pending() {
         return new PendingChange(
                 created,
                 restarted,

@@ -1,8 +1,7 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.Weekday;
 import io.timecoin.crds.v1alpha1.spec.WindowSpec;
-import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * Restricts the replacement of live masternodes to {@code rollout.window}. The window does not apply to masternodes
  * that are down, to a rollback, to a halted chain, or to the first start.
  */
-final class MaintenanceWindow {
+public final class MaintenanceWindow {
     private static final DateTimeFormatter FORMAT =
             DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm VV", Locale.ENGLISH);
 
@@ -37,7 +36,7 @@ final class MaintenanceWindow {
      *
      * @param target the ID of the target revision
      */
-    static Optional<String> opening(ReconcileContext context, String target) {
+    public static Optional<String> opening(ReconcileContext context, String target) {
         return Optional.ofNullable(context.input().spec().rollout().window())
                 .filter(_ -> context.stable().isPresent() && !context.input().isHalted())
                 .filter(_ -> !context.isRollback() || context.isRestartOnStable())

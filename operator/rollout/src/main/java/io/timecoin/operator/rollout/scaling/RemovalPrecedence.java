@@ -1,4 +1,4 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.scaling;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  *   <li>If a step of it is overdue or needs the rollout, the waves continue within the budget that remains.
  * </ol>
  */
-final class RemovalPrecedence {
+public final class RemovalPrecedence {
     /** A registration or deregistration takes effect within this many blocks. */
     private static final int BLOCKS_PER_STEP = 2;
 
@@ -40,7 +40,7 @@ final class RemovalPrecedence {
      * Whether a masternode is to be removed or replaced, or a replacement has started, so that scaling does not wait
      * for the end of a rollout.
      */
-    static boolean isPending(ReconcileContext context) {
+    public static boolean isPending(ReconcileContext context) {
         ScalingStatus stored = context.input().previous().scaling();
         return !context.dropped().isEmpty()
                 || replacesLostVoter(context)
@@ -53,7 +53,7 @@ final class RemovalPrecedence {
      * Returns the removal of voters that must finish before the rollout continues. Empty if there is none, in a
      * rollback, and on a halted chain.
      */
-    static Optional<Obstacle> awaited(ReconcileContext context) {
+    public static Optional<Obstacle> awaited(ReconcileContext context) {
         List<String> voters = droppedVoters(context);
         boolean isUrgent = context.isRollback() || context.current().onHaltedChain() || context.input().isHalted();
         if (voters.isEmpty() || isUrgent || JoinerRevisions.waitForRollout(context)) {
@@ -63,12 +63,12 @@ final class RemovalPrecedence {
     }
 
     /** Whether a masternode is to join while a lost voter has a seat, which may leave the waves no room. */
-    static boolean replacesLostVoter(ReconcileContext context) {
+    public static boolean replacesLostVoter(ReconcileContext context) {
         return !context.network().lostVoters().isEmpty() && !DroppedMasternodes.replacements(context.input()).isEmpty();
     }
 
     /** Describes how the seat of a lost voter will come free without the owner; empty if it will not. */
-    static Optional<Obstacle> releaseOfLostSeat(ReconcileContext context) {
+    public static Optional<Obstacle> releaseOfLostSeat(ReconcileContext context) {
         Network network = context.network();
         List<String> lost = network.lostVoters().stream().map(LostVoter::name).toList();
         String names = MessageText.abbreviate(lost);
@@ -86,7 +86,7 @@ final class RemovalPrecedence {
     }
 
     /** Describes the replacements that run the rollout's revision, and must join before it can be checked. */
-    static Optional<Obstacle> joiningCanaries(ReconcileContext context) {
+    public static Optional<Obstacle> joiningCanaries(ReconcileContext context) {
         List<String> names = JoinerRevisions.onChange(context).stream().map(Masternode::name).toList();
         return names.isEmpty() || context.isRollback()
                 ? Optional.empty()
@@ -98,7 +98,7 @@ final class RemovalPrecedence {
     }
 
     /** Describes the deregistrations that use up the budget, even in a rollback. */
-    static Optional<Obstacle> underWay(ReconcileContext context) {
+    public static Optional<Obstacle> underWay(ReconcileContext context) {
         return context.network()
                 .matching(one -> DroppedMasternodes.isUnderWay(context.input(), one))
                 .findFirst()
@@ -112,7 +112,7 @@ final class RemovalPrecedence {
     }
 
     /** Like {@link #awaited}, but only while the removal makes progress, or has yet to begin. */
-    static Optional<Obstacle> goesFirst(ReconcileContext context) {
+    public static Optional<Obstacle> goesFirst(ReconcileContext context) {
         ReconcileInput input = context.input();
         Duration patience =
                 input.blockInterval()
@@ -122,12 +122,12 @@ final class RemovalPrecedence {
         return awaited(context).filter(_ -> step == null || context.now().isBefore(step.since().plus(patience)));
     }
 
-    static List<String> droppedVoters(ReconcileContext context) {
+    public static List<String> droppedVoters(ReconcileContext context) {
         return context.dropped().stream().filter(context.network()::isVoter).map(Masternode::name).toList();
     }
 
     /** Whether the rollout has taken a voter down that is not back yet, or its gates are measuring. */
-    static boolean isWaveInFlight(ReconcileContext context) {
+    public static boolean isWaveInFlight(ReconcileContext context) {
         if (context.active().isEmpty()) {
             return false;
         }

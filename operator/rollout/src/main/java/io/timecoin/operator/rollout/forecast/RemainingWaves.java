@@ -1,4 +1,4 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.forecast;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -8,6 +8,7 @@ import io.timecoin.operator.rollout.plan.WaveLimits;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.Strategies;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,13 +17,13 @@ import java.util.List;
  *
  * @param strategy the strategy that the waves follow
  */
-record RemainingWaves(RolloutStrategy strategy, List<List<String>> waves) {
+public record RemainingWaves(RolloutStrategy strategy, List<List<String>> waves) {
     /**
      * Predicts the waves of the next reconciles.
      *
      * @param resumes whether the network is stopped, and first starts unchanged
      */
-    static RemainingWaves of(ReconcileContext context, boolean resumes) {
+    public static RemainingWaves of(ReconcileContext context, boolean resumes) {
         String desired = context.input().desired().id();
         boolean goesOn = context.active().filter(known -> known.revision().equals(desired)).isPresent();
         if (goesOn) {
@@ -30,8 +31,7 @@ record RemainingWaves(RolloutStrategy strategy, List<List<String>> waves) {
                     context.limits().strategy(),
                     remaining(currentWave(context), plan(context, Scopes.current(context), context.limits(), resumes)));
         }
-        RolloutStrategy strategy =
-                resumes ? context.input().spec().rollout().strategy() : RolloutStart.strategy(context);
+        RolloutStrategy strategy = resumes ? context.input().spec().rollout().strategy() : Strategies.choose(context);
         if (context.active().isEmpty() && !context.isRolloutDue()) {
             return new RemainingWaves(strategy, List.of());
         }

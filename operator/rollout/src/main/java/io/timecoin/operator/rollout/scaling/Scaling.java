@@ -1,4 +1,4 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.scaling;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
@@ -9,6 +9,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.Roster;
+import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
 import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
@@ -42,7 +43,7 @@ import java.util.function.Predicate;
  *
  * <p>The status records the masternode before any action on it, so that another process can continue.
  */
-final class Scaling {
+public final class Scaling {
 
     private Scaling() {}
 
@@ -51,17 +52,17 @@ final class Scaling {
      *
      * @param after the input once the step is done
      */
-    record PendingStep(Masternode masternode, ScalingStep step, ReconcileInput after) {}
+    public record PendingStep(Masternode masternode, ScalingStep step, ReconcileInput after) {}
 
     /**
      * The result of one reconcile.
      *
      * @param status the masternode that is joining or leaving, if any
      */
-    record Progress(Optional<ScalingStatus> status, PartialDecision step) {}
+    public record Progress(Optional<ScalingStatus> status, PartialDecision step) {}
 
     /** Performs the next step. */
-    static Progress next(ReconcileContext context) {
+    public static Progress next(ReconcileContext context) {
         Optional<ScalingStatus> stored = Optional.ofNullable(context.input().previous().scaling());
         Optional<String> hold = blockedBy(context);
         if (hold.isPresent()) {
@@ -81,7 +82,7 @@ final class Scaling {
     }
 
     /** Returns all pending steps in order, assuming that each succeeds. */
-    static List<PendingStep> expected(ReconcileInput input) {
+    public static List<PendingStep> expected(ReconcileInput input) {
         Optional<ScalingStatus> stored = Optional.ofNullable(input.previous().scaling());
         List<PendingStep> changes = new ArrayList<>();
         ReconcileInput next = input;
@@ -104,7 +105,7 @@ final class Scaling {
     }
 
     /** Returns the masternode and step that a status schedules for the next reconcile. */
-    static Optional<String> intent(TimeNetworkStatus status) {
+    public static Optional<String> intent(TimeNetworkStatus status) {
         return Optional.ofNullable(status.scaling()).map(scaling -> scaling.masternode() + " " + scaling.step());
     }
 
@@ -116,7 +117,7 @@ final class Scaling {
             return Optional.of("a node to report the chain's state");
         }
         if (context.input().workloads().lastCopies().isPresent()) {
-            return Optional.of(Suspension.LASTING_COPY);
+            return Optional.of(Workloads.LASTING_COPY);
         }
         if (context.isPaused()) {
             return Optional.of(PauseText.END);
