@@ -147,9 +147,6 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
         buildOnBase(index.name(), Map.of(), writer, Optional.of(clock.instant()), destination);
     }
 
-    /**
-     * Only the node has a cache here: those of the other programs come from training runs, which are not reproducible.
-     */
     private void buildOnBase(
             ImageReference name,
             Map<String, String> settings,
@@ -163,13 +160,13 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
             ContainerImage image;
             if (isOperator(name)) {
                 OperatorProgram program = OperatorProgram.ofCheckout(checkout, architecture);
-                image = OperatorImage.of(name, settings, checkout, program, Optional.empty());
+                image = OperatorImage.of(name, settings, checkout, program);
             } else {
                 Distribution node =
                         Distribution.ofCheckout(checkout)
                                 .with(architecture.natives(checkout))
                                 .shipped(new NativeCode(architecture, folder), folder, fileTime);
-                image = withNode(name, settings, node, baseJava(name, writer, folder), Optional.empty());
+                image = withNode(name, settings, node, baseJava(name, writer, folder));
             }
             destination.accept(fileTime.map(image::dated).orElse(image));
         } finally {
@@ -200,34 +197,23 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
             throws IOException {
         if (isOperator(name)) {
             OperatorProgram program = OperatorProgram.ofCheckout(checkout, Architecture.current());
-            Optional<Path> cache = new OperatorTraining(runtime, clock, say).cacheOf(program);
-            return OperatorImage.of(name, settings, checkout, program, cache);
+            return OperatorImage.of(name, settings, checkout, program);
         }
-        return withNode(
-                name,
-                settings,
-                Distribution.ofCheckout(checkout),
-                Optional.of(ImageJava.linked(runtime)),
-                isTestnet(name) ? new TestnetTraining(runtime, say).cacheOf(checkout) : Optional.empty());
+        return withNode(name, settings, Distribution.ofCheckout(checkout), Optional.of(ImageJava.linked(runtime)));
     }
 
     /**
      * Describes the node's or the testnet's image.
      *
      * @param java writes the node's startup cache; if empty, the node has none
-     * @param supervisorCache the AOT cache of the testnet's supervisor, if any
      */
     private ContainerImage withNode(
-            ImageReference name,
-            Map<String, String> settings,
-            Distribution node,
-            Optional<ImageJava> java,
-            Optional<Path> supervisorCache)
+            ImageReference name, Map<String, String> settings, Distribution node, Optional<ImageJava> java)
             throws IOException {
         Training training = java.<Training>map(this::caches).orElse(Training.NONE);
         Image image = localImage(name, settings, node, training);
         if (isTestnet(name)) {
-            return TestnetImage.of(name, settings, image, checkout, supervisorCache);
+            return TestnetImage.of(name, settings, image, checkout);
         }
         Optional<FileEntriesLayer> cache =
                 java.isPresent() && image.manifest().cached()

@@ -142,28 +142,6 @@ public record JavaRuntime(Path home, Path work) {
         return work.resolve(home.getFileName() + "-caches");
     }
 
-    /** Runs a program once, so that the JVM writes its AOT cache. */
-    interface Trainer {
-        void train(Path cache) throws IOException;
-    }
-
-    /**
-     * Returns a program's AOT cache, training it unless one is kept for this fingerprint of its jars and flags.
-     *
-     * @return empty if training fails
-     */
-    Optional<Path> cache(String program, String fingerprint, Consumer<String> say, Trainer trainer) throws IOException {
-        Path folder = work.resolve(home.getFileName() + "-" + program);
-        Path kept = folder.resolve(fingerprint).resolve(program + ".aot");
-        if (!Files.exists(kept)) {
-            say.accept("training the " + program + "'s start, once for this build (about ten seconds)");
-            StateFiles.deleteTree(folder);
-            Files.createDirectories(kept.getParent());
-            trainer.train(kept);
-        }
-        return Optional.of(kept).filter(Files::exists);
-    }
-
     FileEntriesLayer layer() throws IOException {
         FileEntriesLayer whole = Layers.tree("java", home, IN_IMAGE);
         List<FileEntry> needed =

@@ -55,7 +55,7 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
         return natives.resolve(NativeCode.CRYPTO_LIBRARY);
     }
 
-    /** Returns all jars that an AOT cache depends on. */
+    /** Returns all jars of the operator. */
     List<Path> jars() {
         List<Path> jars = new ArrayList<>(List.of(runner()));
         jars.addAll(libraries);

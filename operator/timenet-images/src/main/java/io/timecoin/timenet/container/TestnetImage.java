@@ -7,7 +7,6 @@ import io.timecoin.cli.Version;
 import io.timecoin.cli.context.Directories;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
-import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.image.NativeCode;
 import io.timecoin.timenet.testnet.HealthProbe;
@@ -20,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -31,7 +29,7 @@ final class TestnetImage {
     /** A fixed timestamp keeps the layer reproducible. */
     private static final Instant MANIFEST_TIME = Instant.EPOCH.plusSeconds(1);
 
-    static final List<String> JVM_FLAGS =
+    private static final List<String> JVM_FLAGS =
             List.of(
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
@@ -46,25 +44,20 @@ final class TestnetImage {
      * Describes the container image of a built node and the checkout's CLI.
      *
      * @param settings the container's environment variables
-     * @param cache the CLI's AOT cache, if any
      */
-    static ContainerImage of(
-            ImageReference name, Map<String, String> settings, Image node, Path checkout, Optional<Path> cache)
+    static ContainerImage of(ImageReference name, Map<String, String> settings, Image node, Path checkout)
             throws IOException {
         Directories directories = new Directories(TestnetLayout.STATE, TestnetLayout.DATA);
         ImageReference bundled = ImageReference.parse(TestnetLayout.NODE_IMAGE);
         Path place = directories.images().resolve(bundled.name()).resolve(bundled.tag());
         Path natives = place.resolve("native");
-        List<Path> jars = jars(checkout);
+        List<Path> jars = StateFiles.entries(checkout.resolve("operator/timenet/target/lib"));
 
         Map<String, String> environment = new TreeMap<>(directories.asEnvironment());
         environment.putAll(settings);
         List<String> javaArguments = new ArrayList<>(JVM_FLAGS);
         javaArguments.addAll(NativeCode.flags(natives));
-        cache.map(file -> ContainerImage.FOLDER.resolve(file.getFileName()))
-                .map(AotCache::reading)
-                .ifPresent(javaArguments::addAll);
-        // The AOT cache requires a fixed jar order, which a wildcard does not guarantee.
+        // A wildcard would leave the order of the jars to the file system.
         String classPath =
                 jars.stream()
                         .map(jar -> LIBRARIES.resolve(jar.getFileName()).toString())
@@ -81,9 +74,6 @@ final class TestnetImage {
             layers.add(Layers.files("cache", List.of(node.cache()), place));
         }
         layers.add(Layers.files("timenet", jars, LIBRARIES));
-        if (cache.isPresent()) {
-            layers.add(Layers.files("cache of timenet", List.of(cache.get()), ContainerImage.FOLDER));
-        }
         layers.add(manifest(node, place));
         return ContainerImage.builder(name, "TIME Coin testnet", node.manifest().commit())
                 .environment(environment)
@@ -94,10 +84,6 @@ final class TestnetImage {
                 .layers(layers)
                 .healthCheck(healthCheck)
                 .build();
-    }
-
-    static List<Path> jars(Path checkout) {
-        return StateFiles.entries(checkout.resolve("operator/timenet/target/lib"));
     }
 
     /** Adds the node's {@code image.json} with a fixed timestamp. */
