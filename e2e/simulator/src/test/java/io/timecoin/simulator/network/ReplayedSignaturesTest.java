@@ -78,7 +78,7 @@ class ReplayedSignaturesTest {
     }
 
     @Test
-    void anApprovalThatAFullNodeReplaysDoesNotShowThatItsVoterIsActive() {
+    void anApprovalThatAnotherPeerReplaysDoesNotShowThatItsVoterIsActive() {
         OpenChain chain = OpenChain.running(simulation, 4);
         VirtualNetwork network = chain.network();
         VirtualNode full = chain.add("full node");
@@ -101,7 +101,39 @@ class ReplayedSignaturesTest {
 
         network.send(network.node(2), observer, approval);
         network.run(REPLAY_INTERVAL);
-        assertThat(approvals.get()).as("relayed by a voter").hasSize(1);
+        assertThat(approvals.get()).as("from another voter").isEmpty();
+
+        network.send(author, observer, approval);
+        network.run(REPLAY_INTERVAL);
+        assertThat(approvals.get()).as("from its author").hasSize(1);
+    }
+
+    @Test
+    void aRelayedApprovalShowsThatItsVoterIsActiveOnlyWhileThatIsPresent() {
+        VirtualNetwork network = simulation.network(4, Duration.ofSeconds(2), List.of());
+        VirtualNode author = network.node(0);
+        VirtualNode observer = network.node(1);
+        network.conditions().disconnectPairwise(Set.of(author, observer));
+        network.startAll();
+        network.run(Duration.ofSeconds(20));
+        Message approval =
+                FinalityWire.toWire(
+                        ApprovalBatch.sign(network.chainId(), 0, List.of(network.chainId()), author.signer()));
+        Supplier<List<Instant>> relay =
+                () -> {
+                    network.send(network.node(2), observer, approval);
+                    network.run(REPLAY_INTERVAL);
+                    return observer.status().consensus().members().stream()
+                            .flatMap(member -> member.lastApproval().stream())
+                            .toList();
+                };
+        List<Instant> whilePresent = relay.get();
+        assertThat(whilePresent).hasSize(1);
+
+        author.crash();
+        network.run(Duration.ofSeconds(20));
+
+        assertThat(relay.get()).isEqualTo(whilePresent);
     }
 
     /** Stops a voter, and returns an action that sends its last notice from a full node and lets some time pass. */

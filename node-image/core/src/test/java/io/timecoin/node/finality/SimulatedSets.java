@@ -90,7 +90,7 @@ final class SimulatedSets {
     /** Whether the node knows the message's voter set and finds the message valid. */
     boolean isOf(FinalityChain node, FinalityEvent event) {
         return switch (event) {
-            case FinalityEvent.Approved(ApprovalBatch batch) ->
+            case FinalityEvent.Approved(ApprovalBatch batch, _) ->
                     batch.set() == node.set() && verifier(batch.set()).faultOf(batch).isEmpty();
             case FinalityEvent.Reported(LockReport report) ->
                     node.signersOf(report)

@@ -1,5 +1,6 @@
 package io.timecoin.node.core.state;
 
+import java.util.Comparator;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
@@ -22,6 +23,10 @@ public final class VoterActivity {
     /** A voter that is silent for longer is not active (api.md, Status). */
     private static final Duration ACTIVE_FOR = Duration.ofMinutes(3);
 
+    private static final Comparator<Vote> IN_ORDER_OF_SIGNING =
+            Comparator.comparingLong(Vote::height).thenComparingInt(Vote::round).thenComparing(Vote::phase);
+
+    private final SortedMap<PublicKey, Vote> newestVotes = new TreeMap<>();
     private final SortedMap<PublicKey, Long> signedHeights = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> votes = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> signsOfLife = new TreeMap<>();
@@ -34,12 +39,6 @@ public final class VoterActivity {
         signedHeight(member, height);
     }
 
-    /** Records a valid vote. */
-    public void signed(PublicKey member, Instant now) {
-        votes.put(member, now);
-        signsOfLife.put(member, now);
-    }
-
     /** Records a new heartbeat. */
     public void heartbeat(PublicKey member, Instant now) {
         signsOfLife.put(member, now);
@@ -50,21 +49,31 @@ public final class VoterActivity {
         signedHeights.merge(member, height, Math::max);
     }
 
-    /** Records an approval batch, which covers payments, the probe, or both. */
-    public void approved(ApprovalBatch batch, Instant now) {
+    /**
+     * Records an approval batch, which covers payments, the probe, or both.
+     *
+     * @param at empty if it may be a replay
+     */
+    public void approved(ApprovalBatch batch, Optional<Instant> at) {
         approvedSets.merge(batch.voter(), batch.set(), Math::max);
         boolean hasProbe = batch.txids().contains(ApprovalProbe.TXID);
         if (hasProbe) {
-            probes.put(batch.voter(), now);
+            at.ifPresent(now -> probes.put(batch.voter(), now));
         }
         if (!hasProbe || batch.txids().size() > 1) {
-            approvals.put(batch.voter(), now);
+            at.ifPresent(now -> approvals.put(batch.voter(), now));
         }
     }
 
-    /** Records a voter's verified vote. */
+    /** Records a voter's verified vote. Peers resend those of a voter that has died, so only a later one is a sign of life. */
     public void voted(Vote vote, Instant now) {
-        signed(vote.voter(), now);
+        Vote newest = newestVotes.get(vote.voter());
+        // Votes arrive for two heights at a time, so a lower one follows a rewind.
+        if (newest == null || IN_ORDER_OF_SIGNING.compare(vote, newest) > 0 || vote.height() < newest.height() - 1) {
+            newestVotes.put(vote.voter(), vote);
+            votes.put(vote.voter(), now);
+            signsOfLife.put(vote.voter(), now);
+        }
         if (vote.phase() == VoteStep.PRECOMMIT && vote.block().isPresent()) {
             signedHeight(vote.voter(), vote.height());
         }
@@ -85,7 +94,7 @@ public final class VoterActivity {
         return approvedSets.getOrDefault(member, 0L);
     }
 
-    /** Returns when the voter's last vote arrived. */
+    /** Returns when the voter's newest vote first arrived. */
     public Optional<Instant> lastSeen(PublicKey member) {
         return last(votes, member);
     }

@@ -32,8 +32,16 @@ public sealed interface FinalityEvent {
      */
     record Gossiped(Transaction transaction, boolean relay) implements FinalityEvent {}
 
-    /** A voter of the current set approved transactions. */
-    record Approved(ApprovalBatch batch) implements FinalityEvent {}
+    /**
+     * A voter of the current set approved transactions.
+     *
+     * @param isRecent false if it may be an old batch that another peer repeats, which counts for its payments alone
+     */
+    record Approved(ApprovalBatch batch, boolean isRecent) implements FinalityEvent {
+        public Approved(ApprovalBatch batch) {
+            this(batch, true);
+        }
+    }
 
     /** A peer sent a certificate, with the transaction if it has it. */
     record Certified(FinalityCertificate certificate, Optional<Transaction> transaction) implements FinalityEvent {}

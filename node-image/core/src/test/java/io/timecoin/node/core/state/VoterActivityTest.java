@@ -1,5 +1,12 @@
 package io.timecoin.node.core.state;
 
+import java.time.Instant;
+import java.util.Optional;
+import io.timecoin.node.certificate.commit.Vote;
+import io.timecoin.node.certificate.commit.VoteStep;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.masternode.MasternodeTier;
@@ -26,6 +33,25 @@ class VoterActivityTest {
         activity.signedHeight(member.publicKey(), 5);
 
         assertThat(lastSigned()).isEqualTo(7);
+    }
+
+    @Test
+    void onlyALaterVoteIsASignOfLife() {
+        activity.voted(vote(9, 1, VoteStep.PREVOTE), Instant.ofEpochSecond(1));
+        activity.voted(vote(9, 1, VoteStep.PRECOMMIT), Instant.ofEpochSecond(2));
+
+        activity.voted(vote(9, 1, VoteStep.PRECOMMIT), Instant.ofEpochSecond(3));
+        activity.voted(vote(9, 0, VoteStep.PRECOMMIT), Instant.ofEpochSecond(4));
+        activity.voted(vote(8, 2, VoteStep.PRECOMMIT), Instant.ofEpochSecond(5));
+        assertThat(activity.lastSeen(member.publicKey())).contains(Instant.ofEpochSecond(2));
+
+        activity.voted(vote(3, 0, VoteStep.PREVOTE), Instant.ofEpochSecond(6));
+        assertThat(activity.lastSeen(member.publicKey())).as("after a rewind").contains(Instant.ofEpochSecond(6));
+    }
+
+    private Vote vote(long height, int round, VoteStep phase) {
+        Signer signer = new StubSignatures().signer("member");
+        return new Vote(height, round, phase, Optional.empty(), Hash.ZERO, signer.publicKey(), signer.sign(Bytes.EMPTY));
     }
 
     private long lastSigned() {
