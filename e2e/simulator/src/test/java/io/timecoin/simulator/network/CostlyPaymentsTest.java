@@ -11,6 +11,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -20,6 +21,7 @@ import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.forgery.Floods;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -36,8 +38,15 @@ class CostlyPaymentsTest {
     private static final Duration PACE = Duration.ofMillis(100);
     private static final Duration SOON = Duration.ofSeconds(10);
 
+    private final List<NodeAction.ChargeWasted> charges = new ArrayList<>();
     private final VirtualNetwork network =
-            new Simulation(1, List.of())
+            new Simulation(
+                            1,
+                            List.of((_, effect) -> {
+                                if (effect instanceof NodeAction.ChargeWasted charge) {
+                                    charges.add(charge);
+                                }
+                            }))
                     .network(
                             4,
                             Duration.ofSeconds(2),
@@ -88,6 +97,22 @@ class CostlyPaymentsTest {
                 SOON,
                 () -> victim.disk().load().unspent().find(Utxo.createdBy(child).getFirst().outpoint()).isPresent(),
                 "the child is in a block");
+    }
+
+    @Test
+    void thePoolPaysExtraForALargePaymentOnlyIfItIsOfNoUse() {
+        VirtualNode sender = network.add("unknown");
+        sender.corrupt((message, _) -> List.of(message));
+        start();
+        Message payment = new TransactionBroadcast(spend(coins().subList(0, 1), COINS));
+
+        network.send(sender, victim, payment);
+        network.run(PACE);
+        assertThat(charges).isEmpty();
+
+        network.send(sender, victim, payment);
+        network.run(PACE);
+        assertThat(charges).singleElement().matches(charge -> charge.bytes() > 100L * COINS);
     }
 
     private void start() {

@@ -56,6 +56,7 @@ class VirtualLinksContractTest extends TransportContract {
                 case NodeAction.Send(var to, var message) -> to.forEach(id -> network.links.send(host, id, message));
                 case NodeAction.HandshakeDone(var id, _, var encoding) -> network.links.handshakeDone(id, encoding);
                 case NodeAction.Close(var id, _, _) -> network.links.close(id);
+                case NodeAction.ChargeWasted _ -> {}
                 case NodeAction.Encrypt _ -> throw new AssertionError("encryption is not simulated");
             }
         }

@@ -78,7 +78,7 @@ public final class Footprint {
         return FRAME + 3 * HASH * batch.txids().size();
     }
 
-    private static long of(Transaction transaction) {
+    public static long of(Transaction transaction) {
         long bytes = TRANSACTION;
         for (TxInput input : transaction.inputs()) {
             bytes += INPUT + input.scriptSig().length();

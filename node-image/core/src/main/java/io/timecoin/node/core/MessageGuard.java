@@ -1,9 +1,12 @@
 package io.timecoin.node.core;
 
 import io.timecoin.node.accounts.CheckAccounts;
+import io.timecoin.node.accounts.Footprint;
 import io.timecoin.node.accounts.SignatureMeter;
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.state.LocalChain;
@@ -39,6 +42,9 @@ import java.util.function.Consumer;
 final class MessageGuard {
     /** Proofs of one answer are handled until they add up to this many checks. An honest answer has fewer than 800. */
     static final int CHECKS_PER_ANSWER = 1_024;
+
+    /** The pool pays extra for a payment with more heap, unless it is new and enters the mempool. */
+    static final int HEAVY_PAYMENT_BYTES = 4 * 1024;
 
     private final LocalChain chain;
     private final PeerTable peers;
@@ -80,12 +86,30 @@ final class MessageGuard {
             return;
         }
         switch (message) {
-            case TransactionBroadcast(Transaction payment) when CheckAccounts.isCostly(payment) ->
-                    routeCostly(from, message, payment);
+            case TransactionBroadcast broadcast -> receivedPayment(from, broadcast);
             case FinalityProofs(List<FinalityProof> proofs) -> receivedProofs(from, proofs);
             case TransactionApprovals approvals when !speaksFor(from, approvals.voter()) -> {}
             case Message _ -> route(from, message);
         }
+    }
+
+    private void receivedPayment(ConnectionId from, TransactionBroadcast broadcast) {
+        Transaction payment = broadcast.transaction();
+        long heap = Footprint.of(payment);
+        boolean mayBeWasted = heap > HEAVY_PAYMENT_BYTES && peers.key(from).filter(chain::isVoter).isEmpty();
+        boolean wasKnown = mayBeWasted && isInMempool(payment);
+        if (CheckAccounts.isCostly(payment)) {
+            routeCostly(from, broadcast, payment);
+        } else {
+            route(from, broadcast);
+        }
+        if (mayBeWasted && (wasKnown || !isInMempool(payment))) {
+            step.add(new NodeAction.ChargeWasted(from, Bincode.size(payment) + heap));
+        }
+    }
+
+    private boolean isInMempool(Transaction payment) {
+        return finality.contents().unconfirmed(payment.txid()).isPresent();
     }
 
     /**
@@ -135,7 +159,7 @@ final class MessageGuard {
 
     private void routeCostly(ConnectionId from, Message message, Transaction payment) {
         Optional<PublicKey> voter = peers.key(from).filter(chain::isVoter);
-        if (finality.contents().unconfirmed(payment.txid()).isPresent()) {
+        if (isInMempool(payment)) {
             // Its signatures are not checked again.
             route(from, message);
         } else if (voter.isPresent()) {
@@ -154,7 +178,7 @@ final class MessageGuard {
             long before = meter.checks();
             route(from, message);
             boolean isTakenOver = wasAwaited && !finality.isAwaitedByHandover(txid);
-            if (!isTakenOver && finality.contents().unconfirmed(txid).isEmpty()) {
+            if (!isTakenOver && !isInMempool(payment)) {
                 accounts.wasted(sender, meter.checks() - before, senders, step.now());
             }
         }

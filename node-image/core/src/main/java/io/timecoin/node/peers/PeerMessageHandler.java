@@ -66,7 +66,7 @@ final class PeerMessageHandler {
     void onBadLine(Session session, LineFault fault, String detail, Instant now) {
         onTraffic(session);
         switch (fault) {
-            case UNKNOWN_MESSAGE, TOO_HEAVY -> {}
+            case UNKNOWN_MESSAGE, TOO_HEAVY, NO_ROOM -> {}
             case EMPTY, BAD_FIELD, LIST_TOO_LONG -> {
                 session.badLines++;
                 if (session.badLines >= MAX_BAD_LINES) {

@@ -14,5 +14,7 @@ public enum LineFault {
     TOO_LONG,
     LIST_TOO_LONG,
     /** The parsed message would take more heap than a line of its length may. */
-    TOO_HEAVY
+    TOO_HEAVY,
+    /** The unfinished lines of all peers exceeded their limit, and this one was skipped. */
+    NO_ROOM
 }

@@ -4,9 +4,9 @@ package io.timecoin.node.net;
 public enum DropReason {
     /** The outbound queue exceeded its limit. */
     QUEUE_FULL,
-    /** The peer read nothing within the write deadline. */
+    /** The peer read nothing within the write deadline, or hardly anything while others waited for answers. */
     NOT_READING,
-    /** Partial messages of all peers exceeded their shared limit, and this peer's was the largest. */
+    /** Partial messages of all peers exceeded their shared limit, and this peer's were too short to be skipped. */
     UNFINISHED_LINES,
     /** The negotiated encryption could not be established. */
     NOT_ENCRYPTED,

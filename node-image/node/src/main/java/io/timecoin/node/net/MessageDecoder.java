@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.timecoin.node.wire.WireLimits;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 
 /**
@@ -18,15 +19,27 @@ final class MessageDecoder extends ByteToMessageDecoder {
         HANDSHAKE,
         HELD,
         OPEN,
-        /** The peer exceeded the limit, so all further input is discarded. */
+        /** The peer exceeded the limit or the connection is closing, so all further input is discarded. */
         DISCARDING
     }
+
+    /** A buffer may exceed twice its content by this much before it is replaced by a smaller one. */
+    private static final int SLACK_BYTES = 4 * 1024;
+
+    /** Only a longer message can be {@linkplain #evict evicted}. Shorter ones are not all resent. */
+    private static final int EVICTABLE_BYTES = 32 * 1024;
 
     private final IntPredicate mayRead;
     private State state = State.HANDSHAKE;
     private int limit = WireLimits.HANDSHAKE_LINE_BYTES;
     private int scanned;
     private boolean anyLine;
+
+    /** The most bytes that are left of an evicted message; 0 if there is none. */
+    private long evictedLeft;
+
+    /** Whether that message ends with an LF. */
+    private boolean isEvictedLine;
 
     /** Sets the message size limit after the handshake. Held bytes are decoded at the next read. */
     void allowLines(int bytes) {
@@ -56,6 +69,62 @@ final class MessageDecoder extends ByteToMessageDecoder {
         return actualReadableBytes();
     }
 
+    /** Returns the memory that holds those bytes. */
+    int bufferBytes() {
+        return internalBuffer().capacity();
+    }
+
+    /**
+     * Discards the first message in the buffer, and its rest as it arrives. The caller must trigger a read later.
+     *
+     * @return the most bytes that the message may have, or empty if it is too short to be evicted
+     */
+    OptionalInt evict(ChannelHandlerContext context) {
+        ByteBuf in = internalBuffer();
+        if (state != State.OPEN || in.readableBytes() <= EVICTABLE_BYTES) {
+            return OptionalInt.empty();
+        }
+        int length = 0;
+        if (evictedLeft == 0) {
+            isEvictedLine = in.getByte(in.readerIndex()) != Framing.MARK;
+            int end = isEvictedLine ? endOfLine(in) : -1;
+            length = !isEvictedLine ? in.getInt(in.readerIndex() + 1) : end < 0 ? limit : end - in.readerIndex();
+            if (length <= EVICTABLE_BYTES || length > limit) {
+                return OptionalInt.empty();
+            }
+            evictedLeft = length + (isEvictedLine ? 1L : Framing.HEADER_BYTES);
+            scanned = 0;
+        }
+        skipEvicted(context, in);
+        shrink();
+        return OptionalInt.of(length);
+    }
+
+    private void skipEvicted(ChannelHandlerContext context, ByteBuf in) {
+        int bytes = (int) Math.min(evictedLeft, in.readableBytes());
+        int beforeEnd = isEvictedLine ? in.bytesBefore(bytes, (byte) '\n') : -1;
+        in.skipBytes(beforeEnd < 0 ? bytes : beforeEnd + 1);
+        evictedLeft = beforeEnd < 0 ? evictedLeft - bytes : 0;
+        if (isEvictedLine && beforeEnd < 0 && evictedLeft == 0) {
+            refuse(context);
+        }
+    }
+
+    /** Discards what is buffered, and all further input. */
+    void discardAll() {
+        state = State.DISCARDING;
+        internalBuffer().skipBytes(actualReadableBytes());
+        shrink();
+    }
+
+    /** A buffer keeps its size for as long as a single byte is left in it, which a peer can arrange for good. */
+    void shrink() {
+        ByteBuf buffer = internalBuffer();
+        if (buffer.capacity() > 2L * buffer.readableBytes() + SLACK_BYTES) {
+            buffer.discardReadBytes().capacity(buffer.readableBytes());
+        }
+    }
+
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         switch (state) {
@@ -71,12 +140,17 @@ final class MessageDecoder extends ByteToMessageDecoder {
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         discardSomeReadBytes();
+        shrink();
         context.fireChannelReadComplete();
     }
 
     private void decodeFrame(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         boolean marked = in.getByte(in.readerIndex()) == Framing.MARK;
-        if (marked && state == State.OPEN) {
+        if (evictedLeft > 0) {
+            if (mayRead.test(0)) {
+                skipEvicted(context, in);
+            }
+        } else if (marked && state == State.OPEN) {
             decodeLengthPrefixed(context, in, out);
         } else if (marked && anyLine) {
             refuse(context);
@@ -100,7 +174,7 @@ final class MessageDecoder extends ByteToMessageDecoder {
     }
 
     private void decodeLine(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        int end = in.indexOf(in.readerIndex() + scanned, in.writerIndex(), (byte) '\n');
+        int end = endOfLine(in);
         int length = end < 0 ? in.readableBytes() : end - in.readerIndex();
         if (length > limit) {
             refuse(context);
@@ -113,6 +187,10 @@ final class MessageDecoder extends ByteToMessageDecoder {
             anyLine = true;
             out.add(line);
         }
+    }
+
+    private int endOfLine(ByteBuf in) {
+        return in.indexOf(in.readerIndex() + scanned, in.writerIndex(), (byte) '\n');
     }
 
     /** Rejects an oversized first line. A later message is held: it may follow a handshake still being verified. */

@@ -13,10 +13,11 @@ import java.time.Duration;
  * @param closeDeadline the time for a peer to read the queued messages and close its side
  * @param maxInbound the limit of inbound connections
  * @param maxInboundPerAddress the same limit per remote address
- * @param maxUnfinishedBytes the limit of partially received messages across all connections; above it a holder is
- *     dropped, because many endless lines could exhaust the memory
+ * @param maxUnfinishedBytes the limit of partially received messages across all connections; above it a holder loses
+ *     its line, because many endless lines could exhaust the memory
  * @param maxAnswerBytes the limit of queued single-recipient messages across all connections; above it a holder is
- *     dropped, because a peer that requests but does not read could exhaust the memory
+ *     dropped, because a peer that does not read could exhaust the memory. {@link AnswerAccounts} keeps blocks in CBOR
+ *     below it
  * @param maxQueuedBytes the limit of one peer's outbound queue; above it the peer is dropped
  * @param maxQueuedMessages the same limit in messages
  */
@@ -47,7 +48,7 @@ public record NetworkSettings(
                 1_300,
                 1_100,
                 WireLimits.LINE_BYTES + SPARE_BYTES,
-                WireLimits.LINE_BYTES,
+                WireLimits.LINE_BYTES + SPARE_BYTES,
                 2L * WireLimits.LINE_BYTES,
                 10_000);
     }

@@ -11,20 +11,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Tracks the open peer connections and enforces shared limits. Confined to the I/O thread unless noted. */
 final class OpenConnections {
     private final ReadAccounts accounts;
+    private final AnswerAccounts answers;
     private final SortedMap<ConnectionId, PeerConnection> open = new TreeMap<>();
     private final SecureRandom random = new SecureRandom();
     private final InboundSlots slots;
     private final PeerNetworkListener listener;
     private final SocketStats stats = new SocketStats();
     private final SharedByteLimit unfinished;
-    private final SharedByteLimit answers;
+    private final SharedByteLimit unread;
 
-    OpenConnections(NetworkSettings settings, ReadAccounts accounts, PeerNetworkListener listener) {
+    OpenConnections(
+            NetworkSettings settings, ReadAccounts accounts, AnswerAccounts answers, PeerNetworkListener listener) {
         this.accounts = accounts;
         this.slots = new InboundSlots(settings.maxInbound(), settings.maxInboundPerAddress());
         this.unfinished =
@@ -32,13 +35,17 @@ final class OpenConnections {
                         settings.maxUnfinishedBytes(),
                         this::isPooled,
                         System::nanoTime,
-                        dropping(DropReason.UNFINISHED_LINES, "unfinished lines", settings.maxUnfinishedBytes()));
-        this.answers =
+                        givingWay("unfinished lines", settings.maxUnfinishedBytes(), PeerConnection::giveUpLine));
+        this.answers = answers;
+        this.unread =
                 new SharedByteLimit(
                         settings.maxAnswerBytes(),
                         this::isPooled,
                         System::nanoTime,
-                        dropping(DropReason.QUEUE_FULL, "unread answers", settings.maxAnswerBytes()));
+                        givingWay(
+                                "unread answers",
+                                settings.maxAnswerBytes(),
+                                (peer, detail) -> peer.drop(DropReason.QUEUE_FULL, detail)));
         this.listener = listener;
     }
 
@@ -57,6 +64,10 @@ final class OpenConnections {
         return accounts;
     }
 
+    AnswerAccounts answers() {
+        return answers;
+    }
+
     void remove(PeerConnection connection) {
         setUnfinishedBytes(connection, 0);
         setResponseBytes(connection, 0);
@@ -65,7 +76,7 @@ final class OpenConnections {
         }
     }
 
-    /** Records the bytes of partially received messages that a connection holds. */
+    /** Records the memory that holds the partially received messages of a connection. */
     void setUnfinishedBytes(PeerConnection connection, long bytes) {
         unfinished.set(connection.id, bytes);
         stats.setUnfinished(unfinished.total());
@@ -73,20 +84,17 @@ final class OpenConnections {
 
     /** Records the bytes of single-recipient messages queued on a connection. */
     void setResponseBytes(PeerConnection connection, long bytes) {
-        answers.set(connection.id, bytes);
+        unread.set(connection.id, bytes);
     }
 
     private boolean isPooled(ConnectionId id) {
         return find(id).filter(PeerConnection::isPooled).isPresent();
     }
 
-    private Consumer<ConnectionId> dropping(DropReason reason, String what, long max) {
-        return id ->
-                find(id).ifPresent(greatest ->
-                        greatest.drop(
-                                reason,
-                                "%s of all peers exceed %d bytes, and this peer holds the most or the longest"
-                                        .formatted(what, max)));
+    private Consumer<ConnectionId> givingWay(String what, long max, BiConsumer<PeerConnection, String> free) {
+        String detail =
+                "%s of all peers exceed %d bytes, and this peer holds the most or the longest".formatted(what, max);
+        return id -> find(id).ifPresent(holder -> free.accept(holder, detail));
     }
 
     Optional<PeerConnection> find(ConnectionId id) {

@@ -41,6 +41,7 @@ final class OutboundQueue {
     private final NetworkSettings settings;
     private final SocketStats stats;
     private final LongConsumer ownBytesChanged;
+    private final LongConsumer bytesWritten;
     private final BiConsumer<DropReason, String> drop;
     private final Queue<Line> lines = new ArrayDeque<>();
     private int begun;
@@ -55,6 +56,7 @@ final class OutboundQueue {
      * Creates an empty queue.
      *
      * @param ownBytesChanged receives the queued bytes of single-recipient messages
+     * @param bytesWritten receives the length of each piece that the socket has taken
      * @param drop closes the connection immediately with a reason
      */
     OutboundQueue(
@@ -62,11 +64,13 @@ final class OutboundQueue {
             NetworkSettings settings,
             SocketStats stats,
             LongConsumer ownBytesChanged,
+            LongConsumer bytesWritten,
             BiConsumer<DropReason, String> drop) {
         this.channel = channel;
         this.settings = settings;
         this.stats = stats;
         this.ownBytesChanged = ownBytesChanged;
+        this.bytesWritten = bytesWritten;
         this.drop = drop;
     }
 
@@ -155,6 +159,7 @@ final class OutboundQueue {
         }
         add(-piece);
         written++;
+        bytesWritten.accept(piece);
         fillSocket();
         checkEmpty();
     }

@@ -22,6 +22,7 @@ import io.timecoin.node.wire.codec.HeapMeter;
 import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +44,6 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         CLOSED
     }
 
-    /** A parsed message, and what its account is charged for it. */
-    private record Received(Message message, int lineBytes, long heapBytes) {}
-
     final ConnectionId id;
     final Direction direction;
     final PeerAddress remote;
@@ -62,6 +60,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final PeerNetworkListener listener;
     private final OutboundQueue queue;
     private final ReadAccounts.Account account;
+    private final AnswerAccounts.Account answers;
+    private final BlockRequests requests;
 
     private State state = State.OPEN;
     private Encoding encoding = Encoding.JSON;
@@ -75,9 +75,6 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     /** Whether a complete line waits for its account. */
     private boolean waits;
-
-    /** A request that waits for room for its answer. No further line is parsed meanwhile. */
-    private Optional<Received> request = Optional.empty();
 
     private String endReason = "closed by the peer";
 
@@ -99,18 +96,30 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         this.codec = codec;
         this.listener = listener;
         this.account = connections.accounts().open(this::resumeReading);
+        this.answers =
+                connections
+                        .answers()
+                        .open(
+                                this::resumeReading,
+                                () ->
+                                        drop(
+                                                DropReason.NOT_READING,
+                                                "the peer hardly reads, and others wait for answers"));
+        this.requests =
+                new BlockRequests(
+                        account, answers, (request, handled) -> listener.messageReceived(id, request, handled));
         this.queue =
                 new OutboundQueue(
-                        channel,
-                        settings,
-                        connections.stats(),
-                        bytes -> connections.setResponseBytes(this, bytes),
-                        this::drop);
+                        channel, settings, connections.stats(), this::countUnread, answers::written, this::drop);
     }
 
-    /** A connection that is closing reads on, and discards what it reads. */
+    private void countUnread(long bytes) {
+        answers.setUnread(bytes);
+        connections.setResponseBytes(this, bytes);
+    }
+
     private boolean mayRead(int lineBytes) {
-        boolean mustWait = state == State.OPEN && (request.isPresent() || !account.mayRead(lineBytes));
+        boolean mustWait = state == State.OPEN && (requests.holdsBackLines() || !account.mayRead(lineBytes));
         if (mustWait != waits) {
             waits = mustWait;
             updateAutoRead();
@@ -166,6 +175,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         held = false;
         lines.allowLines(bytes);
         account.setPooled(!WireLimits.allowsBlocks(bytes));
+        answers.classify(account.isPooled(), agreed);
         resumeReading();
     }
 
@@ -209,6 +219,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         state = State.CLOSING;
+        lines.discardAll();
+        connections.setUnfinishedBytes(this, 0);
         updateAutoRead();
         queue.finish(this::halfClose);
         var _ =
@@ -253,6 +265,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             connections.remove(this);
         }
         queue.clear();
+        requests.clear();
+        answers.close();
         account.close();
         if (isPathDead || (unexpected && path.filter(PathWatch::isSuspect).isPresent())) {
             listener.pathLost(id);
@@ -272,7 +286,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         Parsed parsed = codec.parse(line, heap);
         connections.stats().addParsing(System.nanoTime() - started);
         switch (parsed) {
-            case Parsed.Ok(Message message) -> deliver(new Received(message, line.length, heap.bytes()));
+            case Parsed.Ok(Message message) -> deliver(message, account.charge(message, line.length, heap.bytes()));
             case Parsed.Refused(LineFault fault, String detail) -> {
                 account.chargeRefused(line.length, heap.bytes());
                 listener.lineRefused(id, fault, detail);
@@ -280,20 +294,19 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void deliver(Received received) {
-        Message message = received.message();
-        if (account.mayHandle(message)) {
-            request = Optional.empty();
-            listener.messageReceived(id, message, account.charge(message, received.lineBytes(), received.heapBytes()));
+    private void deliver(Message message, Runnable release) {
+        if (ReadAccounts.isLargeRequest(message)) {
+            requests.add(message, release);
         } else {
-            request = Optional.of(received);
+            listener.messageReceived(id, message, release);
         }
     }
 
     private void resumeReading() {
         if (state == State.OPEN) {
-            request.ifPresent(this::deliver);
+            requests.advance();
             channel.pipeline().context(beforeLines).fireChannelRead(Unpooled.EMPTY_BUFFER);
+            lines.shrink();
             updateAutoRead();
             countUnfinished();
         }
@@ -301,8 +314,32 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private void countUnfinished() {
         if (state == State.OPEN) {
-            connections.setUnfinishedBytes(this, lines.unfinishedBytes());
+            connections.setUnfinishedBytes(this, lines.bufferBytes());
         }
+    }
+
+    /**
+     * Frees the memory of the line that is arriving. A long one is skipped, because its sender may be honest, and
+     * repeats it if it matters. Otherwise the connection is dropped.
+     */
+    void giveUpLine(String detail) {
+        OptionalInt evicted =
+                state == State.OPEN ? lines.evict(channel.pipeline().context(lines)) : OptionalInt.empty();
+        if (evicted.isEmpty()) {
+            drop(DropReason.UNFINISHED_LINES, detail);
+            return;
+        }
+        if (evicted.getAsInt() > 0) {
+            account.chargeWork(evicted.getAsInt());
+            listener.lineRefused(id, LineFault.NO_ROOM, detail);
+        }
+        waits = false;
+        channel.eventLoop().execute(this::resumeReading);
+    }
+
+    /** See {@link ReadAccounts.Account#chargeWasted}. */
+    void chargeWasted(long bytes) {
+        account.chargeWasted(bytes);
     }
 
     private void onSignal(MessageDecoder.Signal signal) {

@@ -75,13 +75,18 @@ public final class PeerNetwork {
         this.settings = settings;
         this.codec = codec;
         this.listener = listener;
-        this.connections = new OpenConnections(settings, new ReadAccounts(new IoThread()), listener);
+        this.connections =
+                new OpenConnections(
+                        settings, new ReadAccounts(new IoThread()), new AnswerAccounts(this::onLoop), listener);
         long interval = PathMonitor.CHECK_INTERVAL.toMillis();
         // With a fixed delay, so that a starved thread does not run the checks it missed in a
         // burst.
         var _ =
                 loop.scheduleWithFixedDelay(
-                        () -> connections.all().forEach(PeerConnection::checkPath),
+                        () -> {
+                            connections.all().forEach(PeerConnection::checkPath);
+                            connections.answers().check();
+                        },
                         interval,
                         interval,
                         TimeUnit.MILLISECONDS);
@@ -202,6 +207,11 @@ public final class PeerNetwork {
      */
     public void handshakeDone(ConnectionId connection, int lineBytes, Encoding encoding) {
         onLoop(() -> connections.find(connection).ifPresent(peer -> peer.allowLines(lineBytes, encoding)));
+    }
+
+    /** Charges a peer of the pool for a long payment that was of no use, and whose line and heap had this size. */
+    public void chargeWasted(ConnectionId connection, long bytes) {
+        onLoop(() -> connections.find(connection).ifPresent(peer -> peer.chargeWasted(bytes)));
     }
 
     /** Flushes the queue and closes the connection gracefully; the listener gets no further events for it. */

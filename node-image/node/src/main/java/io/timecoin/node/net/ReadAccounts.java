@@ -31,12 +31,13 @@ public final class ReadAccounts {
     /** The least charge of another message, which covers its answer. */
     public static final int MESSAGE_BYTES = 12 * 1024;
 
-    /** The charge of a request for blocks or for the mempool, so that few of their answers are in memory at once. */
-    static final int LARGE_REQUEST_BYTES = 2 * 1024 * 1024;
+    /** The charge of a request for blocks or for the mempool. {@link AnswerAccounts} covers its answer. */
+    static final int REQUEST_BYTES = 2 * 1024;
 
-    /**
-     * A peer with its own account needs the reserve only for a longer line or a large request, and so never for a vote.
-     */
+    /** What such a request counts as while it waits for its turn in the pool. */
+    private static final int REQUEST_TURN_BYTES = 2 * 1024 * 1024;
+
+    /** A peer with its own account needs the reserve only for a longer line, and so never for a vote. */
     static final int SHORT_LINE_BYTES = 2 * 1024;
 
     /** The unhandled long messages of all peers with their own accounts, which one message may exceed. */
@@ -61,8 +62,8 @@ public final class ReadAccounts {
     private static final int REFUSED_LINE_BYTES = 64 * 1024;
 
     /**
-     * How many times a line counts that is refused, or is long and from the pool. Honest peers send few of those, and
-     * what the parser builds for them also costs the event loop and the garbage collector.
+     * How many times a line counts that is refused, or is long, from the pool and of no use. Honest peers send few of
+     * those, and what the parser builds for them also costs the event loop and the garbage collector.
      */
     static final int UNUSUAL_LINE_WEIGHT = 4;
 
@@ -245,26 +246,31 @@ public final class ReadAccounts {
                 }
                 isFull = false;
             }
-            long wait = rate.nanosToWait();
-            if (wait > 0) {
-                resumeAfter(wait);
-                return false;
-            }
-            return !usesGroup(lineBytes) || takesTurn(group.admits(), lineBytes);
+            return isWithinRate() && (!usesGroup(lineBytes) || takesTurn(group.admits(), lineBytes));
+        }
+
+        /** Like {@link #mayRead}, for work that leaves nothing on the heap. */
+        boolean mayWork() {
+            return isWithinRate() && (!isPooled() || takesTurn(group.admits(), 0));
         }
 
         /**
-         * Whether a parsed message may go to the event loop now. If not, the connection is resumed later. A request for
-         * blocks takes a turn as long as its answer may be, so that it goes behind the lighter lines of others.
+         * Whether a request for blocks has its turn. If not, the connection is resumed later. In the pool, that turn is
+         * as long as its answer may be, so that it goes behind the lighter lines of others.
          */
-        boolean mayHandle(Message message) {
-            if (!isLargeRequest(message)) {
-                return true;
-            }
+        boolean mayRequest() {
             endHandshake();
-            boolean admits = hasQueuedRequest ? group.admits() : group.isIdle();
-            hasQueuedRequest = !takesTurn(admits, LARGE_REQUEST_BYTES);
+            boolean admits = !isPooled() || (hasQueuedRequest ? group.admits() : group.isIdle());
+            hasQueuedRequest = !takesTurn(admits, REQUEST_TURN_BYTES);
             return admits;
+        }
+
+        private boolean isWithinRate() {
+            long wait = rate.nanosToWait();
+            if (wait > 0) {
+                resumeAfter(wait);
+            }
+            return wait <= 0;
         }
 
         private boolean takesTurn(boolean isAdmitted, int bytes) {
@@ -293,11 +299,15 @@ public final class ReadAccounts {
 
         /** Charges a parsed message, and returns the callback that releases it, which any thread may run once. */
         Runnable charge(Message message, int lineBytes, long heapBytes) {
-            int weight = isPooled() && lineBytes > SHORT_LINE_BYTES ? UNUSUAL_LINE_WEIGHT : 1;
+            boolean isUnusual =
+                    isPooled()
+                            && lineBytes > SHORT_LINE_BYTES
+                            && !(message instanceof TransactionMessage.TransactionBroadcast);
+            int weight = isUnusual ? UNUSUAL_LINE_WEIGHT : 1;
             chargeLine(Math.max(MIN_WORK_BYTES, weight * (lineBytes + heapBytes)));
             long bytes = Math.max(heapBytes, leastCharge(message, isPooled()));
             held.addAndGet(bytes);
-            if (!usesGroup(lineBytes) && !isLargeRequest(message)) {
+            if (!usesGroup(lineBytes)) {
                 return () -> release(bytes);
             }
             Group shared = group;
@@ -306,6 +316,13 @@ public final class ReadAccounts {
                 release(bytes);
                 shared.release(bytes);
             };
+        }
+
+        /** Charges the rest for a payment that has turned out to be of no use, whose line and heap had this size. */
+        void chargeWasted(long bytes) {
+            if (isPooled()) {
+                chargeWork((UNUSUAL_LINE_WEIGHT - 1) * bytes);
+            }
         }
 
         void chargeRefused(int lineBytes, long heapBytes) {
@@ -342,12 +359,7 @@ public final class ReadAccounts {
 
     /** Whether the answer may take megabytes, so that the charge must last until it is queued. */
     public static boolean isLargeRequest(Message message) {
-        return leastCharge(message, false) == LARGE_REQUEST_BYTES;
-    }
-
-    private static int leastCharge(Message message, boolean isPooled) {
         return switch (message) {
-            case TransactionMessage.TransactionBroadcast _ -> PAYMENT_BYTES;
             case BlockMessage.GetBlocks _,
                     BlockMessage.GetBlockRange _,
                     BlockMessage.BlockRequest _,
@@ -355,10 +367,17 @@ public final class ReadAccounts {
                     ExtensionMessage.GetBlockProposal _,
                     GenesisMessage.GetGenesis _,
                     TransactionMessage.GetPendingTransactions _ ->
-                    LARGE_REQUEST_BYTES;
+                    true;
+            case Message _ -> false;
+        };
+    }
+
+    private static int leastCharge(Message message, boolean isPooled) {
+        return switch (message) {
+            case TransactionMessage.TransactionBroadcast _ -> PAYMENT_BYTES;
             // Its answer may be a payment of 1 MB. Voters ask too often to wait for each answer.
             case FinalityMessage.GetFinality _ when isPooled -> TransactionRules.MAX_BYTES;
-            case Message _ -> MESSAGE_BYTES;
+            case Message _ -> isLargeRequest(message) ? REQUEST_BYTES : MESSAGE_BYTES;
         };
     }
 }

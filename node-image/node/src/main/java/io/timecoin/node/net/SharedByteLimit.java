@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Enforces a memory limit shared by all connections, by dropping a holder when the total exceeds it. Confined to the
- * I/O thread.
+ * Enforces a memory limit shared by all connections, by making a holder give way when the total exceeds it. Confined to
+ * the I/O thread.
  *
  * <p>Faulty peers can each hold a little less than an honest peer's full block, so size alone must not decide. An
  * honest peer holds its block only while it is in transit.
@@ -24,6 +24,9 @@ final class SharedByteLimit {
 
     /** A full block in CBOR is less than one part in this many, so a peer that holds more gives way at once. */
     private static final int BLOCK_PART = 4;
+
+    /** A voter with less than one part in this many gives way last: its votes are waiting, and it would free little. */
+    private static final int SMALL_PART = 128;
 
     /** An honest peer reads a backlog of small answers well within this time. */
     private static final long STALLED_NANOS = Duration.ofSeconds(2).toNanos();
@@ -41,7 +44,7 @@ final class SharedByteLimit {
     private long total;
 
     /**
-     * @param giveWay drops a connection, which releases its bytes
+     * @param giveWay makes a connection release its bytes
      */
     SharedByteLimit(long max, Predicate<ConnectionId> isPooled, LongSupplier nanoTime, Consumer<ConnectionId> giveWay) {
         this.max = max;
@@ -78,7 +81,12 @@ final class SharedByteLimit {
         long enough = Math.min(total - max, largest.bytes());
         long now = nanoTime.getAsLong();
         return Collections.max(
-                among.stream().filter(one -> one.bytes() >= enough || now - one.sinceNanos() > STALLED_NANOS).toList(),
+                among.stream()
+                        .filter(one ->
+                                one.bytes() >= Math.min(max / SMALL_PART, largest.bytes())
+                                        || isPooled.test(one.holder()))
+                        .filter(one -> one.bytes() >= enough || now - one.sinceNanos() > STALLED_NANOS)
+                        .toList(),
                 Comparator.comparingDouble(one -> (double) one.bytes() * (now - one.sinceNanos())));
     }
 

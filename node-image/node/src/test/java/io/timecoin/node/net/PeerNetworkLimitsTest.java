@@ -8,13 +8,14 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.net.RecordingListener.Heard.Closed;
 import io.timecoin.node.net.RecordingListener.Heard.Opened;
+import io.timecoin.node.net.RecordingListener.Heard.Refused;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.Encoding;
+import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.node.wire.WireLimits;
@@ -36,7 +37,9 @@ import org.junit.jupiter.api.Test;
 
 /** Per-peer resource limits, and what happens to a peer that exceeds them. */
 class PeerNetworkLimitsTest extends ListeningNetwork {
-    private static final int MAX_UNFINISHED_BYTES = 1 << 20;
+    /** A buffer grows in powers of two, so this is enough for a line of up to 1 MB and one of a quarter. */
+    private static final int MAX_UNFINISHED_BYTES = 5 << 18;
+
     private static final int UNHANDLED = ReadAccounts.SHARE_BYTES / ReadAccounts.MESSAGE_BYTES;
 
     @Test
@@ -154,39 +157,6 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
     }
 
     @Test
-    void fewRequestsOfVotersForBlocksAreAnsweredAtOnceAndTheOthersLaterInTheirOrder() throws Exception {
-        Message request = new BlockMessage.GetBlocks(1, 2);
-        String line = new String(new MessageCodec().encode(request), UTF_8) + "\n";
-        List<Socket> voters = new ArrayList<>();
-        heard.beBusy();
-        for (int i = 0; i < ReadAccounts.RESERVE_BYTES / ReadAccounts.LARGE_REQUEST_BYTES; i++) {
-            write(dialAsVoter(voters), line);
-            assertThat(heard.nextMessage()).isEqualTo(request);
-        }
-
-        write(dialAsVoter(voters), "\"GetPeers\"\n" + line + PING + "\n");
-        assertThat(heard.nextMessage()).isEqualTo(new GetPeers());
-        write(dialAsVoter(voters), "\"GetPeers\"\n");
-        assertThat(heard.nextMessage()).as("nothing else in between").isEqualTo(new GetPeers());
-
-        heard.workOff();
-        assertThat(heard.nextMessage()).isEqualTo(request);
-        assertThat(heard.nextMessage()).isEqualTo(new Ping(1, 2));
-        for (Socket voter : voters) {
-            voter.close();
-        }
-    }
-
-    private Socket dialAsVoter(List<Socket> toClose) throws Exception {
-        toClose.add(dial());
-        network.handshakeDone(heard.next(Opened.class).id(), WireLimits.LINE_BYTES, Encoding.JSON);
-        CountDownLatch applied = new CountDownLatch(1);
-        network.batch(applied::countDown);
-        applied.await();
-        return toClose.getLast();
-    }
-
-    @Test
     void moreSmallPaymentsOfAPeerMayWaitThanOtherMessages() throws Exception {
         Message payment = new TransactionBroadcast(new Transaction(1, List.of(), List.of(), 0, 0));
         int waiting = ReadAccounts.SHARE_BYTES / ReadAccounts.PAYMENT_BYTES;
@@ -223,10 +193,10 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
 
             write(voter, PING + "\n" + "x".repeat(MAX_UNFINISHED_BYTES * 2 / 3));
             heard.nextMessage();
-            write(unknown, PING + "\n" + "x".repeat(MAX_UNFINISHED_BYTES / 3 + 100));
+            write(unknown, PING + "\n" + "x".repeat(MAX_UNFINISHED_BYTES / 3));
             heard.nextMessage();
 
-            assertThat(heard.next(Closed.class).id()).isEqualTo(unknownId);
+            assertThat(heard.next(Refused.class)).isEqualTo(new Refused(unknownId, LineFault.NO_ROOM));
         }
     }
 
@@ -279,7 +249,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
         InetSocketAddress smallAddress = small.listen();
         List<Socket> peers = new ArrayList<>();
         List<ConnectionId> ids = new ArrayList<>();
-        for (int share : List.of(4, 6, 3)) {
+        for (int share : List.of(2, 6, 2)) {
             Socket peer = dial(smallAddress);
             peers.add(peer);
             ConnectionId id = heard.next(Opened.class).id();
@@ -290,10 +260,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
             write(peer, "x".repeat(MAX_UNFINISHED_BYTES * share / 12));
         }
 
-        Closed closed = heard.next(Closed.class);
-
-        assertThat(closed.id()).isEqualTo(ids.get(1));
-        assertThat(closed.reason()).startsWith("unfinished lines of all peers exceed");
+        assertThat(heard.next(Refused.class)).isEqualTo(new Refused(ids.get(1), LineFault.NO_ROOM));
         assertThat(heard.isEmpty()).isTrue();
         for (Socket peer : peers) {
             peer.close();

@@ -2,9 +2,11 @@ package io.timecoin.node.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.wire.BlockMessage.GetBlocks;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.node.wire.WireLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -180,13 +182,13 @@ class ReadAccountsTest {
         }
 
         assertThat(lines).isEqualTo(4);
-        assertThat(accounts.open(() -> {}).mayHandle(new GetBlocks(1, 2))).as("a request in a handshake").isFalse();
+        assertThat(accounts.open(() -> {}).mayRequest()).as("a request in a handshake").isFalse();
     }
 
     @Test
     void requestsForBlocksWaitBehindTheShortLinesOfOthers() {
         Peer full = new Peer("full", true).send(LONG_LINE, ReadAccounts.POOL_BYTES);
-        assertThat(accounts.open(() -> read.add("request")).mayHandle(new GetBlocks(1, 2))).isFalse();
+        assertThat(accounts.open(() -> read.add("request")).mayRequest()).isFalse();
         new Peer("payment", true).send(VOTE_LINE, VOTE_LINE);
 
         full.handle();
@@ -207,6 +209,29 @@ class ReadAccountsTest {
         assertThat(List.of(voter, pooled, refused))
                 .map(peer -> peer.account.mayRead(VOTE_LINE))
                 .containsExactly(true, false, false);
+    }
+
+    @Test
+    void aLongPaymentOfThePoolCountsOnceUnlessItWasWasted() {
+        long heap = 3 * ReadAccounts.BYTES_PER_SECOND / ReadAccounts.UNUSUAL_LINE_WEIGHT;
+        Message payment = new TransactionBroadcast(new Transaction(1, List.of(), List.of(), 0, 0));
+        ReadAccounts.Account pooled = new Peer("pooled", true).account;
+
+        pooled.charge(payment, LONG_LINE, heap).run();
+        assertThat(pooled.mayRead(VOTE_LINE)).isTrue();
+
+        pooled.chargeWasted(LONG_LINE + heap);
+        assertThat(pooled.mayRead(VOTE_LINE)).isFalse();
+    }
+
+    @Test
+    void aVotersRequestForBlocksNeitherWaitsForTheReserveNorHoldsBackItsVotes() {
+        new Peer("block", false).send(LONG_LINE, ReadAccounts.RESERVE_BYTES);
+        ReadAccounts.Account voter = new Peer("voter", false).account;
+
+        voter.charge(new GetBlocks(1, 2), VOTE_LINE, 0);
+
+        assertThat(List.of(voter.mayRequest(), voter.mayWork(), voter.mayRead(VOTE_LINE))).containsOnly(true);
     }
 
     @Test

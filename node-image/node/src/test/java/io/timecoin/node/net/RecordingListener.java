@@ -8,6 +8,7 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -35,6 +36,7 @@ final class RecordingListener implements PeerNetworkListener {
 
     private final BlockingQueue<Heard> heard = new LinkedBlockingQueue<>();
     private final Queue<Runnable> unhandled = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> unhandledRequests = new ConcurrentLinkedQueue<>();
     private volatile boolean busy;
 
     /** Stops handling messages. */
@@ -45,9 +47,16 @@ final class RecordingListener implements PeerNetworkListener {
     /** Resumes handling messages, starting with the queued ones. */
     synchronized void workOff() {
         busy = false;
-        for (Runnable next = unhandled.poll(); next != null; next = unhandled.poll()) {
-            next.run();
+        for (Queue<Runnable> queue : List.of(unhandled, unhandledRequests)) {
+            while (!queue.isEmpty()) {
+                queue.remove().run();
+            }
         }
+    }
+
+    /** Handles one request for blocks while it is busy. */
+    synchronized void handleOldestRequest() {
+        unhandledRequests.remove().run();
     }
 
     @Override
@@ -64,7 +73,7 @@ final class RecordingListener implements PeerNetworkListener {
     public synchronized void messageReceived(ConnectionId connection, Message message, Runnable handled) {
         heard.add(new Heard.Received(connection, message));
         if (busy) {
-            unhandled.add(handled);
+            (ReadAccounts.isLargeRequest(message) ? unhandledRequests : unhandled).add(handled);
         } else {
             handled.run();
         }

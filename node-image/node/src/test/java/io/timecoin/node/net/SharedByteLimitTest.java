@@ -85,6 +85,17 @@ class SharedByteLimitTest {
     }
 
     @Test
+    void aVoterWhoseFewVotesWaitDoesNotGiveWayToBlocks() {
+        SharedByteLimit wide = new SharedByteLimit(100 * MAX, _ -> false, () -> nanos, dropped::add);
+        wide.set(HONEST, 1);
+        nanos += Duration.ofSeconds(1).toNanos();
+
+        LongStream.rangeClosed(1, 6).forEach(peer -> wide.set(new ConnectionId(peer), 100 * BLOCK));
+
+        assertThat(dropped).hasSize(1).doesNotContain(HONEST);
+    }
+
+    @Test
     void eachAnswerAboveTheLimitDropsAnotherHolderBeforeAnySocketHasClosed() {
         LongStream.rangeClosed(1, 5).forEach(peer -> limit.set(new ConnectionId(peer), MAX * 2 / 3));
 

@@ -24,7 +24,7 @@ public sealed interface NodeAction extends NodeEffect
                 NodeAction.SaveAddresses,
                 NodeReport {
     /** An effect on peer connections. */
-    sealed interface NetworkAction extends NodeAction permits Send, Dial, Encrypt, HandshakeDone, Close {}
+    sealed interface NetworkAction extends NodeAction permits Send, Dial, Encrypt, HandshakeDone, ChargeWasted, Close {}
 
     /** Sends one message on each of these connections. */
     record Send(List<ConnectionId> to, Message message) implements NetworkAction {
@@ -54,6 +54,13 @@ public sealed interface NodeAction extends NodeEffect
      * @param encoding the encoding of messages to the peer from now on
      */
     record HandshakeDone(ConnectionId connection, int lineBytes, Encoding encoding) implements NetworkAction {}
+
+    /**
+     * Slows down a peer of the pool whose long payment was of no use (protocol.md, Accounts).
+     *
+     * @param bytes the size of the payment plus its heap
+     */
+    record ChargeWasted(ConnectionId connection, long bytes) implements NetworkAction {}
 
     /**
      * Flushes the send queue, then closes the connection without a reset. No event reports it, so only the peer table

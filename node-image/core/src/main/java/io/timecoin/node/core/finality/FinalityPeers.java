@@ -52,8 +52,8 @@ public final class FinalityPeers {
     }
 
     /**
-     * Whether this is the way by which a voter's new messages come: its own connection, or a relay while it has none and
-     * is present. An approval carries no time, so one that comes another way may be of any age.
+     * Whether this is the way by which a voter's new messages come: its own connection, or a relay while it has none
+     * and is present. An approval carries no time, so one that comes another way may be of any age.
      */
     boolean hearsThrough(ConnectionId connection, PublicKey voter) {
         return key(connection).equals(Optional.of(voter)) || (table.connection(voter).isEmpty() && isReachable(voter));

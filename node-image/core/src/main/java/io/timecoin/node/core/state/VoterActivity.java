@@ -1,6 +1,5 @@
 package io.timecoin.node.core.state;
 
-import java.util.Comparator;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
@@ -11,6 +10,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -65,7 +65,10 @@ public final class VoterActivity {
         }
     }
 
-    /** Records a voter's verified vote. Peers resend those of a voter that has died, so only a later one is a sign of life. */
+    /**
+     * Records a voter's verified vote. Peers resend those of a voter that has died, so only a later one is a sign of
+     * life.
+     */
     public void voted(Vote vote, Instant now) {
         Vote newest = newestVotes.get(vote.voter());
         // Votes arrive for two heights at a time, so a lower one follows a rewind.

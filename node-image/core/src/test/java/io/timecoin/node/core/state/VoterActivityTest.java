@@ -1,17 +1,17 @@
 package io.timecoin.node.core.state;
 
-import java.time.Instant;
-import java.util.Optional;
-import io.timecoin.node.certificate.commit.Vote;
-import io.timecoin.node.certificate.commit.VoteStep;
-import io.timecoin.node.crypto.Signer;
-import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.crypto.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.certificate.commit.Vote;
+import io.timecoin.node.certificate.commit.VoteStep;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.simulated.StubSignatures;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class VoterActivityTest {
@@ -51,7 +51,8 @@ class VoterActivityTest {
 
     private Vote vote(long height, int round, VoteStep phase) {
         Signer signer = new StubSignatures().signer("member");
-        return new Vote(height, round, phase, Optional.empty(), Hash.ZERO, signer.publicKey(), signer.sign(Bytes.EMPTY));
+        return new Vote(
+                height, round, phase, Optional.empty(), Hash.ZERO, signer.publicKey(), signer.sign(Bytes.EMPTY));
     }
 
     private long lastSigned() {

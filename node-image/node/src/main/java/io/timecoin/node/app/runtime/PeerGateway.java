@@ -98,6 +98,7 @@ final class PeerGateway implements PeerNetworkListener {
             case NodeAction.Encrypt(var connection, var last) -> network.encrypt(connection, last);
             case NodeAction.HandshakeDone(var connection, int lineBytes, var encoding) ->
                     network.handshakeDone(connection, lineBytes, encoding);
+            case NodeAction.ChargeWasted(var connection, long bytes) -> network.chargeWasted(connection, bytes);
             case NodeAction.Close(var connection, _, _) -> network.close(connection);
         }
     }
