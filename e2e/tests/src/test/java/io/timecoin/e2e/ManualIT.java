@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualIT {
     private static final String SOMEBODY = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
     private static final String WALLET = "~/.local/share/time-cli/wallet";
-    private static final String PAYMENTS = "docs/accepting-payments.md";
+    private static final String WALLET_PAGE = "docs/wallet.md";
+    private static final String SHOP_PAGE = "docs/reference/shop.md";
     private static final String TXID = "\\b[0-9a-f]{64}\\b";
 
     private final ReaderShell shell;
@@ -52,12 +53,12 @@ class ManualIT {
     @Test
     @Order(1)
     void theWalletPage() throws IOException {
-        Tour page = new Tour(shell, "docs/wallet.md");
+        Tour page = new Tour(shell, WALLET_PAGE);
         String address = SOMEBODY;
         String txid = "";
         String phrase = "";
         shell.succeed("./time-node keys generate mine.pem && ./time-node keys generate other.pem");
-        for (PageCommand written : page.commands()) {
+        for (PageCommand written : page.commands().stream().filter(one -> !runsPython(one)).toList()) {
             String file = written.text().contains("import") ? "other.pem" : "mine.pem";
             PageCommand command =
                     written.with("ADDRESS", address)
@@ -104,12 +105,12 @@ class ManualIT {
     @Order(2)
     void theShopSurvivesRestarts() throws IOException {
         String address = find("TIME0\\w+", shell.succeed("./time-cli wallet create"));
-        Tour page = new Tour(shell, PAYMENTS);
-        for (PageCommand command : page.commands().stream().filter(one -> !runsPython(one)).toList()) {
+        Tour page = new Tour(shell, SHOP_PAGE);
+        for (PageCommand command : page.commands()) {
             shell.type(command.text(), Map.of("wallet: ", ReaderShell.PASSPHRASE + "\n")).succeeded();
         }
-        String text = Files.readString(Launcher.HOME.resolve(PAYMENTS));
-        Files.writeString(shell.checkout().resolve("shop.sh"), code("sh"));
+        String text = Files.readString(Launcher.HOME.resolve(SHOP_PAGE));
+        Files.writeString(shell.checkout().resolve("shop.sh"), code(SHOP_PAGE, "sh"));
         shell.succeed(". ./shop.sh && ./timenet faucet " + address + " 100");
         awaitDeposit(address + " 100");
 
@@ -137,11 +138,11 @@ class ManualIT {
     @Order(3)
     void thePythonExamplePays() throws IOException {
         assumeTrue(shell.type("python3 -c 'import cryptography'").exitCode() == 0, "no python3-cryptography");
-        String program = code("python");
+        String program = code(WALLET_PAGE, "python");
         assertThat(program.lines()).hasSizeLessThan(80);
         Files.writeString(shell.checkout().resolve("pay.py"), program);
         String payee = find("TIME0\\w+", shell.succeed("./time-cli wallet create"));
-        Tour page = new Tour(shell, PAYMENTS);
+        Tour page = new Tour(shell, WALLET_PAGE);
         PageCommand command = page.commands().stream().filter(ManualIT::runsPython).findFirst().orElseThrow();
 
         String txid = find(TXID + "(?= is final)", page.follow(command.with(SOMEBODY, payee)));
@@ -154,10 +155,10 @@ class ManualIT {
         return command.text().startsWith("python3 ");
     }
 
-    /** Returns the code in one language that the page on payments prints. */
-    private static String code(String language) throws IOException {
+    /** Returns the code in one language that a page prints. */
+    private static String code(String page, String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(Launcher.HOME.resolve(PAYMENTS)))
+                .matcher(Files.readString(Launcher.HOME.resolve(page)))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

@@ -108,7 +108,7 @@ class ReleaseIT {
                 .doesNotContain("AOTCache");
     }
 
-    /** Follows upgrade.md. */
+    /** Follows install.md, Upgrade to a new release. */
     @Test
     void aNetworkOfAnEarlierArchiveIsUpgradedAndOutlivesIt(@TempDir Path home) throws IOException {
         Path current = folder.resolve("unpacked/time-1.7.0");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a local network of the previous release to this build under load, following docs/upgrade.md. */
+/** Upgrades a local network of the previous release to this build under load, following docs/install.md. */
 @Order(Integer.MAX_VALUE)
 class UpgradeIT {
     private static final String IMAGE = "time-node:" + CurrentRelease.VERSION;

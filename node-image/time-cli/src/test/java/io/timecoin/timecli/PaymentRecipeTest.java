@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script in accepting-payments.md leaves no partial line when the disk fills up during a write. */
+/** The script in shop.md leaves no partial line when the disk fills up during a write. */
 class PaymentRecipeTest {
     private static final Pattern SCRIPT = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
@@ -157,7 +157,7 @@ class PaymentRecipeTest {
     }
 
     private int run(String commands) throws IOException, InterruptedException {
-        String page = Files.readString(Path.of("../..", "docs", "accepting-payments.md"), UTF_8);
+        String page = Files.readString(Path.of("../..", "docs", "reference", "shop.md"), UTF_8);
         String recipe = SCRIPT.matcher(page).results().map(found -> found.group(1)).collect(Collectors.joining());
         return new ProcessBuilder("sh", "-c", recipe + commands)
                 .directory(folder.toFile())

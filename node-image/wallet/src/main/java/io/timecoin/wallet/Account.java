@@ -280,7 +280,7 @@ public final class Account {
             if (file.wallet().pending(part.txid()).isEmpty() && !outbox.isFinal(part.txid(), outputs)) {
                 throw new WalletException(
                         WalletException.Reason.UNCONFIRMED,
-                        "the payment %s was final as %s, but this node does not confirm it: %s. Nothing was sent; see accepting-payments.md, After a rewind"
+                        "the payment %s was final as %s, but this node does not confirm it: %s. Nothing was sent; see docs/reference/shop.md, After a rewind"
                                 .formatted(
                                         order.id().orElse(""),
                                         part.txid(),

@@ -146,7 +146,7 @@ public record DepositFeed(ChainHistory chain) {
         if (!found.equals(cursor.block())) {
             throw new WalletException(
                     WalletException.Reason.DROPPED_BRANCH,
-                    "the cursor's block %d is not on this node's chain: the chain was rewound. List the deposits without a cursor, and reconcile your books by TXID:VOUT; see accepting-payments.md, After a rewind"
+                    "the cursor's block %d is not on this node's chain: the chain was rewound. List the deposits without a cursor, and reconcile your books by TXID:VOUT; see docs/reference/shop.md, After a rewind"
                             .formatted(cursor.height()));
         }
     }

@@ -9,7 +9,7 @@ import io.timecoin.wallet.WalletException.Reason;
 import java.util.Optional;
 
 /**
- * The reference node's unencrypted single-key wallet, {@code time-wallet.dat} (data.md).
+ * The reference node's unencrypted single-key wallet, {@code time-wallet.dat} (wallet-reference.md, Restoring).
  *
  * @param seed the key's 32 secret bytes
  * @param createdAt seconds since 1970

@@ -169,9 +169,7 @@ class OperatorFilesTest {
         JsonNode chart = YAML.readTree(new File("../../manifests/chart/Chart.yaml"));
         String oldest = chart.path("kubeVersion").asText().replaceAll(">=(.*)\\.0-0", "$1");
 
-        assertThat(Path.of("../..", "docs", "run-on-kubernetes.md"))
-                .content()
-                .contains("Kubernetes " + oldest + " or newer");
+        assertThat(Path.of("../..", "docs", "install.md")).content().contains("Kubernetes " + oldest + " or newer");
     }
 
     private JsonNode deployment(String values) throws IOException {

@@ -18,9 +18,9 @@ import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples in docs/libraries.md run as written. */
+/** The examples in docs/reference/libraries.md run as written. */
 class LibrariesPageTest {
-    private static final Path PAGE = Path.of("../../docs/libraries.md");
+    private static final Path PAGE = Path.of("../../docs/reference/libraries.md");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final String IMPORTS = "import java.net.*; import java.nio.file.*; import java.util.*;";
 

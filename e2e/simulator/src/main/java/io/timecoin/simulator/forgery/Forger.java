@@ -97,7 +97,7 @@ public final class Forger {
         if (!memory.isEmpty() && isReplayed(honest) && random.nextInt(REPLAY_ODDS) == 0) {
             List<Message> kind = List.copyOf(memory.values()).get(random.nextInt(memory.size()));
             Message replayed = kind.get(random.nextInt(kind.size()));
-            // Only a trusted block keeps such a node off the dropped branch (rewind.md, A node
+            // Only a trusted block keeps such a node off the dropped branch (recovery-reference.md, A node
             // follows the dropped branch).
             if (!mayMissRewind.test(to)) {
                 sent.add(replayed);

@@ -6,7 +6,7 @@ import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.PreviousRelease;
 import java.nio.file.Path;
 
-/** Replaces the cluster's operator with that of the previous release or of this one, as docs/upgrade.md says. */
+/** Replaces the cluster's operator with that of the previous release or of this one, as docs/install.md says. */
 record OperatorReleases(TestCluster cluster, TestNetwork network) {
     /** Installs the previous operator, and starts the network with its node image. */
     void startOnPrevious(String yaml, Path folder) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * The operator and a network of the previous release are upgraded as docs/upgrade.md says, to the manifests and images
+ * The operator and a network of the previous release are upgraded as docs/install.md says, to the manifests and images
  * that {@code timenet release} ships. It runs last, because it does not put the shared operator back.
  */
 @OnCluster(ClusterLayout.ONE_NODE)

@@ -18,7 +18,7 @@ import picocli.CommandLine.MissingParameterException;
 class NodeManualTest {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 
-    /** The rows of docs/data.md begin with commands. */
+    /** The rows of docs/reference/data.md begin with commands. */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[^|]*`) \\|");
 
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
@@ -26,7 +26,7 @@ class NodeManualTest {
     @Test
     void commandsAreTaken() throws IOException {
         List<Written> commands = new ArrayList<>(ManualCommands.of(PROJECT, "time-node"));
-        ROW.matcher(Files.readString(PROJECT.resolve("docs/data.md")))
+        ROW.matcher(Files.readString(PROJECT.resolve("docs/reference/data.md")))
                 .results()
                 .flatMap(row -> SPAN.matcher(row.group(1)).results())
                 .forEach(span -> commands.add(ManualCommands.written("data.md", span.group(1))));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the chain size that docs/data.md states. */
+/** Checks how much disk space a chain takes for each thousand blocks. */
 class StoreSizeTest {
     private static final int BLOCKS = 2_000;
     private static final long STATED_PER_THOUSAND = 1_060_000;

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a successful upload does to the chain's other backups (rewind.md). A backup is deleted only if a higher one has
- * all its blocks, and never if it is damaged.
+ * What a successful upload does to the chain's other backups (backup-reference.md). A backup is deleted only if a
+ * higher one has all its blocks, and never if it is damaged.
  *
  * @param drop the backups to mark as dropped, highest first: in another order, an interruption would leave a dropped
  *     branch that seems to have grown

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the preconditions for deregistering a masternode and for stopping it (scaling.md). */
+/** Checks the preconditions for deregistering a masternode and for stopping it (scaling-reference.md). */
 public final class DeregistrationChecks {
 
     /** The TimeNetwork annotation that names a masternode to remove without the checks that protect the chain. */

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the masternodes that the spec has dropped, and that scaling removes ahead of a rollout (scaling.md). */
+/**
+ * Finds the masternodes that the spec has dropped, and that scaling removes ahead of a rollout (scaling-reference.md).
+ */
 public final class DroppedMasternodes {
     private DroppedMasternodes() {}
 

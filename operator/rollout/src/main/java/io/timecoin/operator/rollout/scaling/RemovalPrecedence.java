@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Orders a rollout and the removal of voters, so that they never wait for each other (scaling.md).
+ * Orders a rollout and the removal of voters, so that they never wait for each other (scaling-reference.md).
  *
  * <ol>
  *   <li>The removal, with the replacements that join before it, goes first: no live voter restarts meanwhile.

@@ -32,8 +32,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Adds and removes masternodes to match {@code replicas} (scaling.md): one at a time, additions first, and never while
- * the chain is halted. During a rollout, only removals and their replacements continue ({@link RemovalPrecedence}).
+ * Adds and removes masternodes to match {@code replicas} (scaling-reference.md): one at a time, additions first, and
+ * never while the chain is halted. During a rollout, only removals and their replacements continue ({@link
+ * RemovalPrecedence}).
  *
  * <ol>
  *   <li>A joining masternode starts as a full node, syncs, and is then registered on the chain.

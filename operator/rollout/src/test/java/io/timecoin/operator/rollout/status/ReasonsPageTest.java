@@ -8,27 +8,31 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The troubleshooting page has every reason that a user can meet, and the CRD every condition. */
+/** The manual has every reason that a user can meet, and the CRD every condition. */
 class ReasonsPageTest {
-    private static final Path PAGE = Path.of("../../docs/troubleshoot.md");
+    private static final Path REASONS = Path.of("../../docs/troubleshoot.md");
+    private static final Path EVENTS = Path.of("../../docs/reference/conditions.md");
     private static final Pattern WORD = Pattern.compile("\\w+");
 
     @Test
     void everyReasonOfAConditionIsExplained() throws IOException {
         assertThat(Stream.of(ConditionReason.values()).map(ConditionReason::text))
-                .isSubsetOf(wordsBetween("## Conditions", "## Events"));
+                .isSubsetOf(wordsOf(REASONS, "Reasons and what to do"));
     }
 
     @Test
     void everyReasonOfAnEventIsListed() throws IOException {
-        assertThat(Stream.of(EventReason.values()).map(EventReason::text))
-                .isSubsetOf(wordsBetween("## Conditions", "## A node does not start"));
+        List<String> listed = new ArrayList<>(wordsOf(EVENTS, "Events"));
+        listed.addAll(wordsOf(REASONS, "Reasons and what to do"));
+
+        assertThat(Stream.of(EventReason.values()).map(EventReason::text)).isSubsetOf(listed);
     }
 
     @Test
@@ -40,9 +44,10 @@ class ReasonsPageTest {
                 .containsAll(Stream.of(ConditionType.values()).map(ConditionType::text).toList());
     }
 
-    private static List<String> wordsBetween(String heading, String next) throws IOException {
-        String page = Files.readString(PAGE);
-        return WORD.matcher(page.substring(page.indexOf(heading), page.indexOf(next)))
+    private static List<String> wordsOf(Path file, String heading) throws IOException {
+        String page = Files.readString(file);
+        int start = page.indexOf("## " + heading);
+        return WORD.matcher(page.substring(start, page.indexOf("\n## ", start)))
                 .results()
                 .map(MatchResult::group)
                 .toList();

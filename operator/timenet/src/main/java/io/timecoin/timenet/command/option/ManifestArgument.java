@@ -67,7 +67,10 @@ public final class ManifestArgument {
         return withSizeConfirmed(applied);
     }
 
-    /** Confirms the size: only a patch, not a whole manifest, can drop pools unnoticed (scaling.md). */
+    /**
+     * Confirms the size: only a patch, not a whole manifest, can drop pools unnoticed (join.md, Confirm a large
+     * removal).
+     */
     private static TimeNetwork withSizeConfirmed(TimeNetwork network) {
         String size = Integer.toString(Masternodes.of(network.getSpec()).size());
         network.setMetadata(network.getMetadata().edit().addToAnnotations(ReconcileInput.CONFIRMED_SIZE, size).build());

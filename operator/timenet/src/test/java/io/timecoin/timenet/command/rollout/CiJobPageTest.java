@@ -34,13 +34,13 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the installation and the CI job of docs/automate-upgrades.md as written, with the real timenet under the page's
- * Role.
+ * Runs the installation and the CI job of docs/reference/automation.md as written, with the real timenet under the
+ * page's Role.
  */
 @Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the job is for a Linux runner")
 class CiJobPageTest {
-    private static final Path PAGE = Path.of("../../docs/automate-upgrades.md");
+    private static final Path PAGE = Path.of("../../docs/reference/automation.md");
     private static final Pattern BLOCK = Pattern.compile("(?m)(?:^ {4}.*\n)+");
     private static final String QUERY_PATH = "/prometheus/api/v1/query";
 
