@@ -2,6 +2,7 @@ package io.timecoin.simulator;
 
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
@@ -101,7 +102,7 @@ public final class StandbyCosts implements NetworkObserver {
     private boolean isCounting;
 
     private StandbyCosts(int voterCount, int standbyCount) {
-        network = new VirtualNetwork(voterCount, MINUTE, 1, this, AdmissionRule.FREE, List.of());
+        network = new VirtualNetwork(voterCount, MINUTE, 1, this, AdmissionRule.FREE, RuleSet.NEWEST, List.of());
         voters = network.nodes();
         network.nodes().forEach(node -> node.config().configure(Timescale.DEFAULT.settings()));
         standbys =

@@ -1,5 +1,6 @@
 package io.timecoin.simulator;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -63,7 +64,9 @@ public final class VoterCosts implements NetworkObserver {
     private Optional<Activity> current = Optional.empty();
 
     private VoterCosts(int voters) {
-        network = new VirtualNetwork(voters, MINUTE.multipliedBy(10), 1, this, AdmissionRule.CLOSED, List.of());
+        network =
+                new VirtualNetwork(
+                        voters, MINUTE.multipliedBy(10), 1, this, AdmissionRule.CLOSED, RuleSet.NEWEST, List.of());
     }
 
     /** Prints the table for each number of voters in the arguments. */

@@ -1,5 +1,6 @@
 package io.timecoin.simulator.actor;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Membership;
@@ -11,7 +12,7 @@ import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Sets up a simulated chain with open admission and rule set 3, together with a registrar and a spender. */
+/** Sets up a simulated chain that admits newcomers, together with a registrar and a spender. */
 public final class OpenChain {
 
     /** Registrations and deregistrations that the registrar can pay for. */
@@ -30,16 +31,17 @@ public final class OpenChain {
     private final Spender spender;
     private final SimulatedRegistrar registrar;
 
-    /** Creates a rule set 1 chain whose nodes have not started. */
+    /** Creates a chain under the newest rule set, whose nodes have not started. */
     public OpenChain(Simulation simulation, int voters, Timescale timescale) {
-        this(simulation, voters, timescale, AdmissionRule.FREE);
+        this(simulation, voters, timescale, AdmissionRule.FREE, RuleSet.NEWEST);
     }
 
-    /** Creates a chain with this admission, whose nodes have not started. */
-    public OpenChain(Simulation simulation, int voters, Timescale timescale, AdmissionRule admission) {
+    /** Creates a chain whose nodes have not started. One that begins under rule set 3 keeps it. */
+    public OpenChain(Simulation simulation, int voters, Timescale timescale, AdmissionRule admission, RuleSet rules) {
         this.timescale = timescale;
         this.network =
-                simulation.network(voters, timescale.interval(), admission, SimulatedRegistrar.allocations(COINS));
+                simulation.network(
+                        voters, timescale.interval(), admission, rules, SimulatedRegistrar.allocations(COINS));
         this.spender = new Spender(network, simulation.random(), false);
         this.registrar = new SimulatedRegistrar(network, simulation.random(), spender);
         network.nodes().forEach(this::configure);
@@ -51,10 +53,14 @@ public final class OpenChain {
     }
 
     public static OpenChain running(Simulation simulation, int voters, Timescale timescale) {
-        OpenChain chain = new OpenChain(simulation, voters, timescale);
-        chain.network.startAll();
-        chain.awaitSeats();
-        return chain;
+        return new OpenChain(simulation, voters, timescale).start();
+    }
+
+    /** Starts all nodes, and runs until they have decided a block. */
+    public OpenChain start() {
+        network.startAll();
+        await(() -> network.reached(1), "the first block is decided");
+        return this;
     }
 
     public VirtualNetwork network() {
@@ -82,11 +88,6 @@ public final class OpenChain {
         return membership().standby(node.publicKey()).isPresent();
     }
 
-    /** Runs until rule set 3 is in force at every running node. */
-    public void awaitSeats() {
-        await(() -> network.up().stream().allMatch(node -> node.disk().rules().hasSeats()), "rule set 3 is in force");
-    }
-
     /** Adds a node with its own key, without starting it. */
     public VirtualNode add(String name) {
         VirtualNode node = network.add(name);
@@ -97,6 +98,9 @@ public final class OpenChain {
     /** Uses mainnet dial timeouts with slow blocks: redialling a lost node every 2 s would dominate a long run. */
     private void configure(VirtualNode node) {
         node.config().configure(timescale.settings());
+        if (network.genesis().rules() == RuleSet.THIRD) {
+            node.config().postponeActivation();
+        }
         if (timescale.interval().compareTo(VirtualNetwork.BLOCK_INTERVAL) > 0) {
             node.config().configure(PeerSettings.defaults());
         }

@@ -80,7 +80,7 @@ final class VirtualPod {
     void finalizeUpgrade() {
         running()
                 .map(Started::image)
-                .filter(image -> image.newestRules() == RuleSet.NEWEST)
+                .filter(image -> image.newestRules() == RuleSet.NEWEST && !node.config().postponesActivation())
                 .ifPresent(image -> {
                     finalized = Optional.of(image);
                     node.deliver(new NodeEvent.RolloutKnown(true));

@@ -1,6 +1,7 @@
 package io.timecoin.simulator.check;
 
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
@@ -47,7 +48,7 @@ public final class Simulation {
         return random;
     }
 
-    /** Creates a network of stopped masternodes, with invariant checks. */
+    /** Creates a network of stopped masternodes under the newest rule set, with invariant checks. */
     public VirtualNetwork network(int size) {
         return network(size, List.of());
     }
@@ -70,9 +71,21 @@ public final class Simulation {
     /** Creates a network with any block interval and admission rule. */
     public VirtualNetwork network(
             int size, Duration blockInterval, AdmissionRule admission, List<Genesis.Allocation> coins) {
+        return network(size, blockInterval, admission, RuleSet.NEWEST, coins);
+    }
+
+    /** Creates a network whose chain begins under this rule set. Its voters agree to the next one after a day. */
+    public VirtualNetwork network(int size, AdmissionRule admission, RuleSet rules, List<Genesis.Allocation> coins) {
+        return network(size, VirtualNetwork.BLOCK_INTERVAL, admission, rules, coins);
+    }
+
+    /** The same, with any block interval. */
+    public VirtualNetwork network(
+            int size, Duration blockInterval, AdmissionRule admission, RuleSet rules, List<Genesis.Allocation> coins) {
         watching = new ArrayList<>();
         VirtualNetwork network =
-                new VirtualNetwork(size, blockInterval, seed + checks.size(), new AllOf(watching), admission, coins);
+                new VirtualNetwork(
+                        size, blockInterval, seed + checks.size(), new AllOf(watching), admission, rules, coins);
         checks.add(new NetworkChecks(network.genesis(), network.keys()));
         watching.addAll(checks.getLast().all());
         watching.addAll(observers);

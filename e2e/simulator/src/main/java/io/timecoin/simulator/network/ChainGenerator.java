@@ -9,6 +9,7 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
@@ -60,13 +61,16 @@ public final class ChainGenerator {
     }
 
     private static Block next(Genesis genesis, ChainState state) {
-        return BlockBuilder.next(genesis, state, genesis.memberSet());
+        return BlockBuilder.next(
+                genesis, state, Membership.genesis(genesis.memberSet()), new BlockTerms(genesis.rules()), List.of(), 0);
     }
 
     private static BlockVerdict.Valid valid(VirtualNetwork network, ChainState state, Block block) {
         Genesis genesis = network.genesis();
         BlockRules rules =
-                new BlockRules(genesis, new TransactionRules(genesis.type(), genesis.hash(), network.keys()));
+                new BlockRules(
+                        genesis,
+                        new TransactionRules(genesis.type(), genesis.hash(), network.keys()).under(genesis.rules()));
         BlockVerdict verdict =
                 rules.check(state, Membership.genesis(genesis.memberSet()), block, _ -> Optional.empty(), _ -> false);
         return switch (verdict) {

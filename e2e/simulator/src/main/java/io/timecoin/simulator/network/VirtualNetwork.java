@@ -51,30 +51,30 @@ public final class VirtualNetwork {
     private int added;
 
     /**
-     * Creates a network of stopped masternodes, one second before the slot of block 1.
+     * Creates a network of stopped masternodes under the newest rule set, one second before the slot of block 1.
      *
-     * @param admission the rule for joining; with {@code ENDORSED} the chain begins under the newest rule set, and
-     *     otherwise under the first
+     * @param admission the rule for joining
      * @param coins the genesis allocations
      */
     public VirtualNetwork(
             int size, long seed, NetworkObserver observer, AdmissionRule admission, List<Genesis.Allocation> coins) {
-        this(size, BLOCK_INTERVAL, seed, observer, admission, coins);
+        this(size, BLOCK_INTERVAL, seed, observer, admission, RuleSet.NEWEST, coins);
     }
 
-    /** The same, with the given block interval. */
+    /** The same, with the given block interval and the rule set of the genesis. */
     public VirtualNetwork(
             int size,
             Duration blockInterval,
             long seed,
             NetworkObserver observer,
             AdmissionRule admission,
+            RuleSet rules,
             List<Genesis.Allocation> coins) {
         this.random = new Random(seed);
         this.observer = observer;
         this.keys = new StubSignatures();
         List<Signer> signers = IntStream.range(0, size).mapToObj(i -> keys.signer("masternode " + i)).toList();
-        this.genesis = genesis(signers, blockInterval, admission, coins);
+        this.genesis = genesis(signers, blockInterval, admission, rules, coins);
         this.chainId = genesis.hash();
         this.genesisCoins = genesis.changes().stream().map(UtxoChange::utxo).toList();
         this.time = new VirtualTime(genesis.slotTime(1).minusSeconds(1), random);
@@ -104,7 +104,11 @@ public final class VirtualNetwork {
     }
 
     private static Genesis genesis(
-            List<Signer> signers, Duration blockInterval, AdmissionRule admission, List<Genesis.Allocation> coins) {
+            List<Signer> signers,
+            Duration blockInterval,
+            AdmissionRule admission,
+            RuleSet rules,
+            List<Genesis.Allocation> coins) {
         List<Member> members = new ArrayList<>();
         for (Signer signer : signers) {
             String name = "node-" + members.size();
@@ -116,7 +120,7 @@ public final class VirtualNetwork {
                 (int) blockInterval.toSeconds(),
                 NetworkType.TESTNET.genesisTime(),
                 admission,
-                admission == AdmissionRule.ENDORSED ? RuleSet.NEWEST : RuleSet.FIRST,
+                rules,
                 members,
                 coins);
     }

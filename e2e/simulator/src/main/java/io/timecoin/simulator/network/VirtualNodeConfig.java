@@ -61,6 +61,7 @@ public final class VirtualNodeConfig {
 
     private final Set<NodeId> endorsed = new TreeSet<>();
     private boolean hasHistory;
+    private boolean postponesActivation;
     private Optional<Runnable> signatureCounter = Optional.empty();
     private Slices slices = Slices.DEFAULT;
     private Capacity capacity = Capacity.DEFAULT;
@@ -154,6 +155,15 @@ public final class VirtualNodeConfig {
     /** Returns how long the sleeping event loop takes to wake up this time. */
     Duration nextWakeDelay(Random random) {
         return maxWakeDelay.isZero() ? maxWakeDelay : Duration.ofNanos(random.nextLong(maxWakeDelay.toNanos()));
+    }
+
+    /** Keeps the chain's rule set, as an owner does who never finalizes an upgrade. */
+    public void postponeActivation() {
+        postponesActivation = true;
+    }
+
+    public boolean postponesActivation() {
+        return postponesActivation;
     }
 
     public void runVersion(String text) {

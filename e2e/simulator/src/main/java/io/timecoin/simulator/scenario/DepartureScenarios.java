@@ -1,5 +1,7 @@
 package io.timecoin.simulator.scenario;
 
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.simulator.actor.OpenChain;
 import io.timecoin.simulator.actor.VirtualOperator;
 import io.timecoin.simulator.check.Simulation;
@@ -11,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Defines scenarios in which voters leave under rule set 3 while others are down or lag. Liveness must hold. */
+/** Defines scenarios in which voters leave while others are down or lag. Liveness must hold. */
 final class DepartureScenarios {
     /** Long enough for every live voter to have led, and for a motion that should not pass to do so. */
     private static final int WAITING_BLOCKS = 12;
@@ -26,11 +28,11 @@ final class DepartureScenarios {
      * at first.
      */
     static void oneDownOneLeaving(Simulation simulation) {
-        OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT);
+        OpenChain chain = withHandover(simulation);
         VirtualNetwork network = chain.network();
         VirtualOperator operator = new VirtualOperator(network).scalingWith(chain.registrar());
         RolloutCoreScenarios.complete(simulation, network, operator, RolloutCoreScenarios.CURRENT);
-        chain.awaitSeats();
+
         VirtualNode leaver = network.node(3);
         network.node(simulation.random().nextInt(3)).crash();
         leaver.injectFault(SoftwareFault.NO_LOCK_REPORTS);
@@ -87,7 +89,7 @@ final class DepartureScenarios {
      * second source for the lock handover.
      */
     static void newcomerForwardsLocks(Simulation simulation) {
-        OpenChain chain = OpenChain.running(simulation, 4);
+        OpenChain chain = withHandover(simulation).start();
         VirtualNetwork network = chain.network();
         VirtualNode lost = network.node(1);
         VirtualNode lagging = network.node(2);
@@ -106,7 +108,12 @@ final class DepartureScenarios {
         chain.requireLiveness("with the approval of " + lagging);
     }
 
-    /** Waits for the motion and the lock handover, then removes the leaving node. */
+    /** Returns four stopped voters under rule set 3, the last one with a lock handover. */
+    private static OpenChain withHandover(Simulation simulation) {
+        return new OpenChain(simulation, 4, Timescale.DEFAULT, AdmissionRule.FREE, RuleSet.THIRD);
+    }
+
+    /** Waits for the motion and any lock handover, then removes the leaving node. */
     private static void leave(OpenChain chain, VirtualNode leaver) {
         chain.await(() -> !chain.isVoter(leaver), leaver + " has left");
         chain.awaitHandover(leaver);

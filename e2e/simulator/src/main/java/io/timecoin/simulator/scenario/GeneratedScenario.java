@@ -1,6 +1,7 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Membership;
@@ -166,7 +167,11 @@ final class GeneratedScenario {
         this.isNewChain = draw.isNewChain();
         this.network =
                 simulation.network(
-                        size, anyInterval(), isNewChain ? AdmissionRule.ENDORSED : AdmissionRule.FREE, coins());
+                        size,
+                        anyInterval(),
+                        isNewChain ? AdmissionRule.ENDORSED : AdmissionRule.FREE,
+                        isNewChain ? RuleSet.THIRD : RuleSet.FIRST,
+                        coins());
         this.founders = network.nodes();
         this.roles = Roles.of(network);
         this.setup = new GeneratedSetup(network, random, features);

@@ -2,6 +2,7 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
@@ -114,7 +115,8 @@ final class HandoverScenarios {
     private static VirtualNetwork fiveVoters(Simulation simulation) {
         List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
         coins.addAll(Treasury.allocations());
-        VirtualNetwork network = simulation.network(5, Duration.ofSeconds(10), AdmissionRule.FREE, coins);
+        VirtualNetwork network =
+                simulation.network(5, Duration.ofSeconds(10), AdmissionRule.FREE, RuleSet.THIRD, coins);
         network.startAll();
         network.run(Duration.ofSeconds(4));
         return network;
@@ -124,6 +126,10 @@ final class HandoverScenarios {
     private static void runUntilJustBeforeOneLeaves(Simulation simulation, VirtualNetwork network) {
         Spender spender = new Spender(network, simulation.random(), false);
         new SimulatedRegistrar(network, simulation.random(), spender).leave(network.node(4));
+        network.await(
+                STEP_TIMEOUT,
+                () -> network.highest().disk().membership().asksToLeave(network.node(4).publicKey()),
+                "a block holds the request to leave");
         Instant late = network.genesis().slotTime(network.height() + 1).minusMillis(400);
         network.run(Duration.between(network.now(), late));
     }

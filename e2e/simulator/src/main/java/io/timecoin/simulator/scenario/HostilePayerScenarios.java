@@ -1,6 +1,7 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.core.event.Write;
@@ -59,7 +60,8 @@ final class HostilePayerScenarios {
     static void unresolvedLocksOnDisk(Simulation simulation) {
         List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
         coins.addAll(HostilePayer.allocations());
-        VirtualNetwork network = simulation.network(4, Duration.ofSeconds(30), AdmissionRule.FREE, coins);
+        VirtualNetwork network =
+                simulation.network(4, Duration.ofSeconds(30), AdmissionRule.FREE, RuleSet.THIRD, coins);
         Spender spender = new Spender(network, simulation.random(), false);
         Victim victim = new Victim(network, spender);
         HostilePayer payer =

@@ -1,12 +1,11 @@
 package io.timecoin.simulator.scenario;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
-import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.simulator.actor.Churn;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.Simulation;
-import io.timecoin.simulator.network.Timescale;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
@@ -81,25 +80,26 @@ public final class MembershipScenarios {
         network.awaitSchedule(SYNC_TIMEOUT, node + " is back");
     }
 
-    /** Masternodes join and leave, one at a time, amid random faults and double spends. */
+    /** Masternodes join and leave under rule set 1, one at a time, amid random faults and double spends. */
     static void churn(Simulation simulation) {
-        churn(simulation, RuleSettings.agreeingAfter(Duration.ofDays(1)));
+        churn(simulation, RuleSet.FIRST);
     }
 
-    /** The same under rule set 3, where each change is a motion. */
+    /** The same under the newest rule set, where each change is a motion. */
     static void seatChurn(Simulation simulation) {
-        churn(simulation, Timescale.DEFAULT.settings());
+        churn(simulation, RuleSet.NEWEST);
     }
 
-    private static void churn(Simulation simulation, RuleSettings settings) {
+    private static void churn(Simulation simulation, RuleSet rules) {
         VirtualNetwork network =
                 simulation.network(
                         simulation.random().nextInt(MIN_VOTERS, 6),
                         AdmissionRule.FREE,
+                        rules,
                         SimulatedRegistrar.allocations());
         network.add("guest 1");
         network.add("guest 2");
-        network.nodes().forEach(node -> node.config().configure(settings));
+
         Spender spender = new Spender(network, simulation.random(), true);
         Churn churn =
                 new Churn(

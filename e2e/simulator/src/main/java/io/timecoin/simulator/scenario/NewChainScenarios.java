@@ -22,13 +22,12 @@ final class NewChainScenarios {
 
     /** A stranger registers and gets neither a seat nor a reward, while an endorsed newcomer replaces a lost voter. */
     static void replaceVoter(Simulation simulation) {
-        OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT, AdmissionRule.ENDORSED);
+        OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT, AdmissionRule.ENDORSED, RuleSet.NEWEST);
         VirtualNetwork network = chain.network();
         Duration silence = Duration.ofSeconds(20);
         RuleSettings impatient = RuleSettings.agreeingAfter(Duration.ofDays(1)).withAwayAfter(silence);
         network.nodes().forEach(node -> node.config().configure(impatient));
-        simulation.require(
-                network.node(0).disk().rules() == RuleSet.NEWEST, "the chain begins under an earlier rule set");
+
         network.startAll();
         VirtualNode lost = network.node(simulation.random().nextInt(4));
         VirtualNode stranger = chain.standby("stranger");

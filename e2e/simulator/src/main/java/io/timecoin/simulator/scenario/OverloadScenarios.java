@@ -1,5 +1,6 @@
 package io.timecoin.simulator.scenario;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
@@ -102,7 +103,8 @@ final class OverloadScenarios {
 
     /** A faulty voter reports forged and refused spends of an honest owner's coins while the set changes. */
     static void falseLockReports(Simulation simulation) {
-        VirtualNetwork network = simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+        VirtualNetwork network =
+                simulation.network(4, AdmissionRule.FREE, RuleSet.THIRD, SimulatedRegistrar.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
         HonestOwner owner = new HonestOwner(network, spender);
         VirtualNode liar = network.node(simulation.random().nextInt(4));
@@ -119,7 +121,7 @@ final class OverloadScenarios {
 
     /** A voter reports 200 MB of invented spends to another. */
     static void reportFlood(Simulation simulation) {
-        VirtualNetwork network = simulation.network(4, Treasury.allocations());
+        VirtualNetwork network = simulation.network(4, AdmissionRule.CLOSED, RuleSet.THIRD, Treasury.allocations());
         network.startAll();
         network.run(Duration.ofSeconds(4));
         VirtualNode liar = network.node(0);

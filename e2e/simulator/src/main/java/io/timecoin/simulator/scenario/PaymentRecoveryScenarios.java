@@ -1,6 +1,7 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -32,8 +33,7 @@ final class PaymentRecoveryScenarios {
     /** The two survivors have locked conflicting spends and cannot know whether the lost voters certified one. */
     static void splitCoin(Simulation simulation) {
         for (boolean certified : List.of(false, true)) {
-            VirtualNetwork network =
-                    QuorumLossScenarios.running(simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
+            VirtualNetwork network = withoutClaims(simulation);
             List<VirtualNode> two = network.nodes().subList(0, 2);
             Transaction spend = new Treasury(network).pay(1, 1);
             Transaction conflicting = new Treasury(network).pay(1, 2);
@@ -68,8 +68,7 @@ final class PaymentRecoveryScenarios {
 
     /** One survivor holds the certificate of a final payment's parent. The other has locked a conflicting spend. */
     static void certificateOfOneSurvivor(Simulation simulation) {
-        VirtualNetwork network =
-                QuorumLossScenarios.running(simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
+        VirtualNetwork network = withoutClaims(simulation);
         Treasury treasury = new Treasury(network);
         Transaction parent = treasury.pay(1, 1);
         Transaction child = treasury.pay(1, 1);
@@ -116,6 +115,12 @@ final class PaymentRecoveryScenarios {
         survivors.recover();
         spender.stop();
         survivors.awaitInBlocks(certified);
+    }
+
+    /** Under rule set 4, no two voters lock conflicting spends. */
+    private static VirtualNetwork withoutClaims(Simulation simulation) {
+        return QuorumLossScenarios.running(
+                simulation, simulation.network(4, AdmissionRule.CLOSED, RuleSet.THIRD, Treasury.allocations()));
     }
 
     private static void submit(VirtualNetwork network, Transaction payment, int... nodes) {

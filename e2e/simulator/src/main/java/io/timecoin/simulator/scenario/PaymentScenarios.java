@@ -1,6 +1,7 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -55,10 +56,11 @@ final class PaymentScenarios {
 
     /**
      * Two of six voters miss the payments before a change of the set, and lock conflicting ones. The new set needs one
-     * of the two.
+     * of the two, so only a rule set without motions allows that change.
      */
     static void conflictsLockedBeforeHandover(Simulation simulation) {
-        VirtualNetwork network = simulation.network(6, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+        VirtualNetwork network =
+                simulation.network(6, AdmissionRule.FREE, RuleSet.FIRST, SimulatedRegistrar.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
         network.startAll();
         network.run(Duration.ofSeconds(4));

@@ -2,6 +2,7 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.simulator.actor.OpenChain;
 import io.timecoin.simulator.actor.Spender;
@@ -26,7 +27,9 @@ final class ProtocolUpgradeScenarios {
 
     /** Activation waits for the last owner despite one impatient leader; then all agree amid random faults. */
     static void activation(Simulation simulation) {
-        VirtualNetwork network = simulation.network(simulation.random().nextInt(4, 7), Spender.allocations());
+        VirtualNetwork network =
+                simulation.network(
+                        simulation.random().nextInt(4, 7), AdmissionRule.CLOSED, RuleSet.FIRST, Spender.allocations());
         network.nodes()
                 .forEach(node -> node.config().configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MAX)));
         network.node(1).config().configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MIN));

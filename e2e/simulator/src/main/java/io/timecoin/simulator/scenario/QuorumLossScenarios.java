@@ -3,6 +3,7 @@ package io.timecoin.simulator.scenario;
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.recovery.RecoveryAnswer;
@@ -35,7 +36,11 @@ final class QuorumLossScenarios {
     /** Returns a network that has decided a few blocks, and whose next slot opens in a second. */
     static VirtualNetwork running(
             Simulation simulation, int size, AdmissionRule admission, List<Genesis.Allocation> coins) {
-        VirtualNetwork network = simulation.network(size, admission, coins);
+        return running(simulation, simulation.network(size, admission, coins));
+    }
+
+    /** The same, for a network that has not started. */
+    static VirtualNetwork running(Simulation simulation, VirtualNetwork network) {
         network.startAll();
         network.run(network.blockInterval().multipliedBy(2 + simulation.random().nextInt(8)));
         simulation.require(network.reached(network.due()), "the first blocks are late");
@@ -101,9 +106,15 @@ final class QuorumLossScenarios {
         simulation.require(plan.seated().size() == 2, "the survivor that left has a seat");
     }
 
-    /** Returns five voters, the first {@code survivors} of them cut off and locked on the block that removes node 0. */
+    /**
+     * Returns five voters under rule set 1, the first {@code survivors} of them cut off and locked on the block that
+     * removes node 0.
+     */
     private static VirtualNetwork lockedOnDeparture(Simulation simulation, int survivors) {
-        VirtualNetwork network = running(simulation, 5, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+        VirtualNetwork network =
+                running(
+                        simulation,
+                        simulation.network(5, AdmissionRule.FREE, RuleSet.FIRST, SimulatedRegistrar.allocations()));
         List<VirtualNode> cutOff = network.nodes().subList(0, survivors);
         network.conditions()
                 .drop((from, to, message) ->

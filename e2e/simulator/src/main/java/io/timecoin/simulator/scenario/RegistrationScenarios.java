@@ -3,6 +3,7 @@ package io.timecoin.simulator.scenario;
 import io.timecoin.node.certificate.commit.MembershipProof;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.sync.BlockSource;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Defines scenarios in which new rule set 3 masternodes cannot vote or halt the chain until endorsed. */
+/** Defines scenarios in which new masternodes cannot vote or halt the chain until endorsed. */
 final class RegistrationScenarios {
     private static final int REGISTRATIONS = 50;
 
@@ -61,7 +62,7 @@ final class RegistrationScenarios {
 
     /** Returns false if a newly joined leader delayed the activation, so that the queue advanced. */
     private static boolean activates(Simulation simulation) {
-        OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT);
+        OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT, AdmissionRule.FREE, RuleSet.FIRST);
         VirtualNetwork network = chain.network();
         List<VirtualNode> guests = IntStream.range(0, QUEUED).mapToObj(i -> chain.add("guest " + i)).toList();
         // The voters agree when their rollout completes, and do not wait for the signal of one that

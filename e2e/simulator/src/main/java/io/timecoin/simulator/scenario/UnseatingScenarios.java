@@ -15,7 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Defines rule set 3 scenarios in which silent voters are unseated and silent standbys deregistered, but no others. */
+/** Defines scenarios in which silent voters are unseated and silent standbys deregistered, but no others. */
 final class UnseatingScenarios {
     /** Shortens an hour to 15 blocks and three heartbeats, and a day to one such hour. */
     private static final Timescale PACE =
@@ -139,7 +139,7 @@ final class UnseatingScenarios {
         VirtualNetwork network = chain.network();
         VirtualOperator operator = new VirtualOperator(network);
         RolloutCoreScenarios.complete(simulation, network, operator, RolloutCoreScenarios.CURRENT);
-        chain.awaitSeats();
+
         RolloutCoreScenarios.upgrade(simulation, network, operator, RolloutCoreScenarios.NEXT);
         operator.stop();
         VirtualNode last = network.node(4);

@@ -115,11 +115,13 @@ class EarlyBlocksTest {
     @Test
     void aVoterThatMissedAnEarlyBlockFetchesItBeforeItsSlot() {
         start();
-        network.conditions().drop((_, to, _) -> to == first);
-        request(network.nodes().subList(1, 4), 2);
+        VirtualNode deaf = network.leader(1);
+        network.conditions().drop((_, to, _) -> to == deaf);
+
+        request(network.nodes().stream().filter(node -> node != deaf).toList(), 2);
         network.run(Duration.ofSeconds(8));
         assertThat(network.height()).isEqualTo(2);
-        assertThat(first.height()).isEqualTo(1);
+        assertThat(deaf.height()).isEqualTo(1);
 
         network.conditions().stopDropping();
 

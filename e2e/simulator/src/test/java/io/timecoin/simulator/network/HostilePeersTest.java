@@ -15,6 +15,7 @@ import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
@@ -23,6 +24,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.wire.BlockMessage.BlockAnnouncement;
 import io.timecoin.node.wire.BlockMessage.BlockRangeResponse;
 import io.timecoin.node.wire.BlockMessage.BlocksResponse;
@@ -91,23 +93,23 @@ class HostilePeersTest {
 
     @Test
     void nobodyAgreesToRulesForAnotherMasternodeOrByAnOlderNotice() {
-        Hash chainId = network.genesis().hash();
-        Signer other = network.node(2).signer();
-        Signature forged = MemberNotice.sign(chainId, Long.MAX_VALUE, "", 2, outsider.signer()).signature();
+        VirtualNetwork old = simulation.network(4, AdmissionRule.CLOSED, RuleSet.FIRST, List.of());
+        old.startAll();
+        old.run(Duration.ofSeconds(4));
+        VirtualNode receiver = old.node(0);
+        VirtualNode liar = old.node(1);
+        Signer other = old.node(2).signer();
+        Signature forged = MemberNotice.sign(old.chainId(), Long.MAX_VALUE, "", 2, liar.signer()).signature();
 
-        member.say(MemberNotice.sign(chainId, 1, "", 2, other));
-        member.say(new MemberNotice(other.publicKey(), Long.MAX_VALUE, "", 2, forged));
-        network.run(Duration.ofMillis(100));
-        assertThat(victim.status().rules().waitingFor()).hasSize(4);
-        awaitReconnection();
+        old.send(liar, receiver, MemberNotice.sign(old.chainId(), 1, "", 2, other));
+        old.send(liar, receiver, new MemberNotice(other.publicKey(), Long.MAX_VALUE, "", 2, forged));
+        old.run(Duration.ofMillis(100));
+        assertThat(receiver.status().rules().waitingFor()).hasSize(4);
 
-        member.say(MemberNotice.sign(chainId, Long.MAX_VALUE, "", 2, other));
-        network.run(Duration.ofMillis(100));
-        assertThat(victim.status().rules().waitingFor()).hasSize(3);
-    }
-
-    private void awaitReconnection() {
-        network.await(Duration.ofSeconds(10), () -> victim.status().peers().size() == 4, "the peer is back");
+        old.await(Duration.ofSeconds(10), () -> receiver.status().peers().size() == 3, "the peer is back");
+        old.send(liar, receiver, MemberNotice.sign(old.chainId(), Long.MAX_VALUE, "", 2, other));
+        old.run(Duration.ofMillis(100));
+        assertThat(receiver.status().rules().waitingFor()).hasSize(3);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.timecoin.simulator.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.status.NodeStatus.Payments;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
@@ -56,19 +57,20 @@ class LostStoresTest {
 
     @Test
     void aResyncedVoterRemembersItsHandoverUntilTheNextSet() {
+        VirtualNetwork old = simulation.network(4, AdmissionRule.FREE, RuleSet.THIRD, SimulatedRegistrar.allocations());
         SimulatedRegistrar registrar =
-                new SimulatedRegistrar(network, simulation.random(), new Spender(network, simulation.random(), false));
-        VirtualNode node = network.node(0);
-        network.startAll();
-        network.run(Duration.ofSeconds(4));
-        MembershipScenarios.join(simulation, network, registrar, "first guest");
+                new SimulatedRegistrar(old, simulation.random(), new Spender(old, simulation.random(), false));
+        VirtualNode node = old.node(0);
+        old.startAll();
+        old.run(Duration.ofSeconds(4));
+        MembershipScenarios.join(simulation, old, registrar, "first guest");
         node.crash();
         simulation.resetBlocks(node);
-        network.start(node);
-        network.await(APPROVING, approves(node), "it approves payments again");
+        old.start(node);
+        old.await(APPROVING, approves(node), "it approves payments again");
         assertThat(node.disk().load().finality().adoptedBeforeRepair()).isEqualTo(1);
 
-        MembershipScenarios.join(simulation, network, registrar, "second guest");
+        MembershipScenarios.join(simulation, old, registrar, "second guest");
 
         assertThat(node.disk().load().finality().adoptedBeforeRepair()).isZero();
     }

@@ -2,6 +2,7 @@ package io.timecoin.simulator.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class ReportRequestsTest {
     private final Simulation simulation = new Simulation(1, List.of((_, effect) -> count(effect)));
-    private final VirtualNetwork network = simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+    private final VirtualNetwork network =
+            simulation.network(4, AdmissionRule.FREE, RuleSet.THIRD, SimulatedRegistrar.allocations());
     private int reports;
 
     @Test

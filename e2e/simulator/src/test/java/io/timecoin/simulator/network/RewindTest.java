@@ -42,8 +42,7 @@ class RewindTest {
     private final Set<Message> consensusMessages = new LinkedHashSet<>();
     private final List<NodeReport> reports = new ArrayList<>();
     private final VirtualNetwork network =
-            new VirtualNetwork(
-                    4, VirtualNetwork.BLOCK_INTERVAL, 1, this::observe, AdmissionRule.CLOSED, Treasury.allocations());
+            new VirtualNetwork(4, 1, this::observe, AdmissionRule.CLOSED, Treasury.allocations());
     private final List<VirtualNode> voters = List.copyOf(network.nodes());
     private final VirtualNode first = voters.getFirst();
     private final VirtualNode last = voters.getLast();

@@ -2,6 +2,8 @@ package io.timecoin.simulator.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.shutdown.ShutdownReason;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
@@ -147,11 +149,13 @@ class SlowBlocksTest {
     @ParameterizedTest
     @CsvSource({"PT8M, true", "PT11M, false"})
     void theNextRuleSetBeginsWithTheFirstBlockAfterAllHaveAgreed(Duration agreeAfter, boolean begun) {
-        network.nodes().forEach(node -> node.config().configure(RuleSettings.agreeingAfter(agreeAfter)));
+        VirtualNetwork old = simulation.network(4, INTERVAL, AdmissionRule.CLOSED, RuleSet.FIRST, List.of());
+        old.nodes().forEach(node -> node.config().configure(RuleSettings.agreeingAfter(agreeAfter)));
 
-        runUntil(2, SOON);
+        old.startAll();
+        old.run(Duration.between(old.now(), old.genesis().slotTime(2).plus(SOON)));
 
-        assertThat(network.node(0).status().rules().inForce()).isEqualTo(begun ? 2 : 1);
+        assertThat(old.node(0).status().rules().inForce()).isEqualTo(begun ? 2 : 1);
     }
 
     /** Runs until the given time after the slot of this height. Starts the network if no node is running. */
