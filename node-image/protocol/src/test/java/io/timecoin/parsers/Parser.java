@@ -7,7 +7,11 @@ import io.timecoin.node.crypto.Bytes;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +45,21 @@ public record Parser(String name, Reader<Bytes> reader, Bytes example, Class<? e
         return binary(name, input -> reader.read(input.toUtf8()), Bytes.utf8(example));
     }
 
+    /** A parser that takes the path of its input. */
+    public static Parser file(String name, Reader<Path> reader, String example) {
+        return binary(
+                name,
+                input -> {
+                    Path file = Files.createTempFile("parser", null);
+                    try {
+                        reader.read(Files.write(file, input.toArray()));
+                    } finally {
+                        Files.delete(file);
+                    }
+                },
+                Bytes.utf8(example));
+    }
+
     /**
      * Returns a reader that calls a static method which only its own package can see.
      *
@@ -51,12 +70,17 @@ public record Parser(String name, Reader<Bytes> reader, Bytes example, Class<? e
                 Stream.of(load(className).getDeclaredMethods())
                         .filter(one ->
                                 one.getName().equals(methodName) && one.getParameterCount() == 1 + further.length)
-                        .filter(one -> List.of(String.class, byte[].class).contains(one.getParameterTypes()[0]))
+                        .filter(one ->
+                                List.of(String.class, byte[].class, Bytes.class, Path.class, URI.class, Map.class)
+                                        .contains(one.getParameterTypes()[0]))
                         .findFirst()
                         .orElseThrow();
         method.setAccessible(true);
         return input -> {
-            Object first = input instanceof Bytes bytes ? bytes.toArray() : input;
+            Object first =
+                    input instanceof Bytes bytes && method.getParameterTypes()[0] == byte[].class
+                            ? bytes.toArray()
+                            : input;
             try {
                 method.invoke(null, Stream.concat(Stream.of(first), Stream.of(further)).toArray());
             } catch (InvocationTargetException e) {

@@ -1,5 +1,10 @@
 package io.timecoin.timecli;
 
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.wallet.OwnedKey;
+import io.timecoin.node.chain.BincodeWriter;
+import io.timecoin.node.chain.NetworkType;
 import static io.timecoin.parsers.Parser.binary;
 import static io.timecoin.parsers.Parser.hidden;
 import static io.timecoin.parsers.Parser.text;
@@ -21,7 +26,7 @@ class WalletParsersTest extends ParsersContract {
     @Override
     public List<Parser> parsers() {
         return List.of(
-                binary("wallet of the reference node", LegacyWallet::parse, Bytes.fromHex("01" + "00".repeat(88)))
+                binary("wallet of the reference node", LegacyWallet::parse, legacyWallet())
                         .refusingWith(WalletException.class),
                 binary(
                         "wallet",
@@ -29,10 +34,12 @@ class WalletParsersTest extends ParsersContract {
                         Bytes.utf8(
 """
 {"network": "Testnet", "chainId": "%1$s", "entropy": "%1$s", "derived": 1, "imported": ["%1$s"],
- "labels": {"%2$s": "a"}, "watched": ["%2$s"], "pending": [], "orders": [{"id": "a", "to": [["%2$s", 1]],
+ "labels": {"%2$s": "a"}, "watched": ["%2$s"], "pending": [{"transaction": "%3$s", "signedAt": 1}],
+ "reconciliation": {"restored": true, "height": 1, "lastUntagged": "%1$s", "readThrough": 1,
+ "ofOtherCopies": [["%1$s", 1]]}, "orders": [{"id": "a", "to": [["%2$s", 1]],
  "parts": [{"txid": "%1$s", "fee": 1}]}]}
 """
-                                        .formatted(HEX, ADDRESS))),
+                                        .formatted(HEX, ADDRESS, Bincode.encode(new Transaction(1, List.of(), List.of(), 0, 0)).toHex()))),
                 text("mnemonic", Mnemonic::parse, "abandon ".repeat(11) + "about").refusingWith(WalletException.class),
                 text("cursor of deposits", DepositCursor::parse, "12:3:" + HEX),
                 text(
@@ -42,5 +49,12 @@ class WalletParsersTest extends ParsersContract {
                         .refusingWith(CommandException.class),
                 text("time", time -> TimeRange.parse(Optional.of(time), Optional.of(time)), "2026-01-31T12:00:00Z")
                         .refusingWith(CommandException.class));
+    }
+
+    /** No search finds a key that matches its address. */
+    private static Bytes legacyWallet() {
+        Bytes seed = Bytes.fromHex(HEX);
+        OwnedKey key = OwnedKey.of(seed);
+        return new BincodeWriter().u32(1).u32(1).raw(seed).raw(key.publicKey().bytes()).text(key.address(NetworkType.TESTNET).toString()).u64(1).bool(true).text("label").toBytes();
     }
 }

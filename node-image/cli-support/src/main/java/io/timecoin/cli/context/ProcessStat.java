@@ -21,8 +21,14 @@ record ProcessStat(String state, boolean isExiting, int threads, long startTicks
     private static final int THREADS = 17;
     private static final int START_TICKS = 19;
 
+    /**
+     * @throws IllegalArgumentException if the line lacks a field, or has no number in one
+     */
     static ProcessStat parse(String line) {
-        String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
+        String[] fields = line.substring(line.lastIndexOf(')') + 1).stripLeading().split(" ", -1);
+        if (fields.length <= START_TICKS) {
+            throw new IllegalArgumentException("the status of a process has too few fields: " + line);
+        }
         return new ProcessStat(
                 fields[STATE],
                 (Long.parseLong(fields[FLAGS]) & EXITING) != 0,

@@ -1,6 +1,7 @@
 package io.timecoin.node.fuzz;
 
 import static io.timecoin.parsers.Parser.binary;
+import static io.timecoin.parsers.Parser.file;
 import static io.timecoin.parsers.Parser.hidden;
 import static io.timecoin.parsers.Parser.text;
 
@@ -8,7 +9,10 @@ import io.timecoin.api.JoinLine;
 import io.timecoin.api.WalletCalls;
 import io.timecoin.api.text.YamlText;
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.KeyFile;
 import io.timecoin.node.app.config.ListenAddress;
+import io.timecoin.node.app.config.PeerEntries;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
@@ -107,6 +111,15 @@ class NodeParsersTest extends ParsersContract {
                         "known peer",
                         hidden("io.timecoin.node.app.runtime.KnownPeersFile", "parse"),
                         HEX + " 127.0.0.1:24100"),
+                binary("checkpoint of a rebuild", hidden("io.timecoin.node.store.RebuildCheckpoint", "decode")),
+                binary("backlog of the index", hidden("io.timecoin.node.store.IndexBacklog", "decodePages")),
+                binary("reported payment", hidden("io.timecoin.node.store.table.ReportedPaymentTable", "decode")),
+                file("list of peers", PeerEntries::read, "- {id: " + HEX + ", address: 'a:1', name: b}\n")
+                        .refusingWith(ConfigException.class),
+                file("endorsements", hidden("io.timecoin.node.app.config.EndorsementsFile", "read"), "- " + HEX + "\n")
+                        .refusingWith(ConfigException.class),
+                file("key file", KeyFile::read, PrivateKeyText.format(Bytes.fromHex(HEX)))
+                        .refusingWith(ConfigException.class),
                 tlsKey());
     }
 

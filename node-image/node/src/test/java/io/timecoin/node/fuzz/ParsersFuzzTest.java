@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("fuzz")
 @Tag("slow")
 class ParsersFuzzTest {
+    private static final int SHORT_PART = 3;
     private static final List<Parser> PARSERS =
             parsersOf(System.getProperty("parsers", NodeParsersTest.class.getName()));
 
@@ -27,13 +28,13 @@ class ParsersFuzzTest {
         }
     }
 
-    /** The input replaces a part of the parser's example, or all of it. */
+    /** The input replaces a part of the parser's example. Most parts are short, or the rest would rarely be reached. */
     @FuzzTest(maxDuration = "30m")
     void anyInputIsParsedOrRefusedWithinItsHeap(FuzzedDataProvider data) {
         Parser parser = data.pickValue(PARSERS);
         Bytes example = parser.example();
         int from = data.consumeInt(0, example.length());
-        int to = data.consumeInt(from, example.length());
+        int to = data.consumeInt(from, data.consumeBoolean() ? example.length() : Math.min(from + SHORT_PART, example.length()));
         parser.check(Parser.splice(example, from, to, data.consumeRemainingAsBytes()));
     }
 }

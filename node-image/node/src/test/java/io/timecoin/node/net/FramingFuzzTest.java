@@ -21,6 +21,11 @@ import org.junit.jupiter.api.Tag;
 class FramingFuzzTest {
     private static final int MAX_PIECE = 6_000;
 
+    /** Four bytes of input can stand for a whole piece, so without a limit few inputs would be tried. */
+    private static final int MAX_STREAM = 2 * MAX_PIECE;
+
+    private static final int MAX_EMPTY_RUN = 16;
+
     @FuzzTest(maxDuration = "30m")
     void messagesDoNotDependOnHowTheirBytesArrive(FuzzedDataProvider data) {
         MessageDecoder decoder = new MessageDecoder(_ -> true);
@@ -31,7 +36,7 @@ class FramingFuzzTest {
         }
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         List<Bytes> messages = new ArrayList<>();
-        while (data.remainingBytes() > 0) {
+        while (data.remainingBytes() > 0 && sent.size() < MAX_STREAM) {
             byte[] piece = piece(data);
             sent.writeBytes(piece);
             channel.writeInbound(Unpooled.copiedBuffer(piece));
@@ -54,8 +59,10 @@ class FramingFuzzTest {
     private static byte[] piece(FuzzedDataProvider data) {
         if (data.consumeBoolean()) {
             byte[] run = new byte[data.consumeInt(0, MAX_PIECE)];
-            Arrays.fill(run, data.consumeByte());
-            return run;
+            byte repeated = data.consumeByte();
+            Arrays.fill(run, repeated);
+            // These two would each make thousands of empty messages.
+            return repeated == '\n' || repeated == Framing.MARK ? Arrays.copyOf(run, run.length % MAX_EMPTY_RUN) : run;
         }
         return data.consumeBytes(MAX_PIECE);
     }

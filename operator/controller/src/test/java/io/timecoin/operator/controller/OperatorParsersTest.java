@@ -18,12 +18,15 @@ import io.timecoin.operator.platform.kubernetes.Timestamps;
 import io.timecoin.parsers.Parser;
 import io.timecoin.parsers.ParsersContract;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 
 /** The parsers of the custom resource, the operator and the console. */
 class OperatorParsersTest extends ParsersContract {
     @Override
     public List<Parser> parsers() {
+        Parser.Reader<URI> page = hidden("io.timecoin.console.http.PageRequest", "of");
         return List.of(
                 text("image", ImageReference::parse, "registry.example:5000/time/node:1.0.0@sha256:" + HEX),
                 text("maxUnavailable", hidden("io.timecoin.crds.v1alpha1.MaxUnavailable", "parse"), "25%"),
@@ -53,6 +56,11 @@ spec:
                                 hidden("io.timecoin.operator.controller.objectstore.EgressProxy", "parse"),
                                 "http://proxy.example:3128")
                         .refusingWith(ObjectStoreException.class),
+                text("URL of an object store", url -> location(url, "https://store.example"), "s3://bucket/a/b")
+                        .refusingWith(ObjectStoreException.class),
+                text("endpoint of an object store", endpoint -> location("s3://bucket", endpoint), "https://[::1]:9000")
+                        .refusingWith(ObjectStoreException.class),
+                text("request for a page", target -> page.read(URI.create("/a" + target)), "/%2Fb?c=1&d=%20"),
                 binary(
                         "manifest of a backup",
                         hidden("io.timecoin.operator.controller.objectstore.Manifest", "parse", Hash.fromHex(HEX)),
@@ -65,5 +73,18 @@ spec:
                         "line of an event",
                         hidden("io.timecoin.console.page.EventLine", "parse"),
                         "12:00:00 WaveStarted: a wave"));
+    }
+
+    private static void location(String url, String endpoint) throws Exception {
+        Optional<?> none = Optional.empty();
+        hidden(
+                        "io.timecoin.operator.controller.objectstore.Location",
+                        "parse",
+                        Optional.of(endpoint),
+                        none,
+                        none,
+                        false,
+                        none)
+                .read(url);
     }
 }
