@@ -1,15 +1,14 @@
 package io.timecoin.timecli;
 
-import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.chain.Transaction;
-import io.timecoin.wallet.OwnedKey;
-import io.timecoin.node.chain.BincodeWriter;
-import io.timecoin.node.chain.NetworkType;
 import static io.timecoin.parsers.Parser.binary;
 import static io.timecoin.parsers.Parser.hidden;
 import static io.timecoin.parsers.Parser.text;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BincodeWriter;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.parsers.Parser;
 import io.timecoin.parsers.ParsersContract;
@@ -17,6 +16,7 @@ import io.timecoin.timecli.wallet.session.TimeRange;
 import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.LegacyWallet;
 import io.timecoin.wallet.Mnemonic;
+import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.WalletException;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,11 @@ class WalletParsersTest extends ParsersContract {
  "ofOtherCopies": [["%1$s", 1]]}, "orders": [{"id": "a", "to": [["%2$s", 1]],
  "parts": [{"txid": "%1$s", "fee": 1}]}]}
 """
-                                        .formatted(HEX, ADDRESS, Bincode.encode(new Transaction(1, List.of(), List.of(), 0, 0)).toHex()))),
+                                        .formatted(
+                                                HEX,
+                                                ADDRESS,
+                                                Bincode.encode(new Transaction(1, List.of(), List.of(), 0, 0))
+                                                        .toHex()))),
                 text("mnemonic", Mnemonic::parse, "abandon ".repeat(11) + "about").refusingWith(WalletException.class),
                 text("cursor of deposits", DepositCursor::parse, "12:3:" + HEX),
                 text(
@@ -55,6 +59,15 @@ class WalletParsersTest extends ParsersContract {
     private static Bytes legacyWallet() {
         Bytes seed = Bytes.fromHex(HEX);
         OwnedKey key = OwnedKey.of(seed);
-        return new BincodeWriter().u32(1).u32(1).raw(seed).raw(key.publicKey().bytes()).text(key.address(NetworkType.TESTNET).toString()).u64(1).bool(true).text("label").toBytes();
+        return new BincodeWriter()
+                .u32(1)
+                .u32(1)
+                .raw(seed)
+                .raw(key.publicKey().bytes())
+                .text(key.address(NetworkType.TESTNET).toString())
+                .u64(1)
+                .bool(true)
+                .text("label")
+                .toBytes();
     }
 }

@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LateBlockThrottleTest extends ScriptedPayers {
     private static final Duration SLOW = Duration.ofSeconds(3);
 
+    /** With four voters, this many payments in flight may delay a block. */
+    private static final int ENOUGH = 16;
+
     @ParameterizedTest
     @CsvSource({
         "2, 500, 351, 10, 10",
@@ -33,11 +36,20 @@ class LateBlockThrottleTest extends ScriptedPayers {
         world.blockInterval = Duration.ofSeconds(intervalSeconds);
         world.nextSlot = now.plusMillis(paymentMillis - lateMillis);
 
-        finalizeIn(ordinary(), Duration.ofMillis(paymentMillis));
+        finalizeIn(several(ENOUGH), Duration.ofMillis(paymentMillis));
 
         assertThat(acceptedOf(10)).isEqualTo(acceptedAtOnce);
         now = now.plusMillis(paymentMillis);
         assertThat(acceptedOf(10)).isEqualTo(acceptedOnceDrained);
+    }
+
+    @Test
+    void aFewSlowPaymentsAreNotBlamedForALateBlock() {
+        haltChain();
+
+        finalizeIn(several(ENOUGH - 1), SLOW);
+
+        assertThat(acceptedOf(10)).isEqualTo(10);
     }
 
     @Test
@@ -53,6 +65,7 @@ class LateBlockThrottleTest extends ScriptedPayers {
     void aCheapPaymentThatWasSlowSaysNothingAboutTheQueues() {
         haltChain();
 
+        several(ENOUGH).forEach(this::gossip);
         finalizeIn(cheap(20_000), SLOW);
 
         assertThat(acceptedOf(10)).isEqualTo(10);
@@ -123,7 +136,7 @@ class LateBlockThrottleTest extends ScriptedPayers {
 
     private void overload() {
         haltChain();
-        finalizeIn(ordinary(), SLOW);
+        finalizeIn(several(ENOUGH), SLOW);
     }
 
     private void haltChain() {
@@ -131,9 +144,17 @@ class LateBlockThrottleTest extends ScriptedPayers {
     }
 
     private void finalizeIn(Transaction payment, Duration time) {
-        gossip(payment);
+        finalizeIn(List.of(payment), time);
+    }
+
+    private void finalizeIn(List<Transaction> payments, Duration time) {
+        payments.forEach(this::gossip);
         now = now.plus(time);
-        approveAtOthers(payment, 3);
+        payments.forEach(payment -> approveAtOthers(payment, 3));
+    }
+
+    private List<Transaction> several(int count) {
+        return Stream.generate(this::ordinary).limit(count).toList();
     }
 
     private int acceptedOf(int payments) {

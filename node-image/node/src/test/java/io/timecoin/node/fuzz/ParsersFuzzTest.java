@@ -34,7 +34,9 @@ class ParsersFuzzTest {
         Parser parser = data.pickValue(PARSERS);
         Bytes example = parser.example();
         int from = data.consumeInt(0, example.length());
-        int to = data.consumeInt(from, data.consumeBoolean() ? example.length() : Math.min(from + SHORT_PART, example.length()));
+        int to =
+                data.consumeInt(
+                        from, data.consumeBoolean() ? example.length() : Math.min(from + SHORT_PART, example.length()));
         parser.check(Parser.splice(example, from, to, data.consumeRemainingAsBytes()));
     }
 }

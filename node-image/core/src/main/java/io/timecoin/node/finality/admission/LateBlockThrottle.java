@@ -1,5 +1,6 @@
 package io.timecoin.node.finality.admission;
 
+import io.timecoin.node.accounts.CheckAccounts;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -17,9 +18,9 @@ import java.util.List;
  * Stops accepting new payments when they delay a block (finality.md, Blocks come first). Consensus votes wait in the
  * same queues as payments.
  *
- * <p>The node counts as overloaded only if payments are slow and a block is late at the same time. A late block alone
- * may mean that the chain is halted or catching up. A slow payment alone may have a conflicting transaction, and never
- * become final.
+ * <p>The node counts as overloaded only if several payments are slow and a block is late at the same time. A late block
+ * alone may mean that the chain is halted or catching up. A slow payment alone may have a conflicting transaction, and
+ * never become final.
  *
  * <p>During an overload, new payments wait until the block arrives or the queues have drained. If the block is twice as
  * late, the number of payments in flight is then limited too, like a TCP congestion window, so that the next burst is
@@ -28,6 +29,9 @@ import java.util.List;
 public final class LateBlockThrottle {
     /** A vote queues about as long as a payment at each of a block's three steps. */
     private static final Duration SLOW_PAYMENT = Duration.ofMillis(350);
+
+    /** The payments in flight can delay a vote only if their approvals are at least this many. */
+    private static final int MIN_APPROVALS = 64;
 
     /** A block is late after the interval divided by this, but not before {@link #MIN_LATENESS}. */
     private static final int LATE_DIVISOR = 10;
@@ -86,7 +90,7 @@ public final class LateBlockThrottle {
     /** Measures a payment that is becoming final. Those of other priorities wait for more than the queues. */
     void certifying(PendingTransaction pending) {
         Duration took = Duration.between(pending.validSince(), step.now());
-        if (took.compareTo(SLOW_PAYMENT) > 0 && pending.priority() == Priority.ORDINARY) {
+        if (took.compareTo(SLOW_PAYMENT) > 0 && pending.priority() == Priority.ORDINARY && mayFillQueues(pending)) {
             slowAt = step.now();
             drainTime = Collections.min(List.of(took, IN_FLIGHT_TIMEOUT));
             if (isOverdueBy(lateness().multipliedBy(2))) {
@@ -96,6 +100,12 @@ public final class LateBlockThrottle {
         if (window < MAX_WINDOW && !isOverdueBy(lateness())) {
             widen(1);
         }
+    }
+
+    /** A few cheap payments are slow for another reason, such as a peer's flood, and refusing more would not help. */
+    private boolean mayFillQueues(PendingTransaction slow) {
+        return mempool.hasOrdinarySince(MIN_APPROVALS / chain.members().size(), step.now().minus(IN_FLIGHT_TIMEOUT))
+                || CheckAccounts.isCostly(slow.transaction());
     }
 
     private boolean isOverloaded() {
