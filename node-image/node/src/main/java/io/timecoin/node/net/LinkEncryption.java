@@ -62,14 +62,14 @@ final class LinkEncryption {
     }
 
     /** Creates the TLS handler of one connection. It has no timeout, because that of the inner handshake covers it. */
-    SslHandler newHandler(Direction direction) {
+    TlsHandler newHandler(Direction direction) {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(direction == Direction.OUTBOUND);
         SSLParameters only = new SSLParameters(new String[] {CIPHER}, new String[] {PROTOCOL});
         only.setNamedGroups(new String[] {KEY_EXCHANGE});
         only.setSignatureSchemes(new String[] {SIGNATURE});
         engine.setSSLParameters(only);
-        SslHandler handler = new SslHandler(engine);
+        TlsHandler handler = new TlsHandler(engine);
         handler.setHandshakeTimeoutMillis(0);
         return handler;
     }

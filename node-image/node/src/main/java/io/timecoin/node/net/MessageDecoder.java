@@ -23,9 +23,6 @@ final class MessageDecoder extends ByteToMessageDecoder {
         DISCARDING
     }
 
-    /** A buffer may exceed twice its content by this much before it is replaced by a smaller one. */
-    private static final int SLACK_BYTES = 4 * 1024;
-
     /** Only a longer message can be {@linkplain #evict evicted}. Shorter ones are not all resent. */
     private static final int EVICTABLE_BYTES = 32 * 1024;
 
@@ -117,12 +114,8 @@ final class MessageDecoder extends ByteToMessageDecoder {
         shrink();
     }
 
-    /** A buffer keeps its size for as long as a single byte is left in it, which a peer can arrange for good. */
     void shrink() {
-        ByteBuf buffer = internalBuffer();
-        if (buffer.capacity() > 2L * buffer.readableBytes() + SLACK_BYTES) {
-            buffer.discardReadBytes().capacity(buffer.readableBytes());
-        }
+        ReadBuffers.shrink(internalBuffer());
     }
 
     @Override

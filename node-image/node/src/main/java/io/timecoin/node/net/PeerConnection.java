@@ -65,7 +65,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private State state = State.OPEN;
     private Encoding encoding = Encoding.JSON;
-    private Optional<SslHandler> tls = Optional.empty();
+    private Optional<TlsHandler> tls = Optional.empty();
 
     /** Empty without epoll, where only missed pongs reveal a dead path. */
     private Optional<PathWatch> path = Optional.empty();
@@ -196,7 +196,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             drop(DropReason.NOT_ENCRYPTED, "the peer does not read");
             return;
         }
-        SslHandler handler = encryption.newHandler(direction);
+        TlsHandler handler = encryption.newHandler(direction);
         tls = Optional.of(handler);
         channel.pipeline().addFirst(handler, new FlushConsolidationHandler(FLUSH_BATCH, true));
         handler.handshakeFuture().addListener(done -> onEncrypted(handler, done.cause()));
@@ -314,7 +314,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private void countUnfinished() {
         if (state == State.OPEN) {
-            connections.setUnfinishedBytes(this, lines.bufferBytes());
+            connections.setUnfinishedBytes(
+                    this, (long) lines.bufferBytes() + tls.map(TlsHandler::bufferBytes).orElse(0));
         }
     }
 
