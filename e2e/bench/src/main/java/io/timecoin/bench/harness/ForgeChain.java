@@ -33,7 +33,6 @@ import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.StoreIdentity;
-import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.db.Database;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -220,9 +219,8 @@ public final class ForgeChain {
                 }
             }
         }
-        int format = StoreSummary.read(source).format();
         try (Database database = Database.open(staged)) {
-            database.write(writes -> StoreFiles.putIdentity(writes, identity, format));
+            database.write(writes -> StoreFiles.putIdentity(writes, identity));
         }
         StoreFiles.promoteStaging(directory);
     }

@@ -77,11 +77,6 @@ public abstract class StoreContract<S> {
     /** Runs what {@code --rewind} adds to a restore. */
     protected abstract void rewind(S store);
 
-    /** Whether pruning also deletes what the store knows of the blocks' payments. The core may assume neither. */
-    protected boolean prunesIndex() {
-        return true;
-    }
-
     @Test
     void everyWriteIsVisibleInOrderOnceItsBatchReturnsAndAfterARestart() {
         Seeds.forEach(
@@ -257,7 +252,7 @@ public abstract class StoreContract<S> {
                                 finality.isInBlock(parent.txid()),
                                 finality.certificate(parent.txid()).isPresent(),
                                 finality.isSpent(parent.spends().getFirst())))
-                .containsOnly(!prunesIndex());
+                .containsOnly(false);
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
@@ -17,28 +16,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Indexes backfilled blocks, which arrive in descending order below the store's lowest block. The owner of a spent
  * output is known only when the block that created it arrives, and is recorded then. Existing index rows do not change.
  */
 final class BackfillIndexer {
-    private final TransactionIndex index;
+    private final CompactIndex index;
     private final RowWriter writes;
     private final LedgerStore ledger;
     private final long completeAbove;
 
     /** The rows that this batch adds, which cannot be read back yet. */
-    private final Map<OutPoint, Spender> spenders = new HashMap<>();
+    private final Map<OutPoint, TransactionLocation> spenders = new HashMap<>();
 
     private final Map<Long, Set<Utxo>> undo = new HashMap<>();
 
-    /** A spending transaction. Only an index that stores the txid asks for it. */
-    private record Spender(TransactionLocation location, Supplier<Hash> txid) {}
-
     /** Creates an indexer that leaves the undo data above the height {@code completeAbove} as it is. */
-    BackfillIndexer(TransactionIndex index, RowWriter writes, LedgerStore ledger, long completeAbove) {
+    BackfillIndexer(CompactIndex index, RowWriter writes, LedgerStore ledger, long completeAbove) {
         this.completeAbove = completeAbove;
         this.index = index;
         this.writes = writes;
@@ -51,7 +46,7 @@ final class BackfillIndexer {
         for (int at = 0; at < transactions.size(); at++) {
             index.put(writes, block, at, Optional.empty());
             Transaction transaction = transactions.get(at);
-            Spender spender = new Spender(new TransactionLocation(block.height(), at), transaction::txid);
+            TransactionLocation spender = new TransactionLocation(block.height(), at);
             transaction.spends().forEach(outpoint -> spenders.put(outpoint, spender));
         }
         putOutputs(block);
@@ -63,7 +58,7 @@ final class BackfillIndexer {
             Transaction transaction = block.transactions().get(at);
             TransactionLocation location = new TransactionLocation(block.height(), at);
             for (TxOutput output : transaction.outputs()) {
-                index.putHistory(writes, output.scriptPubkey(), location, transaction::txid);
+                index.putHistory(writes, output.scriptPubkey(), location);
             }
             Utxo.createdBy(transaction).forEach(this::putSpending);
         }
@@ -77,18 +72,15 @@ final class BackfillIndexer {
 
     private void putSpending(Utxo created) {
         spender(created.outpoint())
-                .filter(spender -> spender.location().height() <= completeAbove)
+                .filter(spender -> spender.height() <= completeAbove)
                 .ifPresent(spender -> {
-                    index.putHistory(writes, created.scriptPubkey(), spender.location(), spender.txid());
-                    undo.computeIfAbsent(
-                                    spender.location().height(), height -> new LinkedHashSet<>(ledger.spentBy(height)))
+                    index.putHistory(writes, created.scriptPubkey(), spender);
+                    undo.computeIfAbsent(spender.height(), height -> new LinkedHashSet<>(ledger.spentBy(height)))
                             .add(created);
                 });
     }
 
-    private Optional<Spender> spender(OutPoint outpoint) {
-        Supplier<Hash> stored = () -> ledger.confirmed(outpoint).orElseThrow().txid();
-        return Optional.ofNullable(spenders.get(outpoint))
-                .or(() -> ledger.spender(outpoint).map(location -> new Spender(location, stored)));
+    private Optional<TransactionLocation> spender(OutPoint outpoint) {
+        return Optional.ofNullable(spenders.get(outpoint)).or(() -> ledger.spender(outpoint));
     }
 }

@@ -59,8 +59,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private final ProgressListener progress;
     private boolean wasRebuiltAtOpen;
 
-    private ChainStore(
-            Path directory, Database database, StorageFormats formats, ProgressListener progress, Runnable release) {
+    private ChainStore(Path directory, Database database, ProgressListener progress, Runnable release) {
         this.directory = directory;
         this.database = database;
         this.rows = database.rows();
@@ -70,7 +69,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         CertificatePageTable pages = new CertificatePageTable(rows);
         this.backlog = new IndexBacklog(database);
         this.ledger = new LedgerStore(rows, journal, pages, backlog);
-        this.writer = new StoreWriter(directory, database, formats, journal, pages, backlog);
+        this.writer = new StoreWriter(database, journal, pages, backlog);
         this.progress = progress;
         this.release = release;
     }
@@ -82,7 +81,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      * @throws StoreException with a one-line message that gives the problem and the remedy
      */
     public static ChainStore open(Path directory, StoreIdentity identity) {
-        return open(directory, identity, StorageFormats.KNOWN);
+        return open(directory, identity, StoreMemory.DEFAULT, ProgressListener.NONE);
     }
 
     /**
@@ -93,24 +92,11 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      */
     public static ChainStore open(
             Path directory, StoreIdentity identity, StoreMemory memory, ProgressListener progress) {
-        return open(directory, identity, StorageFormats.KNOWN, memory, progress);
-    }
-
-    static ChainStore open(Path directory, StoreIdentity identity, StorageFormats formats) {
-        return open(directory, identity, formats, StoreMemory.DEFAULT, ProgressListener.NONE);
-    }
-
-    private static ChainStore open(
-            Path directory,
-            StoreIdentity identity,
-            StorageFormats formats,
-            StoreMemory memory,
-            ProgressListener progress) {
         DirectoryLock lock = DirectoryLock.acquire(directory);
         try {
-            Database database = StoreFiles.openOrCreate(directory, identity, formats, memory);
+            Database database = StoreFiles.openOrCreate(directory, identity, memory);
             try {
-                return new ChainStore(directory, database, formats, progress, lock::close).prepare(identity.genesis());
+                return new ChainStore(directory, database, progress, lock::close).prepare(identity.genesis());
             } catch (RuntimeException e) {
                 database.close();
                 throw e;
@@ -122,9 +108,11 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     private ChainStore prepare(Genesis genesis) {
-        writer.cacheFormat();
         new ConsistencyCheck(directory, this).checkHead();
         consensusRecord();
+        if (StorageFormats.of(directory, database) < StorageFormats.NEWEST) {
+            IndexMigration.begin(database);
+        }
         if (isIndexed()) {
             backlog.resume(ledger, height());
         } else {
@@ -146,7 +134,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Wraps a database that the caller opens and closes. */
     public static ChainStore wrap(Path directory, Database database) {
-        return new ChainStore(directory, database, StorageFormats.KNOWN, ProgressListener.NONE, () -> {});
+        return new ChainStore(directory, database, ProgressListener.NONE, () -> {});
     }
 
     /** Returns the head, the masternodes and the consensus record, as far as they are stored. */
@@ -204,10 +192,6 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     IndexBacklog backlog() {
         return backlog;
-    }
-
-    int format() {
-        return writer.format();
     }
 
     /** Starts a background flush of the memtables. */
@@ -290,12 +274,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return StoreFiles.finalVersion(database);
     }
 
-    /**
-     * Records that the rollout of this version is complete, and runs the format migrations that wait for that
-     * (rollout-reference.md, Failures).
-     */
+    /** Records that the rollout of this version is complete. */
     public void finalizeVersion(String version) {
-        writer.migrateIfDue(new StorageFormats.Trigger.RolloutComplete());
         StoreFiles.finalizeVersion(database, version);
     }
 

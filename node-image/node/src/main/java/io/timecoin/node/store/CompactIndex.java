@@ -15,9 +15,10 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Set;
 
 /** Implements the format 2 index, which maps hash prefixes to locations and reads the rest from the block. */
 record CompactIndex(RowReader rows) implements TransactionIndex {
@@ -68,8 +69,12 @@ record CompactIndex(RowReader rows) implements TransactionIndex {
         return Sha256.hash(OutputOwner.account(script)).bytes().slice(0, OWNER_BYTES);
     }
 
-    @Override
-    public void put(RowWriter writes, Block block, int index, Optional<Long> page) {
+    /**
+     * Adds a transaction's location, and records it as the spender of its inputs.
+     *
+     * @param page the page that holds its certificate
+     */
+    void put(RowWriter writes, Block block, int index, Optional<Long> page) {
         Transaction transaction = block.transactions().get(index);
         TransactionLocation location = new TransactionLocation(block.height(), index);
         putLocation(writes, transaction.txid(), location, page);
@@ -85,9 +90,29 @@ record CompactIndex(RowReader rows) implements TransactionIndex {
                 LedgerCodec.location(location).concat(page.map(StoreCodec::key).orElse(Bytes.EMPTY)));
     }
 
-    @Override
-    public void putHistory(RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid) {
+    /** Adds a transaction to the history of the owner of a script. */
+    void putHistory(RowWriter writes, Bytes script, TransactionLocation location) {
         writes.put(Column.OWNER_HISTORY, historyKey(script, location), Bytes.EMPTY);
+    }
+
+    /** Adds a transaction and its history rows, as far as the outputs that it spends are known. */
+    void putWithHistory(RowWriter writes, Block block, int index, Map<OutPoint, Utxo> spent, Optional<Long> page) {
+        put(writes, block, index, page);
+        Transaction transaction = block.transactions().get(index);
+        TransactionLocation location = new TransactionLocation(block.height(), index);
+        for (Bytes script : scripts(transaction, spent)) {
+            putHistory(writes, script, location);
+        }
+    }
+
+    /** The scripts that a transaction pays to or spends from. */
+    private static Set<Bytes> scripts(Transaction transaction, Map<OutPoint, Utxo> spent) {
+        Set<Bytes> scripts = new HashSet<>();
+        transaction.outputs().forEach(output -> scripts.add(output.scriptPubkey()));
+        for (OutPoint outpoint : transaction.spends()) {
+            Optional.ofNullable(spent.get(outpoint)).map(Utxo::scriptPubkey).ifPresent(scripts::add);
+        }
+        return scripts;
     }
 
     /** Deletes the rows that {@link #putWithHistory} added, except the location. */
@@ -95,7 +120,7 @@ record CompactIndex(RowReader rows) implements TransactionIndex {
         Transaction transaction = block.transactions().get(index);
         TransactionLocation location = new TransactionLocation(block.height(), index);
         transaction.spends().forEach(outpoint -> writes.delete(Column.SPENDERS, key(outpoint)));
-        for (Bytes script : TransactionIndex.scripts(transaction, spent)) {
+        for (Bytes script : scripts(transaction, spent)) {
             writes.delete(Column.OWNER_HISTORY, historyKey(script, location));
         }
     }

@@ -58,7 +58,7 @@ final class IndexBacklog {
          * Returns the writes that index the block, in order. The last one deletes {@link #KEY}, so after a crash all
          * are repeated, with the same result.
          */
-        List<Consumer<RowWriter>> writes(TransactionIndex index) {
+        List<Consumer<RowWriter>> writes(CompactIndex index) {
             Map<OutPoint, Utxo> spent = CommitWriter.spentOutputs(changes);
             int count = Math.max(1, Math.ceilDiv(changes.size(), CHANGES_PER_WRITE));
             return IntStream.range(0, count)

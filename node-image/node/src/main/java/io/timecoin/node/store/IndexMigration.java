@@ -2,8 +2,8 @@ package io.timecoin.node.store;
 
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -31,8 +31,6 @@ import java.util.stream.Stream;
  * only the rows that {@link Pruner} keeps. Finally it deletes the old index.
  */
 final class IndexMigration {
-    /** The format that it leads to. */
-    static final int FORMAT = 2;
 
     /** Key of the last height written in format 1; present until the migration ends. */
     private static final Bytes LAST = Bytes.utf8("migration-last");
@@ -49,26 +47,6 @@ final class IndexMigration {
     /** Transactions per step. With 100 masternodes, their certificates take 15 MB on disk. */
     private static final int STEP = 8 * CertificatePage.CAPACITY;
 
-    /**
-     * The migration to format 2, which only records the work to do. It waits for rule set 3, which 1.0.0 cannot follow,
-     * so it does not shorten the rollback window. Stores that no operator finalizes also migrate.
-     */
-    static final StorageFormats.Migration BEGIN =
-            new StorageFormats.Migration() {
-                @Override
-                public boolean isDue(StorageFormats.Trigger trigger) {
-                    return trigger instanceof StorageFormats.Trigger.BlockStored(int rules) && isDueUnder(rules);
-                }
-
-                @Override
-                public void migrate(Database from, RowWriter writes) {
-                    from.rows()
-                            .get(Column.META, MetaKeys.HEAD)
-                            .map(StoreCodec::toHead)
-                            .ifPresent(head -> writes.put(Column.META, LAST, StoreCodec.key(head.height())));
-                }
-            };
-
     private final Database database;
     private final RowReader rows;
     private final ChainStore store;
@@ -83,9 +61,13 @@ final class IndexMigration {
         this.index = new CompactIndex(rows);
     }
 
-    /** Whether a store with a block of the rule set with this number has {@link #FORMAT}. */
-    static boolean isDueUnder(int rules) {
-        return rules >= RuleSet.THIRD.number();
+    /** Gives a store of format 1 the newest format, and records the work to do, in one write. */
+    static void begin(Database database) {
+        Optional<ChainState> head = database.rows().get(Column.META, MetaKeys.HEAD).map(StoreCodec::toHead);
+        database.write(writes -> {
+            head.ifPresent(last -> writes.put(Column.META, LAST, StoreCodec.key(last.height())));
+            writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(StorageFormats.NEWEST));
+        });
     }
 
     static boolean isInProgress(RowReader rows) {

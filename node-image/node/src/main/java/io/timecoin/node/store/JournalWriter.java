@@ -49,9 +49,7 @@ public final class JournalWriter {
     private final List<Bytes> entries = new ArrayList<>();
     private final SequencedMap<Hash, FinalityCertificate> certified = new LinkedHashMap<>();
 
-    /**
-     * Final transactions without locks. Older versions know no entry for them, so they get rows of their own at once.
-     */
+    /** Final transactions without locks. The journal has no entry for them, so they get rows of their own at once. */
     private final Map<Hash, Transaction> unlocked = new HashMap<>();
 
     /** The certificates of this write's pages, which cannot be read back yet. */
@@ -151,12 +149,6 @@ public final class JournalWriter {
         }
     }
 
-    /** Completes the write by moving everything to individual rows, as format 1 requires. */
-    void evictAll() {
-        putUnlocked();
-        evictBelow(Long.MAX_VALUE);
-    }
-
     private void putUnlocked() {
         unlocked.forEach((txid, transaction) -> {
             journal.bypassed();
@@ -179,7 +171,7 @@ public final class JournalWriter {
     }
 
     /** Stores a certificate in its own row. */
-    void putStandalone(FinalityCertificate certificate) {
+    private void putStandalone(FinalityCertificate certificate) {
         writes.put(Column.FINALITY, certificate.txid().bytes(), certificate.toBytes());
     }
 }

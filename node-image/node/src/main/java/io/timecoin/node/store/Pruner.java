@@ -36,7 +36,6 @@ final class Pruner {
 
     /** Deletes the lowest blocks below the limit in one atomic write. */
     void step(long limit) {
-        boolean prunesIndex = StorageFormats.hasJournal(store.format());
         database.write(writes -> {
             long from = store.lowest();
             long height = from;
@@ -45,10 +44,7 @@ final class Pruner {
                 if (database.rows().get(Column.CHANGES, StoreCodec.key(height)).isEmpty()) {
                     writes.delete(Column.BLOCKS, StoreCodec.key(height));
                 }
-                // Release 1.0.0 serves history from these rows; the migration drops them.
-                if (prunesIndex) {
-                    deleteRows(writes, block);
-                }
+                deleteRows(writes, block);
                 transactions += block.transactions().size();
             }
             deleteDecided(writes, ledger);

@@ -188,7 +188,7 @@ final class Reindexer {
 
     private void write(List<Step> steps) {
         database.write(writes -> {
-            CommitWriter commits = new CommitWriter(TransactionIndex.of(store.format(), database.rows()), writes);
+            CommitWriter commits = new CommitWriter(new CompactIndex(database.rows()), writes);
             for (Step step : steps) {
                 commits.put(step.block(), step.changes(), step.membership(), Map.of());
             }

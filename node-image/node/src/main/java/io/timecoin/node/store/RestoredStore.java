@@ -40,9 +40,9 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
     private final StoreIdentity identity;
     private final ProgressListener progress;
     private final RestoreBatch batch;
+    private final CompactIndex index;
     private final LedgerStore ledger;
     private final RestoredPayments payments;
-    private int format = StorageFormats.KNOWN.oldest();
     private long pages;
 
     /**
@@ -60,6 +60,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
         this.identity = identity;
         this.progress = progress;
         this.batch = new RestoreBatch(database);
+        this.index = new CompactIndex(database.rows());
         this.ledger = ChainStore.wrap(directory, database).ledger();
         this.payments = new RestoredPayments(batch, ledger, rules, identity.key());
     }
@@ -91,9 +92,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
         batch.flushIfFull();
     }
 
-    /** The format follows from the rule set, as it does in a running node, so the same releases can open the store. */
     private void put(VerifiedItem.Chain chain) {
-        format = IndexMigration.isDueUnder(chain.rules().number()) ? IndexMigration.FORMAT : format;
         RowWriter writes = batch.writes();
         long head = chain.head().height();
         CommitWriter.putHead(writes, chain.head());
@@ -113,7 +112,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
     private void indexWithUndo(VerifiedItem.Chain chain) {
         for (long height = chain.head().height(); height > chain.undoAbove(); height--) {
             Block block = block(chain, height);
-            new CommitWriter(index(), batch.writes())
+            new CommitWriter(index, batch.writes())
                     .putTransactions(block, 0, block.transactions().size(), ledger.spentOutputs(height), Map.of());
             batch.flushIfFull();
         }
@@ -138,7 +137,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
     }
 
     private BackfillIndexer backfillIndexer(VerifiedItem.Chain chain) {
-        return new BackfillIndexer(index(), batch.writes(), ledger, chain.undoAbove());
+        return new BackfillIndexer(index, batch.writes(), ledger, chain.undoAbove());
     }
 
     private Block block(VerifiedItem.Chain chain, long height) {
@@ -147,17 +146,13 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
         return ledger.block(height).orElseThrow();
     }
 
-    private TransactionIndex index() {
-        return TransactionIndex.of(format, database.rows());
-    }
-
     private record Confirmed(FinalityCertificate certificate, TransactionLocation location) {}
 
     /** Keeps the certificates of the payments in the stored blocks. */
     private void putConfirmed(List<FinalityCertificate> certificates) {
         Map<Long, List<Confirmed>> byHeight = new TreeMap<>();
         for (FinalityCertificate certificate : certificates) {
-            index().location(certificate.txid())
+            index.location(certificate.txid())
                     .ifPresent(location ->
                             byHeight.computeIfAbsent(location.height(), _ -> new ArrayList<>())
                                     .add(new Confirmed(certificate, location)));
@@ -168,13 +163,8 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
     private void putConfirmed(long height, List<Confirmed> confirmed) {
         RowWriter writes = batch.writes();
         List<FinalityCertificate> certificates = confirmed.stream().map(Confirmed::certificate).toList();
-        if (!StorageFormats.hasJournal(format)) {
-            certificates.forEach(one -> writes.put(Column.FINALITY, one.txid().bytes(), one.toBytes()));
-            return;
-        }
         long page = RowNumbers.first(height) + pages++ % PAGES_PER_HEIGHT;
         CertificatePageTable.put(writes, page, certificates);
-        CompactIndex index = new CompactIndex(database.rows());
         for (Confirmed one : confirmed) {
             index.putLocation(writes, one.certificate().txid(), one.location(), Optional.of(page));
         }
@@ -182,12 +172,10 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
 
     /** Completes the store for its key, whose own locks replace those from the backup. */
     public void finish(SigningState kept) {
-        StoreFiles.putIdentity(batch.writes(), identity, format);
+        StoreFiles.putIdentity(batch.writes(), identity);
         batch.flush();
         kept.copyReportedPayments(database);
         kept.putIntoBackup(database.rows(), batch.writes());
-        batch.flush();
-        StorageFormats.markRecovery(database, batch.writes(), !ledger.recovery().isNone());
         batch.flush();
         database.flush();
     }

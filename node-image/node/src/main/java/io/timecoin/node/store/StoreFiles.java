@@ -62,15 +62,15 @@ public final class StoreFiles {
     private StoreFiles() {}
 
     /** Opens or creates the database. The caller must hold the directory lock. */
-    static Database openOrCreate(Path directory, StoreIdentity identity, StorageFormats formats, StoreMemory memory) {
+    static Database openOrCreate(Path directory, StoreIdentity identity, StoreMemory memory) {
         settleReplacement(directory);
         Path place = directory.resolve(DATABASE);
         if (!Files.exists(place)) {
-            create(directory, identity, formats);
+            create(directory, identity);
         }
         Database database = Database.open(place, memory);
         try {
-            formats.check(directory, database);
+            StorageFormats.check(directory, database);
             checkIdentity(directory, database, identity);
             if (database.fileBytes() <= VERIFIED_AT_START) {
                 database.verifyChecksums();
@@ -97,7 +97,7 @@ public final class StoreFiles {
             try (Database database = Database.create(prepareStaging(directory))) {
                 kept.copyReportedPayments(database);
                 database.write(writes -> {
-                    putIdentity(writes, identity, StorageFormats.KNOWN.oldest());
+                    putIdentity(writes, identity);
                     kept.put(writes);
                 });
             } catch (StoreException e) {
@@ -171,17 +171,17 @@ public final class StoreFiles {
         }
     }
 
-    private static void create(Path directory, StoreIdentity identity, StorageFormats formats) {
+    private static void create(Path directory, StoreIdentity identity) {
         Path unfinished = prepareStaging(directory);
         try (Database database = Database.create(unfinished)) {
-            database.write(writes -> putIdentity(writes, identity, formats.oldest()));
+            database.write(writes -> putIdentity(writes, identity));
         }
         promoteStaging(directory);
     }
 
     /** Writes a new database's format, genesis hash and public key. */
-    public static void putIdentity(RowWriter writes, StoreIdentity identity, int format) {
-        writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(format));
+    public static void putIdentity(RowWriter writes, StoreIdentity identity) {
+        writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(StorageFormats.NEWEST));
         writes.put(Column.META, GENESIS_KEY, identity.genesis().hash().bytes());
         writes.put(Column.META, PUBLIC_KEY, identity.key().bytes());
     }

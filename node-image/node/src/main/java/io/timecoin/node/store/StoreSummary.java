@@ -49,7 +49,7 @@ public record StoreSummary(
             StoredState state = store.load();
             return new StoreSummary(
                     StorageFormats.of(directory, database),
-                    StorageFormats.KNOWN.newest(),
+                    StorageFormats.NEWEST,
                     store.finalVersion(),
                     StoreFiles.genesis(directory, database),
                     StoreFiles.key(directory, database),

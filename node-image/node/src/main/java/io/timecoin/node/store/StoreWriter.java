@@ -6,23 +6,16 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.CertificatePageTable;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Writes the event loop's batches to a {@link ChainStore} in its current format, and triggers format migrations. */
+/** Writes the event loop's batches to a {@link ChainStore} . */
 final class StoreWriter {
-    private final Path directory;
     private final Database database;
-    private final StorageFormats formats;
     private final Journal journal;
     private final CertificatePageTable pages;
     private final IndexBacklog backlog;
-
-    /** Caches the stored format if this process is the writer, since every write needs it. */
-    private volatile OptionalInt format = OptionalInt.empty();
 
     /** The height above the head, once the writing thread has read it. */
     private OptionalLong awaited = OptionalLong.empty();
@@ -30,56 +23,28 @@ final class StoreWriter {
     /** Guarded by this. */
     private Optional<PreparedCommit> prepared = Optional.empty();
 
-    StoreWriter(
-            Path directory,
-            Database database,
-            StorageFormats formats,
-            Journal journal,
-            CertificatePageTable pages,
-            IndexBacklog backlog) {
-        this.directory = directory;
+    StoreWriter(Database database, Journal journal, CertificatePageTable pages, IndexBacklog backlog) {
         this.database = database;
-        this.formats = formats;
         this.journal = journal;
         this.pages = pages;
         this.backlog = backlog;
     }
 
-    /** Caches the format. No other process may change the store from this point. */
-    void cacheFormat() {
-        format = OptionalInt.of(StorageFormats.of(directory, database));
-    }
-
-    int format() {
-        return format.orElseGet(() -> StorageFormats.of(directory, database));
-    }
-
-    /** Runs the format migrations that are due. Any thread may call it. */
-    void migrateIfDue(StorageFormats.Trigger trigger) {
-        if (format() < formats.newest()) {
-            formats.migrateIfDue(directory, database, trigger);
-            format = OptionalInt.of(StorageFormats.of(directory, database));
-        }
-    }
-
     /** Writes a batch as one atomic, synced write. */
     void write(ChainStore store, List<Write> batch) {
-        Optional<Write.Commit> last = BatchWriter.last(batch, Write.Commit.class);
-        if (last.isEmpty()) {
+        if (BatchWriter.last(batch, Write.Commit.class).isEmpty()) {
             var _ = writeRows(store, batch, Optional.empty());
             return;
         }
         backlog.commit(() -> writeRows(store, batch, takePrepared(batch)));
         awaited = OptionalLong.empty();
-        migrateIfDue(new StorageFormats.Trigger.BlockStored(last.get().block().block().header().version()));
     }
 
     private Optional<IndexBacklog.Entry> writeRows(
             ChainStore store, List<Write> batch, Optional<PreparedCommit> begun) {
         return database.whileOpen(() -> {
             try (RowWriter rows = begun.map(PreparedCommit::rows).orElseGet(database::newBatch)) {
-                Optional<IndexBacklog.Entry> unindexed =
-                        new BatchWriter(database, rows, store, format()).put(batch, begun);
+                Optional<IndexBacklog.Entry> unindexed = new BatchWriter(database, rows, store).put(batch, begun);
                 database.write(rows);
                 return unindexed;
             }

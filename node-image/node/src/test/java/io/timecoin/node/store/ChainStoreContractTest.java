@@ -16,12 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The real store, in each format, keeps what the core may assume. A store is identified by its directory. */
-@ParameterizedClass(name = "format {0}")
-@ValueSource(ints = {1, 2})
+/** The real store keeps what the core may assume. A store is identified by its directory. */
 @Tag("slow")
 class ChainStoreContractTest extends StoreContract<Path> {
     private static final StoreIdentity IDENTITY = new StoreIdentity(GENESIS, KEY);
@@ -30,14 +26,9 @@ class ChainStoreContractTest extends StoreContract<Path> {
 
     @TempDir private static Path emptyStore;
 
-    private final int format;
     private final Map<Path, ChainStore> running = new HashMap<>();
     @TempDir private Path folder;
     private int created;
-
-    ChainStoreContractTest(int format) {
-        this.format = format;
-    }
 
     @BeforeAll
     static void createAnEmptyStore() {
@@ -64,11 +55,7 @@ class ChainStoreContractTest extends StoreContract<Path> {
         stop(directory);
         ChainStore store = ChainStore.open(directory, IDENTITY);
         running.put(directory, store);
-        StoredChain found = store.resume(GENESIS);
-        if (store.format() < format) {
-            Housework.migrate(store);
-        }
-        return found;
+        return store.resume(GENESIS);
     }
 
     /** Prepares the commits of odd heights, as a node does for large blocks. */
@@ -90,11 +77,6 @@ class ChainStoreContractTest extends StoreContract<Path> {
     protected void loseChanges(Path directory) {
         stop(directory);
         Housework.loseChanges(directory);
-    }
-
-    @Override
-    protected boolean prunesIndex() {
-        return StorageFormats.hasJournal(format);
     }
 
     @Override

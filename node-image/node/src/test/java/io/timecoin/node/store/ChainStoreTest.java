@@ -221,8 +221,7 @@ class ChainStoreTest {
         open(data()).close();
         try (Database database = Database.open(data().resolve("chain"))) {
             database.write(writes ->
-                    writes.put(
-                            Column.META, Bytes.utf8("format"), StoreCodec.ofFormat(StorageFormats.KNOWN.newest() + 1)));
+                    writes.put(Column.META, Bytes.utf8("format"), StoreCodec.ofFormat(StorageFormats.NEWEST + 1)));
         }
 
         assertRefused(StoreException.Reason.NEWER_FORMAT, () -> open(data()));

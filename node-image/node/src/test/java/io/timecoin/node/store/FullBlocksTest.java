@@ -165,7 +165,7 @@ class FullBlocksTest {
         }
     }
 
-    /** Does what the commands do, serves a restored copy until its input ends, and then migrates and prunes. */
+    /** Does what the commands do, serves a restored copy until its input ends, and then prunes. */
     static final class DefaultHeap {
         private static final Path DATA = Path.of("data");
 
@@ -184,7 +184,6 @@ class FullBlocksTest {
                             .add(DATA, chain.proof(), Instant.EPOCH, 1, ProgressListener.NONE)
                             .directory());
             try (ChainStore store = ChainStore.open(DATA, chain.identity())) {
-                Housework.migrate(store);
                 Housework.prune(store, store.height());
                 assertThat(store.lowest()).isEqualTo(store.height());
                 assertThat(store.verify()).isEqualTo(store.height() + 1);

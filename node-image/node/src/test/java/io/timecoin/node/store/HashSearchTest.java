@@ -24,9 +24,11 @@ class HashSearchTest {
     void aPrefixOfAnyLengthFindsItsHashAndNoOtherBeforeAndAfterAMigration() {
         try (ChainStore store = ChainStore.open(directory, chain.identity())) {
             chain.write(store, 12, TestChain.record(1));
+        }
+        Format1Store.convert(directory, chain.identity());
+        try (ChainStore store = ChainStore.open(directory, chain.identity())) {
             assertAllAreFound(store);
 
-            Housework.beginMigration(store);
             chain.write(store, 3, TestChain.record(13));
             assertAllAreFound(store);
 

@@ -1,6 +1,5 @@
 package io.timecoin.node.store;
 
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
@@ -23,17 +22,12 @@ public final class Housework {
         }
     }
 
-    static void beginMigration(ChainStore store) {
-        store.writer().migrateIfDue(new StorageFormats.Trigger.BlockStored(RuleSet.THIRD.number()));
-    }
-
     public static void migrate(ChainStore store) {
-        beginMigration(store);
         finish(store::migrateStep);
     }
 
     public static boolean isMigrated(ChainStore store) {
-        return store.format() == IndexMigration.FORMAT && !store.isMigrating();
+        return !store.isMigrating();
     }
 
     private static void finish(BooleanSupplier step) {

@@ -39,7 +39,7 @@ class IndexBacklogTest {
     private final TestPayments payments = new TestPayments(chain, 1);
     private ChainStore store;
 
-    /** A store in format 1, which indexes each block when it commits. */
+    /** A store whose blocks are indexed as soon as they commit. */
     private ChainStore reference;
 
     @BeforeEach
@@ -47,7 +47,6 @@ class IndexBacklogTest {
         store = open(directory.resolve("data"));
         reference = open(directory.resolve("reference"));
         write(payments.begin(10 * PAYMENTS));
-        Housework.migrate(store);
     }
 
     @AfterEach
@@ -193,6 +192,7 @@ class IndexBacklogTest {
     private void write(List<Write> batch) {
         store.write(batch);
         reference.write(batch);
+        reference.backlog().catchUp();
     }
 
     private ChainStore open(Path data) {

@@ -2,7 +2,6 @@ package io.timecoin.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.core.event.Write;
@@ -32,9 +31,13 @@ class IndexMigrationTest {
         return ChainStore.open(directory.resolve(name), chain.identity());
     }
 
-    /** Writes a store in format 1, with a block that needs more than one migration step. */
+    /** Writes a store with a block that needs more than one migration step. */
     private Utxo writeLargeStore() {
         return writeStore(1_300, 10, 0, 130, 1_200, 0, 300);
+    }
+
+    private void convertToFormat1(long lowest) {
+        Format1Store.convert(directory.resolve("data"), chain.identity(), lowest);
     }
 
     /** Returns a coin that no block spends. */
@@ -59,11 +62,10 @@ class IndexMigrationTest {
         Utxo resting = writeLargeStore();
         Path data = directory.resolve("data");
         long head = chain.head().height();
+        convertToFormat1(lowest);
         List<Object> expected;
         try (ChainStore store = open("data")) {
-            Housework.prune(store, lowest);
             expected = LedgerAnswers.of(store, head);
-            Housework.beginMigration(store);
         }
         int steps = 0;
         for (boolean more = true; more; steps++) {
@@ -94,23 +96,50 @@ class IndexMigrationTest {
     }
 
     @Test
-    void theFormatChangesOnlyWhenTheReleaseBeforeCannotFollowTheChain() {
+    void openingBeginsTheMigrationUnderAnyRulesAndChangesNoAnswer() {
         writeStore(20, 10);
+        List<Object> expected;
         try (ChainStore store = open("data")) {
-            store.finalizeVersion("1.1.0");
-            store.write(List.of(chain.nextUnder(RuleSet.SECOND)));
-            assertThat(store.format()).isOne();
+            assertThat(store.isMigrating()).as("a new store").isFalse();
+            expected = LedgerAnswers.of(store, store.height());
+        }
+        convertToFormat1(1);
+        assertThat(StoreSummary.read(directory.resolve("data")).format()).isOne();
 
-            store.write(List.of(chain.nextUnder(RuleSet.THIRD)));
-
-            assertThat(store.format()).isEqualTo(2);
+        try (ChainStore store = open("data")) {
             assertThat(store.isMigrating()).isTrue();
+            assertThat(LedgerAnswers.of(store, store.height())).isEqualTo(expected);
+        }
+        assertThat(StoreSummary.read(directory.resolve("data")).format()).isEqualTo(2);
+    }
+
+    @Test
+    void aRebuildThatWasInterruptedInFormat1ContinuesInFormat2() {
+        writeStore(20, 5, 5, 5);
+        List<Object> expected;
+        try (ChainStore store = open("data")) {
+            expected = LedgerAnswers.of(store, store.height());
+        }
+        convertToFormat1(1);
+        try (Database database = Database.open(directory.resolve("data").resolve("chain"))) {
+            database.write(writes -> {
+                writes.delete(Column.META, MetaKeys.INDEXED);
+                new RebuildCheckpoint(chain.head().height() + 1, chain.head().utxo(), Bytes.EMPTY).put(writes);
+            });
+        }
+
+        try (ChainStore store = open("data")) {
+            assertThat(store.wasRebuiltAtOpen()).isTrue();
+            assertThat(LedgerAnswers.of(store, store.height())).isEqualTo(expected);
+            Housework.migrate(store);
+            assertThat(LedgerAnswers.of(store, store.height())).isEqualTo(expected);
         }
     }
 
     @Test
     void aTransactionThatLostAgainstABlockGoesWithThatBlock() {
         writeStore(20, 10);
+        convertToFormat1(1);
         try (ChainStore store = open("data")) {
             Housework.migrate(store);
             Utxo coin = payments.coin();
@@ -130,8 +159,8 @@ class IndexMigrationTest {
     @Tag("slow")
     void blocksThatComeDuringTheMigrationAndARebuildKeepTheirCertificates() {
         writeLargeStore();
+        convertToFormat1(1);
         try (ChainStore store = open("data")) {
-            Housework.beginMigration(store);
             store.migrateStep();
             pay(store, 200);
             List<Object> expected = LedgerAnswers.of(store, store.height());
@@ -149,6 +178,7 @@ class IndexMigrationTest {
     @Tag("slow")
     void blocksThatWerePrunedAndFetchedAgainHaveTheirWholeHistory() {
         writeLargeStore();
+        convertToFormat1(1);
         try (ChainStore store = open("data")) {
             Housework.migrate(store);
             List<Object> histories = histories(store);
@@ -173,6 +203,7 @@ class IndexMigrationTest {
     @Tag("slow")
     void whatPruningLeavesGrowsWithTheCoinsAndNotWithThePayments() {
         Utxo resting = writeLargeStore();
+        convertToFormat1(1);
         try (ChainStore store = open("data")) {
             Housework.migrate(store);
             IntStream.of(1_000, 1_000, 1_000, 0, 0, 0, 0, 0, 0).forEach(count -> pay(store, count));

@@ -51,8 +51,6 @@ class InterruptedRebuildTest {
     void writeAStoreThatIsDueForARebuild() {
         try (ChainStore store = ChainStore.open(prepared, chain.identity())) {
             store.write(payments.begin(30));
-            Housework.beginMigration(store);
-            Housework.migrate(store);
             Write.Commit rewarded = chain.next();
             Write.Commit second = chain.next();
             spentLate = second.changes().getFirst().utxo();

@@ -57,7 +57,6 @@ class JournalTest {
     private ChainStore journaled(int coins) {
         ChainStore store = open("data");
         store.write(payments.begin(coins));
-        Housework.migrate(store);
         return store;
     }
 
@@ -76,7 +75,9 @@ class JournalTest {
         for (int tick = 0; tick < 120; tick++) {
             store.write(randomBatch(random));
             if (tick == migratedAt) {
-                Housework.beginMigration(store);
+                store.close();
+                Format1Store.convert(directory.resolve("data"), chain.identity());
+                store = open("data");
             }
             if (random.nextInt(20) == 0) {
                 store.migrateStep();
@@ -284,7 +285,6 @@ class JournalTest {
             other.write(List.of(new Write.Lock(payments.spend(List.of(coin), 1), 1)));
             Backup.create(directory.resolve("data"), directory.resolve("backup"), chain.proof(), ProgressListener.NONE);
             try (ChainStore own = open("own")) {
-                Housework.beginMigration(own);
                 own.write(lock(List.of(payments.spend(List.of(coin), 1)), 2));
             }
 

@@ -28,7 +28,6 @@ class LargeBlockReleaseTest {
     void lockPayments() {
         store = ChainStore.open(directory.resolve("data"), chain.identity());
         store.write(payments.begin(PAYMENTS + 1));
-        Housework.migrate(store);
         paid = payments.pay(PAYMENTS);
         last = paid.getLast();
         store.write(paid.stream().<Write>map(payment -> new Write.Lock(payment, 1)).toList());

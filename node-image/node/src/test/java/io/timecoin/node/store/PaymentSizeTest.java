@@ -24,22 +24,10 @@ class PaymentSizeTest {
     private final TestPayments payments = new TestPayments(chain, 1);
 
     @ParameterizedTest
-    @CsvSource({
-        "1, 4, 8, 1000, 990",
-        "2, 4, 8, 1000, 410",
-        "1, 100, 8, 1000, 8100",
-        "2, 100, 8, 1000, 1600",
-        "1, 4, 1, 46, 820",
-        "2, 4, 1, 46, 620",
-        "1, 100, 1, 46, 7600",
-        "2, 100, 1, 46, 4900"
-    })
-    void aPaymentTakesAsMuchAsStated(int format, int masternodes, int batch, int perBlock, long stated) {
+    @CsvSource({"4, 8, 1000, 410", "100, 8, 1000, 1600", "4, 1, 46, 620", "100, 1, 46, 4900"})
+    void aPaymentTakesAsMuchAsStated(int masternodes, int batch, int perBlock, long stated) {
         try (ChainStore store = ChainStore.open(directory.resolve("data"), chain.identity())) {
             store.write(payments.begin(COINS));
-            if (format == 2) {
-                Housework.migrate(store);
-            }
             warmUp(store, perBlock, masternodes, batch);
             long before = bytes("before");
             int blocks = COINS / perBlock;
@@ -56,7 +44,6 @@ class PaymentSizeTest {
     void theSmallestPagesStayWithinTheLimitForBatchesOfEight(int masternodes, long limit) {
         try (ChainStore store = ChainStore.open(directory.resolve("data"), chain.identity())) {
             store.write(payments.begin(COINS));
-            Housework.migrate(store);
             warmUp(store, COINS / 2, masternodes, 8);
             long before = bytes("before");
             List<Transaction> paid = payments.pay(COINS);

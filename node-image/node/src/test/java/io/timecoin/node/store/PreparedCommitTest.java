@@ -44,12 +44,8 @@ class PreparedCommitTest {
         reference.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void paymentsBecomeFinalInBetween(int format) throws IOException {
-        if (format == 2) {
-            migrate();
-        }
+    @Test
+    void paymentsBecomeFinalInBetween() throws IOException {
         finalizePayments(paid);
         List<Transaction> later = payments.pay(5);
         Write.Commit commit = prepared();
@@ -63,7 +59,6 @@ class PreparedCommitTest {
 
     @Test
     void aCertificateOfTheBlockArrivesInBetween() throws IOException {
-        migrate();
         finalizePayments(paid.subList(1, PAYMENTS));
         Write.Commit commit = prepared();
 
@@ -75,7 +70,6 @@ class PreparedCommitTest {
 
     @Test
     void theJournalEvictsTheBlocksPaymentsInBetween() throws IOException {
-        migrate();
         finalizePayments(paid);
         Write.Commit commit = prepared();
 
@@ -89,7 +83,6 @@ class PreparedCommitTest {
 
     @Test
     void blockSyncCommitsTheBlockTogetherWithTheNext() throws IOException {
-        migrate();
         finalizePayments(paid);
 
         write(List.of(prepared(), payments.commit(payments.pay(4 * PAYMENTS))));
@@ -99,7 +92,6 @@ class PreparedCommitTest {
 
     @Test
     void aPreparationThatEndsAfterItsCommitIsDiscarded() throws IOException {
-        migrate();
         finalizePayments(paid);
         Write.Commit commit = payments.commit(paid);
         Runnable preparation = store.prepareCommit(commit.block().block(), commit.changes());
@@ -113,7 +105,6 @@ class PreparedCommitTest {
 
     @Test
     void aKillBeforeTheCommitKeepsTheOldHeadAndAllLocks() throws IOException {
-        migrate();
         finalizePayments(paid);
         prepared();
         finalizePayments(payments.pay(1));
@@ -129,7 +120,6 @@ class PreparedCommitTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anotherBlockOfTheSameHeightReplacesThePreparedOne(boolean isPreparedLate) throws IOException {
-        migrate();
         finalizePayments(paid);
         Write.Commit commit = payments.commit(paid);
         Block block = commit.block().block();
@@ -183,11 +173,6 @@ class PreparedCommitTest {
     private ChainStore killed() throws IOException {
         Crash.copy(directory.resolve("data"), directory.resolve("killed"));
         return open("killed");
-    }
-
-    private void migrate() {
-        Housework.migrate(store);
-        Housework.migrate(reference);
     }
 
     private void write(List<Write> batch) {

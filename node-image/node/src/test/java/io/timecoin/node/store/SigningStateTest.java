@@ -90,6 +90,8 @@ class SigningStateTest {
             chain.write(store, 5, RECORD);
             store.write(List.of(new Write.Lock(LOCKED, 1)));
         }
+        // The lock gets a row of its own, which tests damage apart from the journal.
+        Format1Store.convert(data, chain.identity());
     }
 
     @BeforeEach

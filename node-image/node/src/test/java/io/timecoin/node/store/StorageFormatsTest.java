@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
-import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.store.backup.Backup;
+import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.error.StoreException;
@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
@@ -24,22 +26,6 @@ import org.rocksdb.RocksDBException;
 
 /** Stored data across node upgrades and downgrades. */
 class StorageFormatsTest {
-    private static final Bytes NOTE = Bytes.utf8("note");
-
-    /** Simulates a later version, whose migrations to formats 2 and 3 each write a note. */
-    private static final StorageFormats LATER =
-            new StorageFormats(
-                    1,
-                    List.of(
-                            (from, writes) -> writes.put(Column.META, NOTE, Bytes.utf8("second")),
-                            (from, writes) ->
-                                    writes.put(
-                                            Column.META,
-                                            NOTE,
-                                            from.rows()
-                                                    .get(Column.META, NOTE)
-                                                    .orElseThrow()
-                                                    .concat(Bytes.utf8(" and third")))));
 
     @TempDir private Path directory;
 
@@ -51,41 +37,31 @@ class StorageFormatsTest {
         }
     }
 
-    private int format() {
-        return StoreSummary.read(directory).format();
-    }
-
-    @Test
-    void aNewVersionLeavesTheFormatAsItIsUntilItsRolloutIsFinal() {
-        withOneBlock();
-
-        ChainStore.open(directory, chain.identity(), LATER).close();
-
-        assertThat(format()).isEqualTo(1);
-        try (ChainStore before = ChainStore.open(directory, chain.identity())) {
-            assertThat(before.verify()).as("the version before came back").isEqualTo(1);
+    private void setFormat(int format) {
+        try (Database database = Database.open(directory.resolve("chain"))) {
+            database.write(writes -> writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(format)));
         }
     }
 
-    @Test
-    void finalizingMovesOnStepByStep() {
+    @ParameterizedTest
+    @ValueSource(ints = {0x1_0001, 0x1_0002})
+    void theFlagThatEarlierReleasesSetAfterARecoveryIsIgnored(int stored) {
         withOneBlock();
-        try (ChainStore store = ChainStore.open(directory, chain.identity(), LATER)) {
-            store.finalizeVersion("1.1.0");
-        }
+        setFormat(stored);
 
-        assertThat(format()).isEqualTo(3);
-        try (Database database = StoreFiles.openForReading(directory)) {
-            assertThat(database.rows().get(Column.META, NOTE)).contains(Bytes.utf8("second and third"));
+        try (ChainStore store = ChainStore.open(directory, chain.identity())) {
+            assertThat(store.verify()).isEqualTo(1);
         }
+        assertThat(StoreSummary.read(directory).format()).isEqualTo(2);
     }
 
     @Test
     void aDowngradeIsRefusedAndTheVersionToRunIsNamed() {
         withOneBlock();
-        try (ChainStore store = ChainStore.open(directory, chain.identity(), LATER)) {
+        try (ChainStore store = ChainStore.open(directory, chain.identity())) {
             store.finalizeVersion("1.1.0");
         }
+        setFormat(3);
 
         assertThatThrownBy(() -> ChainStore.open(directory, chain.identity()))
                 .hasMessageContaining("format 3 and this version reads up to 2")
@@ -95,35 +71,14 @@ class StorageFormatsTest {
     }
 
     @Test
-    void dataThatAreTooOldAreRefused() {
+    void aFormatThatNoVersionWritesIsDamage() {
         withOneBlock();
-        StorageFormats muchLater = new StorageFormats(2, List.of());
+        setFormat(0);
 
-        assertThatThrownBy(() -> ChainStore.open(directory, chain.identity(), muchLater))
-                .hasMessageContaining("time-node resync")
+        assertThatThrownBy(() -> ChainStore.open(directory, chain.identity()))
+                .hasMessageContaining("it has format 0")
                 .asInstanceOf(type(StoreException.class))
-                .returns(StoreException.Reason.OLDER_FORMAT, StoreException::reason);
-    }
-
-    @Test
-    void aStepThatFailsLeavesTheFormatBefore() {
-        withOneBlock();
-        StorageFormats failing =
-                new StorageFormats(
-                        1,
-                        List.of((from, writes) -> {
-                            writes.put(Column.META, NOTE, Bytes.utf8("half"));
-                            throw new IllegalStateException("the process dies");
-                        }));
-        try (ChainStore store = ChainStore.open(directory, chain.identity(), failing)) {
-            assertThatThrownBy(() -> store.finalizeVersion("1.1.0")).hasMessage("the process dies");
-            assertThat(store.finalVersion()).isEmpty();
-        }
-
-        assertThat(format()).isEqualTo(1);
-        try (Database database = StoreFiles.openForReading(directory)) {
-            assertThat(database.rows().get(Column.META, NOTE)).isEmpty();
-        }
+                .returns(StoreException.Reason.CORRUPT, StoreException::reason);
     }
 
     @Test

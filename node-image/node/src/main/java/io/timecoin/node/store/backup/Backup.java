@@ -143,7 +143,7 @@ public final class Backup {
     private static Database open(Path directory, Genesis genesis) {
         Database database = StoreFiles.openForReading(directory);
         try {
-            StorageFormats.KNOWN.check(directory, database);
+            StorageFormats.check(directory, database);
             StoreFiles.checkGenesis(directory, database, genesis.hash());
             StoreFiles.requireNoRebuild(directory, database);
             return database;

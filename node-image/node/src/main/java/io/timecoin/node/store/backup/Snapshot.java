@@ -59,7 +59,7 @@ public final class Snapshot {
     public static Summary export(
             Path directory, Path file, Genesis genesis, OptionalLong height, ProgressListener progress) {
         try (Database source = StoreFiles.openForReading(directory)) {
-            StorageFormats.KNOWN.check(directory, source);
+            StorageFormats.check(directory, source);
             StoreFiles.checkGenesis(directory, source, genesis.hash());
             StoreFiles.requireNoRebuild(directory, source);
             ChainStore store = ChainStore.wrap(directory, source);
@@ -140,8 +140,8 @@ public final class Snapshot {
             UtxoAccumulator sum = outputs.read(in, proven.block().certificate().utxo(), progress);
             signingState.copyReportedPayments(database);
             database.write(writes -> {
-                StoreFiles.putIdentity(writes, identity, StorageFormats.KNOWN.oldest());
-                new BatchWriter(database, writes, ChainStore.wrap(directory, database), StorageFormats.KNOWN.oldest())
+                StoreFiles.putIdentity(writes, identity);
+                new BatchWriter(database, writes, ChainStore.wrap(directory, database))
                         .startFromSnapshot(CertifiedBlock.genesis(identity.genesis()), proven, sum);
                 signingState.put(writes);
             });

@@ -108,14 +108,6 @@ public final class LedgerCodec {
         return toLocation(tail(historyKey, LOCATION_BYTES));
     }
 
-    public static Bytes spent(UtxoState.Confirmed spent) {
-        return new BincodeWriter()
-                .raw(spent.txid().bytes())
-                .u64(spent.blockHeight())
-                .u64(spent.confirmedAt())
-                .toBytes();
-    }
-
     public static UtxoState.Confirmed toSpent(Bytes image) {
         return BincodeReader.readAll(image, in -> new UtxoState.Confirmed(in.hash(), in.u64(), in.u64()));
     }

@@ -243,14 +243,6 @@ public final class StoreException extends RuntimeException {
                         + " before");
     }
 
-    public static StoreException olderFormat(Path directory, int found, int oldest) {
-        return new StoreException(
-                Reason.OLDER_FORMAT,
-                directory,
-                "it has format " + found + " and this version reads " + oldest + " and later",
-                "Run a version in between first, or `time-node resync` to fetch the chain again");
-    }
-
     /** Refuses a command of root that would leave files that the owner cannot write. */
     public static StoreException otherOwner(Path directory, String owner, String command) {
         return new StoreException(

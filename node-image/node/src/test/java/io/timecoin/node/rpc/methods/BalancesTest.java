@@ -7,7 +7,6 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.LittleEndian;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
@@ -69,13 +68,10 @@ class BalancesTest {
         store.close();
     }
 
-    /** A store of format 1 has a row for each lock, and one of format 2 has them in its journal. */
+    /** A lock is in the journal at first, and gets a row of its own after some blocks. */
     @ParameterizedTest
     @CsvSource({"20, false", "1500, false", "1500, true"})
-    void totalsAreThoseOfTheListedOutputs(int count, boolean hasJournal) {
-        if (hasJournal) {
-            store.write(List.of(chain.nextUnder(RuleSet.NEWEST)));
-        }
+    void totalsAreThoseOfTheListedOutputs(int count, boolean isInJournal) {
         List<Utxo> coins = give(OWNER, count);
         List<Utxo> foreign = give(OTHER, 2);
         List<Utxo> deposits = give(registration(), 3);
@@ -90,6 +86,9 @@ class BalancesTest {
         lock(pending(false, coins.get(2), OTHER));
         lock(payment(coins.subList(3, 4), OTHER));
         lock(payment(foreign.subList(1, 2), OWNER));
+        for (int block = 0; !isInJournal && block < 6; block++) {
+            store.write(List.of(chain.next()));
+        }
         Transaction justIncluded = pending(true, coins.get(4), OWNER);
         store.write(
                 List.of(

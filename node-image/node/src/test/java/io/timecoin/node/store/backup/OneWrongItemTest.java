@@ -103,7 +103,6 @@ class OneWrongItemTest {
             this.random = new Random(seed * 0x9e3779b97f4a7c15L);
             this.shape = shape;
             this.directory = folder.resolve(kind + seed);
-            // The first two seeds have both store formats.
             this.rules =
                     shape == Shape.UNPROVEN ? RuleSet.THIRD : RuleSet.of(1 + Math.floorMod(seed + 2, 3)).orElseThrow();
             if (shape != Shape.AT_GENESIS) {

@@ -354,9 +354,6 @@ public final class SignedChain {
     public Path writeTo(Path directory, StoreIdentity identity, long lowest) {
         try (ChainStore store = ChainStore.open(directory, identity)) {
             batches.forEach(store::write);
-            if (rules.hasSeats()) {
-                Housework.migrate(store);
-            }
             Housework.prune(store, lowest);
         }
         return directory;

@@ -9,12 +9,10 @@ import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.ProgressListener;
-import io.timecoin.node.store.StorageFormats;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
-import io.timecoin.node.store.codec.StoreCodec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -95,30 +93,12 @@ class RecoveredStoreTest {
         }
     }
 
-    /** Release 1.0.0 refuses every stored format number except 1. */
-    @Test
-    void aStatementKeepsTheFirstReleaseOutUntilItIsWithdrawn() {
-        declared();
-        assertThat(storedFormat()).isGreaterThan(1);
-
-        try (ChainStore store = ChainStore.open(data(), chain.identity())) {
-            store.write(List.of(new Write.SaveRecovery(RecoveryState.NONE)));
-        }
-        assertThat(storedFormat()).isEqualTo(1);
-    }
-
     private RecoveryState declared() {
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             chain.write(store, 3, TestChain.record(3));
             RecoveryState state = new RecoveryState(Optional.of(chain.statement()), Optional.empty(), List.of());
             store.write(List.of(new Write.SaveRecovery(state)));
             return state;
-        }
-    }
-
-    private int storedFormat() {
-        try (Database database = Database.open(data().resolve("chain"))) {
-            return StoreCodec.toFormat(database.rows().get(Column.META, StorageFormats.KEY).orElseThrow());
         }
     }
 }
