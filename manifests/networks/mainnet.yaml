@@ -1,7 +1,6 @@
 # A network such as one would run for real: ten-minute blocks, volumes that outlive the network, masternodes spread over
 # zones and hosts, a canary before each rollout, metrics for Prometheus, and logs that Loki and Elasticsearch can filter
 # by field.
-# Images before 1.1.0 do not start with TIME_LOG_FORMAT=ecs: remove it in the same change that goes back to one.
 #
 # Before you apply it, replace each rewardAddress with an address of your own wallet. Nobody has the key of this
 # placeholder, so the operator creates no genesis with it. The field cannot change later; without it, rewards pile up on

@@ -85,8 +85,8 @@ spec:
                     maxItems: 8
                     type: array
                   objectStore:
-                    description: Object store to which every backup is uploaded; the
-                      claim is then a cache. Needs node image 1.2.0 or newer.
+                    description: 'Object store to which every backup is uploaded;
+                      the claim is then a cache. '
                     properties:
                       caSecret:
                         description: Secret with ca.crt, the certificate authorities
@@ -1377,8 +1377,7 @@ spec:
                         maxSize:
                           description: 'Size up to which the operator doubles a volume
                             before it is full. It needs a storage class that allows
-                            expansion, and nodes of 1.5.0 or newer. Default: volumes
-                            grow only with size.'
+                            expansion. Default: volumes grow only with size.'
                           maxLength: 12
                           pattern: ^[1-9][0-9]{0,9}(Ki|Mi|Gi|Ti|k|M|G|T)?$
                           type: string
@@ -2211,8 +2210,7 @@ spec:
                     type: object
                   tls:
                     description: 'For rpc, on a cluster only: the port also serves
-                      TLS, and accepts client tokens only over TLS. Needs nodes of
-                      1.1.0 or newer.'
+                      TLS, and accepts client tokens only over TLS. '
                     properties:
                       secretName:
                         description: Secret with tls.crt and tls.key, in the namespace
@@ -3069,9 +3067,7 @@ spec:
                     - step
                     type: object
                   proof:
-                    description: What the rollout has yet to prove. Operators before
-                      1.6.0 do not set it, and the waves that they have passed count
-                      as proof.
+                    description: 'What the rollout has yet to prove. '
                     properties:
                       awaitsFirstBlock:
                         description: Internal; do not rely on it. True if the last
@@ -3151,9 +3147,8 @@ spec:
                     format: date-time
                     type: string
                   servesRestarts:
-                    description: Internal; do not rely on it. Marks an abort by an
-                      operator that serves later restart requests. Operators before
-                      1.5.0 do not set it.
+                    description: 'Internal; do not rely on it. Marks an abort by an
+                      operator that serves later restart requests. '
                     type: boolean
                   staleAbort:
                     description: Internal; do not rely on it. Value of the annotation

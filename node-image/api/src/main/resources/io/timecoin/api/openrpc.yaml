@@ -1100,7 +1100,7 @@ components:
         complete_from:
           type: integer
           minimum: 2
-          description: Only on a pruned node; entries below this height may be missing. Since 1.5.0.
+          description: Only on a pruned node; entries below this height may be missing.
     Transaction:
       type: object
       additionalProperties: false
@@ -1203,7 +1203,7 @@ components:
         size: {type: integer, minimum: 0}
         sizefee:
           $ref: '#/components/schemas/Amount'
-          description: While blocks are crowded, the fee per 1,000 bytes below which a payment may get BUSY; otherwise 0. Since 1.4.0.
+          description: While blocks are crowded, the fee per 1,000 bytes below which a payment may get BUSY; otherwise 0.
         usage: {type: integer, minimum: 0}
     FinalityProof:
       type: object
@@ -1311,7 +1311,7 @@ components:
         collateral: {type: integer, description: 'What its tier requires, in TIME, whether or not it has locked that.'}
         locked_collateral:
           $ref: '#/components/schemas/Amount'
-          description: What its registration output holds; 0 for a masternode of the genesis. Since 1.5.0.
+          description: What its registration output holds; 0 for a masternode of the genesis.
         is_active: {type: boolean}
         last_heartbeat: {type: [integer, 'null']}
         registered_at: {type: [integer, 'null']}

@@ -276,8 +276,6 @@ class ExplorerTest {
                     """
                     "registered_at": 17, "locked_collateral": 0.0      | 0
                     "registered_at": 17, "locked_collateral": 100000.5 | 100000.5
-                    "registered_at": 17                                | 0
-                    "registered_at": null                              | 100000
                     """)
     void aMasternodeShowsOnlyTheCollateralThatItLocked(String fields, String locked) throws IOException {
         network.results.put(

@@ -30,7 +30,7 @@ public record StorageSpec(
                         "Whether volumes and keys are deleted with the network. Default: Delete on Testnet, Retain on Mainnet.")
                 @Nullable ReclaimPolicy reclaim,
         @JsonPropertyDescription(
-                        "Size up to which the operator doubles a volume before it is full. It needs a storage class that allows expansion, and nodes of 1.5.0 or newer. Default: volumes grow only with size.")
+                        "Size up to which the operator doubles a volume before it is full. It needs a storage class that allows expansion. Default: volumes grow only with size.")
                 @Pattern(StorageSpec.QUANTITY)
                 @Size(max = 12)
                 @Nullable String maxSize) {

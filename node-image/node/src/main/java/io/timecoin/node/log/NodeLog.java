@@ -71,7 +71,7 @@ public final class NodeLog {
                     LogLine.at(Level.WARN, CHAIN)
                             .with("height", skipped.height())
                             .log(
-                                    "this node was restored with --rewind, but too many voters were not, or are older than 1.5.0; it follows them"
+                                    "this node was restored with --rewind, but too many voters were not; it follows them"
                                             + " without a rewind block. If blocks were dropped, their certificates still count: wait for a block before you trust a payment");
             case NodeReport.Recovered recovered ->
                     LogLine.at(Level.WARN, CHAIN)

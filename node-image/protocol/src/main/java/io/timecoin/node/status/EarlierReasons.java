@@ -39,12 +39,4 @@ public final class EarlierReasons {
         }
         return reason.startsWith(Payments.BUSY) ? Payments.Code.MEMPOOL_FULL : Payments.Code.OTHER;
     }
-
-    /** Release 1.0.0 reports a halt only as the reason why it is not ready. */
-    static Optional<String> halt(Readiness readiness) {
-        String reason = readiness.reason();
-        return reason.startsWith(Readiness.HALTED)
-                ? Optional.of(reason.substring(Readiness.HALTED.length()))
-                : Optional.empty();
-    }
 }

@@ -7,6 +7,6 @@ package io.timecoin.node.status;
  * @param name may be empty
  * @param drops the number of consecutive short-lived connections
  * @param reason a human-readable reason for the last drop
- * @param reference whether the peer is a reference node; nodes before 1.3.0 do not report it
+ * @param reference whether the peer is a reference node
  */
 public record FlappingPeer(String address, String name, int drops, String reason, boolean reference) {}

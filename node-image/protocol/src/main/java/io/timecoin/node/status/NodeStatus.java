@@ -28,7 +28,7 @@ import java.util.OptionalDouble;
  * @param flappingPeers peers whose connections repeatedly drop within a minute, by address
  * @param waitingToStop masternodes, including this one, that are delaying their shutdown to protect the quorum
  * @param join the {@link JoinString}; empty while no node address is known
- * @param disk the space on its file system; empty before release 1.5.0
+ * @param disk the space on its file system, once measured
  * @param earlyBlocks whether the chain may run ahead of the clock, as far as this node is concerned
  */
 public record NodeStatus(
@@ -65,7 +65,6 @@ public record NodeStatus(
     public NodeStatus {
         startedAt = requireNonNullElse(startedAt, Instant.EPOCH);
         readiness = requireNonNullElse(readiness, Readiness.untold(synced));
-        halted = halted.isPresent() ? halted : EarlierReasons.halt(readiness);
         payments = requireNonNullElse(payments, Payments.UNTOLD);
         sync = requireNonNullElse(sync, Sync.UNTOLD);
         chain = requireNonNullElse(chain, Chain.EMPTY);
@@ -246,7 +245,7 @@ public record NodeStatus(
      * @param code the reason for programs, which must not read the sentence
      */
     public record Readiness(boolean ready, String reason, Readiness.Code code) {
-        /** The prefix of a halted node's reason. Release 1.0.0 has no other way to report a halt. */
+        /** The prefix of a halted node's reason. */
         public static final String HALTED = "has stopped to sign: ";
 
         /** Appears in the reason of a node whose blocks were dropped by a rewind or a recovery. */
@@ -290,10 +289,7 @@ public record NodeStatus(
         /** A node that does not report it is assumed to approve. */
         public static final Payments UNTOLD = new Payments(true, "", false, Payments.Code.APPROVES);
 
-        /**
-         * The reason reported by a masternode whose store was lost or repaired. It must match the text of release
-         * 1.0.0.
-         */
+        /** The reason reported by a masternode whose store was lost or repaired. Operators of 1.6.0 match this text. */
         public static final String ABSTAINS =
                 "lacks the record of what its key has approved, and waits until blocks carry that";
 
@@ -492,7 +488,7 @@ public record NodeStatus(
      * Handshake counters since process start. Resolved duplicates count as completed; refused dials do not.
      *
      * @param failedWithStrangers those of the failed ones that anyone can cause: all but the dials of a peer that is
-     *     configured with its node ID. 0 before release 1.4.0
+     *     configured with its node ID
      */
     public record Handshakes(
             long begun, long completed, long failed, long refused, long duplicates, long failedWithStrangers) {

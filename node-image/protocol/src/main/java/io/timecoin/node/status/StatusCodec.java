@@ -18,9 +18,7 @@ import java.util.List;
  * list or optional is zero, false or empty.
  */
 public final class StatusCodec {
-    /**
-     * The value of the {@code Prefer} header (RFC 7240) that asks for {@link #toMinimalTree}. Older nodes ignore it.
-     */
+    /** The value of the {@code Prefer} header (RFC 7240) that asks for {@link #toMinimalTree}. */
     public static final String PREFER_MINIMAL = "return=minimal";
 
     private static final JsonSetter.Value EMPTY_IF_ABSENT = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);

@@ -110,7 +110,6 @@ class StatusCodecTest {
 
         assertThat(status.payments().code()).isEqualTo(code);
         assertThat(status.readiness().conflicts()).isTrue();
-        assertThat(status.halted()).contains("its chain conflicts with recovery ab");
     }
 
     @Test

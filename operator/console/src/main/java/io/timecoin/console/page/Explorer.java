@@ -199,21 +199,13 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         ObjectNode json = JSON.objectNode().put("name", name);
         registered.ifPresent(found -> {
             json.set("registered", found);
-            json.put("lockedCollateral", lockedCollateral(found));
+            json.put("lockedCollateral", amount(found.path("locked_collateral")));
         });
         own.ifPresent(found -> {
             json.put("silence", found.silence()).put("off", snapshot.switchedOff(found).orElse(""));
             json.set("status", found.status().map(StatusCodec::toTree).orElseGet(JSON::objectNode));
         });
         return HttpReply.of(json);
-    }
-
-    /** The field {@code collateral} is that of the tier. An older node gives a time only to the keys of the genesis. */
-    private static String lockedCollateral(JsonNode registered) {
-        if (registered.has("locked_collateral")) {
-            return amount(registered.path("locked_collateral"));
-        }
-        return registered.hasNonNull("registered_at") ? "0" : amount(registered.path("collateral"));
     }
 
     private static Hash hash(String text) throws RpcException {

@@ -1,7 +1,5 @@
 package io.timecoin.timenet.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -10,7 +8,6 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
-import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
@@ -301,22 +298,10 @@ public final class KubernetesPlatform implements Platform {
                         .addToAnnotations(Labels.APPLIED_IMAGE, imageInFile)
                         .build());
         // The response may still hold an unreadable field that another manager owns.
-        StoredNetwork stored = client().getKubernetesSerialization().convertValue(toApply(wanted), StoredNetwork.class);
+        StoredNetwork stored =
+                client().getKubernetesSerialization()
+                        .convertValue(TimeNetworkCodec.toTree(wanted), StoredNetwork.class);
         client().resource(stored).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
-    }
-
-    /** Omits {@code soak} and {@code promotion} at their defaults, because the CRD of 1.1.0 refuses both fields. */
-    static JsonNode toApply(TimeNetwork network) {
-        JsonNode tree = TimeNetworkCodec.toTree(network);
-        RolloutSpec spec = network.getSpec().rollout();
-        ObjectNode rollout = tree.withObject("/spec/rollout");
-        if (spec.soak().equals(RolloutSpec.DEFAULT.soak())) {
-            rollout.remove("soak");
-        }
-        if (spec.promotion() == RolloutSpec.DEFAULT.promotion()) {
-            rollout.remove("promotion");
-        }
-        return tree;
     }
 
     @Override

@@ -89,22 +89,6 @@ final class OwnNodes implements AutoCloseable {
         return status(client(voter).node());
     }
 
-    /** Empty for a node whose release cannot recover. */
-    Optional<RecoveryCalls.State> state(Voter voter) throws InterruptedException {
-        return callWithRetry(
-                voter,
-                node -> {
-                    try {
-                        return Optional.of(node.call(RecoveryCalls.state()));
-                    } catch (RpcException e) {
-                        if (e.isUnknownMethod()) {
-                            return Optional.empty();
-                        }
-                        throw e;
-                    }
-                });
-    }
-
     <T> T call(Voter voter, Call<T> call) throws InterruptedException {
         return callWithRetry(voter, node -> node.call(call));
     }

@@ -100,8 +100,7 @@ public record RecoveryRun(Terminal terminal, Clock clock, RecoveryTarget target,
         Genesis genesis = nodes.call(voters.own().getFirst(), Calls.genesis());
         RecoveryAssessment counted = new RecoveryAssessment(voters, lost(voters, genesis), Optional.empty());
         StatementExchange exchange = new StatementExchange(options.file(), genesis.hash(), counted.survivors());
-        Optional<RecoveryPlan> plan =
-                canRecover(nodes, voters) ? preview(nodes, genesis, counted.survivors(), exchange) : Optional.empty();
+        Optional<RecoveryPlan> plan = preview(nodes, genesis, counted.survivors(), exchange);
         RecoveryAssessment assessment = counted.with(plan);
         terminal.printText(String.join("\n", assessment.lines(stopped(voters))));
         if (options.dryRun()) {
@@ -142,7 +141,7 @@ public record RecoveryRun(Terminal terminal, Clock clock, RecoveryTarget target,
         List<RecoveryId> completed = new ArrayList<>();
         if (voters.hasQuorum() && !options.lost().isEmpty() && options.lost().stream().noneMatch(voters::knows)) {
             for (Voter voter : voters.own()) {
-                nodes.state(voter).ifPresent(state -> completed.addAll(state.completed()));
+                completed.addAll(nodes.call(voter, RecoveryCalls.state()).completed());
             }
         }
         return completed.stream().max(Comparator.comparingLong(RecoveryId::height));
@@ -170,24 +169,6 @@ public record RecoveryRun(Terminal terminal, Clock clock, RecoveryTarget target,
                         + (silent.isEmpty()
                                 ? "all are connected: " + Voter.labels(voters.all())
                                 : "these are silent: " + voters.arguments(silent)));
-    }
-
-    /** Whether all of the owner's voters run a release that can recover. Otherwise only a dry run continues. */
-    private boolean canRecover(OwnNodes nodes, Voters voters) throws InterruptedException {
-        for (Voter voter : voters.own()) {
-            if (nodes.state(voter).isEmpty()) {
-                String problem =
-                        voter.label()
-                                + " runs a release that cannot recover: add --image with version 1.1.0 or newer, or upgrade hand-run nodes first";
-                if (!options.dryRun()) {
-                    throw CommandException.failed(problem);
-                }
-                Optional<String> upgrade = options.image().map("The survivors are upgraded to %s first."::formatted);
-                terminal.printText(upgrade.orElse(problem) + "\n");
-                return false;
-            }
-        }
-        return true;
     }
 
     /** The plan as of now; empty while the statement of another owner's survivor is missing. */

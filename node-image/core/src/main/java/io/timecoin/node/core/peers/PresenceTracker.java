@@ -40,7 +40,7 @@ public final class PresenceTracker {
     /** A voter is absent when this many consecutive notices are missing. */
     private static final int MAX_MISSED_NOTICES = 3;
 
-    /** Release 1.0.0 repeats its notice only with each heartbeat. */
+    /** No voter waits longer between two notices, however large its set. */
     private static final Duration MAX_NOTICE_INTERVAL = Duration.ofMinutes(1);
 
     /**

@@ -128,7 +128,7 @@ public abstract class DataCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     public static final class Restore extends DataCommand {
         private static final String REWIND_ADVICE =
-                " with a rewind block, once a quorum of rewound voters runs. A node that lacks that block, or is older than 1.5.0,"
+                " with a rewind block, once a quorum of rewound voters runs. A node that lacks that block"
                         + " still trusts the dropped branch: there, wait for a block before you trust a payment";
 
         @Parameters(

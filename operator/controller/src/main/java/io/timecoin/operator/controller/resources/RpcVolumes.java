@@ -13,8 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds the volumes for the RPC Secrets. They are mounted at the node's default paths, so no setting names them:
- * images of 1.0.0 reject unknown settings, and ignore these mounts.
+ * Builds the volumes for the RPC Secrets. They are mounted at the node's default paths, so no setting names them.
  */
 public final class RpcVolumes {
     /** Volume with the client tokens. */

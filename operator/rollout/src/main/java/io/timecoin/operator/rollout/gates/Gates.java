@@ -42,7 +42,7 @@ public final class Gates {
 
     /**
      * Returns how long a healthy chain may take to pass the blocks gate. If heartbeats replace blocks, it is one
-     * interval, because release 1.0.0 reports only votes as heartbeats.
+     * interval, by when each voter has signed something.
      *
      * @param isFinalGate whether this is the final gate
      */

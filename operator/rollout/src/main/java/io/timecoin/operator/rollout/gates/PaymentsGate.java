@@ -6,23 +6,14 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.ObservedApprovals;
 import io.timecoin.operator.rollout.text.MessageText;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 
 /**
  * Checks that each restarted voter approves payments: another masternode must have verified one of its approvals since
  * it started. On an idle chain, that approval is the probe, a dummy approval that every voter sends regularly
- * (finality.md, The approval probe). An old image that sends no probe is checked only while there are real payments.
+ * (finality.md, The approval probe).
  */
 final class PaymentsGate implements Gate {
-
-    /**
-     * Only payments this recent count as traffic. A healthy voter may skip a payment that is already final, so it
-     * cannot be blamed for an old one.
-     */
-    private static final Duration TRAFFIC_WINDOW = Duration.ofSeconds(30);
 
     @Override
     public Verdict evaluate(GateContext context) {
@@ -44,13 +35,10 @@ final class PaymentsGate implements Gate {
                             .formatted(masternode.name(), MessageText.of(ObservedApprovals.PROBE_TIMEOUT)));
         }
         Instant start = masternode.instance().map(Instance::startedAt).orElse(context.now());
-        if (context.network().approvals().hasApprovedSince(status.nodeId(), start)) {
-            return Verdict.pass();
-        }
-        if (status.payments().probes()) {
-            return unseen(masternode, "the probe");
-        }
-        return hasTraffic(context) ? unseen(masternode, "any of the recent payments") : Verdict.pass();
+        return status.payments().probes() && !context.network().approvals().hasApprovedSince(status.nodeId(), start)
+                ? Verdict.fail(
+                        "no other masternode saw %s approve the probe since its start".formatted(masternode.name()))
+                : Verdict.pass();
     }
 
     /**
@@ -69,17 +57,5 @@ final class PaymentsGate implements Gate {
     private static boolean isExcused(Network network, NodeStatus status) {
         long notApproving = network.statuses(network::isVoter).filter(answer -> !answer.payments().approves()).count();
         return status.payments().waitsForBlocks() && notApproving <= network.quorum().faultTolerance();
-    }
-
-    private static boolean hasTraffic(GateContext context) {
-        Instant recent = context.now().minus(TRAFFIC_WINDOW);
-        return context.baseline()
-                .map(from -> Collections.max(List.of(from.at(), recent)))
-                .filter(context.network().approvals()::hasTrafficSince)
-                .isPresent();
-    }
-
-    private static Verdict unseen(Masternode masternode, String what) {
-        return Verdict.fail("no other masternode saw %s approve %s since its start".formatted(masternode.name(), what));
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Interprets the disk space that a node reports. */
 public record DiskUsage(DiskSpace space) {
-    /** Returns a node's usage; empty for an older node, and for figures that no file system has. */
+    /** Returns a node's usage; empty until it has measured it, and for figures that no file system has. */
     public static Optional<DiskUsage> of(NodeStatus status) {
         return status.disk()
                 .filter(disk -> disk.totalBytes() > 0)

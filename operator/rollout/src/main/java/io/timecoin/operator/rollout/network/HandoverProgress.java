@@ -2,7 +2,6 @@ package io.timecoin.operator.rollout.network;
 
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,30 +20,25 @@ public record HandoverProgress(int tookOver, int needed) {
      * Computes the progress from the nodes' statuses; empty while none responds.
      *
      * @param network includes the masternodes that have left, which may be the only ones that respond
-     * @param since a time after the last departure. Release 1.0.0 does not report the set of an approval, only its time
      */
-    public static Optional<HandoverProgress> of(Network network, Optional<Instant> since) {
-        return network.head().map(head -> count(network, head, since));
+    public static Optional<HandoverProgress> of(Network network) {
+        return network.head().map(head -> count(network, head));
     }
 
     public boolean isComplete() {
         return tookOver >= needed;
     }
 
-    private static HandoverProgress count(Network network, NodeStatus head, Optional<Instant> since) {
+    private static HandoverProgress count(Network network, NodeStatus head) {
         Set<String> voters = voters(head);
         List<NodeStatus> witnesses =
                 network.masternodes().stream()
                         .flatMap(one -> network.statusOf(one).stream())
                         .filter(answer -> voters(answer).equals(voters))
                         .toList();
-        Optional<Instant> fallback = since.filter(_ -> !reportsSets(head));
         long done =
                 voters.stream()
-                        .filter(voter ->
-                                witnesses.stream().anyMatch(witness -> confirmsHandover(witness, voter))
-                                        || fallback.filter(time -> network.approvals().hasApprovedSince(voter, time))
-                                                .isPresent())
+                        .filter(voter -> witnesses.stream().anyMatch(witness -> confirmsHandover(witness, voter)))
                         .count();
         return new HandoverProgress((int) done, new Quorum(Math.max(1, voters.size())).votes());
     }
@@ -56,10 +50,6 @@ public record HandoverProgress(int tookOver, int needed) {
         }
         NodeStatus.Payments payments = witness.payments();
         return payments.approves() || payments.code() == NodeStatus.Payments.Code.MEMPOOL_FULL;
-    }
-
-    private static boolean reportsSets(NodeStatus answer) {
-        return !answer.seats().voters().isEmpty();
     }
 
     private static Set<String> voters(NodeStatus answer) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Tracks when masternodes were seen to approve a payment or the probe. A self-report counts only if no other node
- * reports approvals: the others may belong to other owners, or run the first build of release 1.0.0.
+ * answers: the others may belong to other owners.
  */
 public final class ObservedApprovals {
 
@@ -27,17 +27,11 @@ public final class ObservedApprovals {
     private final Set<String> recent = new HashSet<>();
     private final Set<String> watched = new HashSet<>();
     private final Set<String> probing = new HashSet<>();
-    private Instant traffic = Instant.MIN;
 
     ObservedApprovals(Collection<NodeStatus> answers) {
-        long witnesses = answers.stream().filter(ObservedApprovals::reportsApprovals).count();
         for (NodeStatus witness : answers) {
             for (NodeStatus.MemberActivity seen : witness.consensus().members()) {
-                boolean isSelf = seen.nodeId().equals(witness.nodeId());
-                if (isSelf) {
-                    traffic = LATER.apply(traffic, seen.lastApproval().orElse(Instant.MIN));
-                }
-                if (!isSelf || witnesses == 1) {
+                if (!seen.nodeId().equals(witness.nodeId()) || answers.size() == 1) {
                     addReport(witness, seen);
                 }
             }
@@ -64,14 +58,9 @@ public final class ObservedApprovals {
         return probing.contains(nodeId) && !recent.contains(nodeId);
     }
 
-    /** Whether any masternode reports that it approved a real payment after that time. */
-    public boolean hasTrafficSince(Instant time) {
-        return traffic.isAfter(time);
-    }
-
     /** Ages are measured on the witness's own clock. One that has just started cannot have missed a probe. */
     private void addReport(NodeStatus witness, NodeStatus.MemberActivity seen) {
-        if (reportsApprovals(witness) && witness.uptime().compareTo(PROBE_TIMEOUT) > 0) {
+        if (witness.uptime().compareTo(PROBE_TIMEOUT) > 0) {
             watched.add(seen.nodeId());
         }
         seen.lastProbe().ifPresent(_ -> probing.add(seen.nodeId()));
@@ -83,10 +72,6 @@ public final class ObservedApprovals {
                         recent.add(seen.nodeId());
                     }
                 });
-    }
-
-    private static boolean reportsApprovals(NodeStatus status) {
-        return !status.payments().equals(NodeStatus.Payments.UNTOLD);
     }
 
     private static Optional<Instant> last(NodeStatus.MemberActivity seen) {

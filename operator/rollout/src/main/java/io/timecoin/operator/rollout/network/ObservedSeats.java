@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Tracks the standbys (masternodes registered without a seat) that the network's own nodes report. Before rule set 3,
- * on a closed chain and with older nodes, every registered masternode votes and there are no standbys.
+ * on a closed chain, every registered masternode votes and there are no standbys.
  */
 public final class ObservedSeats {
     /** The maximum number of voters. */

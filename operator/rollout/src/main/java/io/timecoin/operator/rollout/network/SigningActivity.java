@@ -8,9 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Aggregates the signatures and heartbeats that nodes report of each other. Only a lone node's self-report counts. */
 public final class SigningActivity {
@@ -24,18 +22,13 @@ public final class SigningActivity {
             for (NodeStatus.MemberActivity seen : status.consensus().members()) {
                 if (isAlone || !seen.nodeId().equals(status.nodeId())) {
                     lastSigned.merge(seen.nodeId(), seen.lastSignedHeight(), Math::max);
-                    lastSignOfLife(seen).ifPresent(at -> heartbeatsOf(seen.nodeId()).add(at));
+                    seen.lastHeartbeat().ifPresent(at -> heartbeatsOf(seen.nodeId()).add(at));
                     if (seen.active()) {
                         active.add(seen.nodeId());
                     }
                 }
             }
         }
-    }
-
-    /** Release 1.0.0 reports no heartbeat between two votes, but it reports a probe as an approval. */
-    private static Optional<Instant> lastSignOfLife(NodeStatus.MemberActivity seen) {
-        return Stream.concat(seen.lastHeartbeat().stream(), seen.lastApproval().stream()).max(Instant::compareTo);
     }
 
     /** The highest height that another masternode saw this node sign; 0 for none. */
@@ -60,11 +53,6 @@ public final class SigningActivity {
     /** How many other nodes saw this node alive after the given time. */
     public long seenSince(String nodeId, Instant time) {
         return heartbeats.getOrDefault(nodeId, List.of()).stream().filter(time::isBefore).count();
-    }
-
-    /** Whether the nodes report heartbeats at all; early versions do not. */
-    public boolean hasHeartbeats() {
-        return !heartbeats.isEmpty();
     }
 
     private List<Instant> heartbeatsOf(String nodeId) {

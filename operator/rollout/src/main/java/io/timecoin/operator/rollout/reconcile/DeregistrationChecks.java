@@ -1,8 +1,6 @@
 package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
-import io.timecoin.crds.v1alpha1.status.ScalingStatus;
-import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.node.status.Seats;
 import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.HandoverProgress;
@@ -12,7 +10,6 @@ import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.PauseText;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,22 +64,15 @@ public final class DeregistrationChecks {
         if (former.tier() == Tier.NONE || former.assigned().isEmpty() || isForced(input, former)) {
             return Optional.empty();
         }
-        Optional<Instant> since =
-                Optional.ofNullable(input.previous().scaling())
-                        .filter(stored -> stored.masternode().equals(former.name()))
-                        .filter(stored -> stored.step() == ScalingStep.REMOVING)
-                        .map(ScalingStatus::since);
         Observation everyone = new Observation(input.roster().all(), input.registrations(), input.now());
-        Optional<HandoverProgress> handover = HandoverProgress.of(Network.of(everyone, input.now()), since);
+        Optional<HandoverProgress> handover = HandoverProgress.of(Network.of(everyone, input.now()));
         if (handover.filter(HandoverProgress::isComplete).isPresent()) {
             return Optional.empty();
         }
         String count =
                 handover.map(seen -> "%d voters have taken over, %d must".formatted(seen.tookOver(), seen.needed()))
                         .orElse("no node answers");
-        boolean mayBeOld = input.network().isShared() && !input.network().seats().isByMotion();
-        String hint = mayBeOld ? "; voters of release 1.0.0 show it only by approving a payment, so send one" : "";
-        return Optional.of("the lock handover: " + count + hint + howToForce(former));
+        return Optional.of("the lock handover: " + count + howToForce(former));
     }
 
     /** Whether a voter should leave although the chain has the minimum number of voters and no successor. */

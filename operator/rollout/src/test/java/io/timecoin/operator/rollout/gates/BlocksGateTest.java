@@ -105,10 +105,12 @@ class BlocksGateTest extends GateFixture {
     }
 
     @Test
-    void passesAtLongIntervalsIfNodesReportNoHeartbeats() {
+    void waitsAtLongIntervalsWhileNoNodeHasHeardAHeartbeat() {
         useTenMinuteBlocks();
+        List<String> names = List.of("gold-0", "silver-0", "bronze-0", "free-0");
+        names.forEach(name -> names.forEach(other -> member(name, other, seen -> seen.remove("lastHeartbeat"))));
 
-        assertThat(evaluate().passes(GateName.BLOCKS)).isTrue();
+        assertFails("blocks: heartbeat of gold-0 since its start known to 1 masternodes, expected 3");
     }
 
     @Test

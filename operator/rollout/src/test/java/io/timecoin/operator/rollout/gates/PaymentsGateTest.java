@@ -29,30 +29,11 @@ class PaymentsGateTest extends GateFixture {
     }
 
     @Test
-    void trustsTheNodesOwnReportIfNoPeerReportsApprovals() {
-        List.of("silver-0", "bronze-0", "free-0")
-                .forEach(name -> editStatus(name, status -> status.remove("payments")));
+    void anApprovedPaymentCountsLikeTheProbe() {
         editStatus("gold-0", status -> status.withObject("/payments").put("probes", true));
         assertFails(NO_PROBE);
 
-        saw("gold-0", "gold-0", "lastProbe", now);
-        assertThat(evaluate().isPassed()).isTrue();
-    }
-
-    @Test
-    void requiresRealApprovalsFromAnImageWithoutTheProbe() {
-        saw("silver-0", "silver-0", "lastApproval", now);
-        assertFails("payments: no other masternode saw gold-0 approve any of the recent payments since its start");
-
         saw("silver-0", "gold-0", "lastApproval", now);
-        assertThat(evaluate().isPassed()).isTrue();
-    }
-
-    @Test
-    void doesNotCountProbesOfOthersAsPayments() {
-        saw("silver-0", "silver-0", "lastProbe", now);
-        saw("bronze-0", "silver-0", "lastApproval", now);
-
         assertThat(evaluate().isPassed()).isTrue();
     }
 

@@ -4,34 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
+import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class ObservedApprovalsTest {
+    private static final NodeStatus PROBING =
+            StatusCodec.parse(
+                    """
+                    {"nodeId":"a","consensus":{"members":[{"nodeId":"a","lastProbe":"2026-11-01T00:00:10Z"}]}}
+                    """);
 
-    @ParameterizedTest(name = "a witness up for {0} s that saw a probe at {1}")
-    @CsvSource({
-        "600, '\"2026-11-01T00:07:01Z\"', false",
-        "600, '\"2026-11-01T00:07:00Z\"', true",
-        "181, null, true",
-        "180, null, false"
-    })
-    void aProbeIsOverdueOnceAWitnessHasSeenNoneForThreeMinutes(int uptime, String lastProbe, boolean overdue) {
-        NodeStatus subject = status("aa", 600, "null");
+    @Test
+    void aNodesOwnReportCountsOnlyIfNoOtherNodeAnswers() {
+        NodeStatus other = StatusCodec.parse("{\"nodeId\":\"b\"}");
 
-        ObservedApprovals seen = new ObservedApprovals(List.of(subject, status("bb", uptime, lastProbe)));
-
-        assertThat(seen.isOverdue(subject)).isEqualTo(overdue);
-    }
-
-    private static NodeStatus status(String nodeId, int uptime, String lastProbeOfSubject) {
-        return StatusCodec.parse(
-                """
-                {"nodeId": "%s", "startedAt": "2026-11-01T00:00:00Z", "uptimeSeconds": %d,
-                 "payments": {"approves": true, "probes": true},
-                 "consensus": {"members": [{"nodeId": "aa", "lastProbe": %s}]}}
-                """
-                        .formatted(nodeId, uptime, lastProbeOfSubject));
+        assertThat(new ObservedApprovals(List.of(PROBING)).hasApprovedSince("a", Instant.EPOCH)).isTrue();
+        assertThat(new ObservedApprovals(List.of(PROBING, other)).hasApprovedSince("a", Instant.EPOCH)).isFalse();
     }
 }

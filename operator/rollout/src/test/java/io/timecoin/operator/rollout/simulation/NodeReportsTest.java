@@ -24,8 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the status reflects nodes that report a halt, a lost quorum or a flapping peer. */
 class NodeReportsTest {
@@ -33,16 +31,10 @@ class NodeReportsTest {
 
     private final Scenario scenario = Scenario.running(Networks.spec(Networks.FOUR));
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{'synced': false, 'halted': '" + UNKNOWN_RULES + "'}",
-                "{'synced': false, 'readiness': {'ready': false, 'reason': 'has stopped to sign: "
-                        + UNKNOWN_RULES
-                        + "'}}"
-            })
-    void haltedNodeIsReportedAndNeedsManualAction(String report) throws IOException {
-        TimeNetworkStatus status = decideWhere("gold-0", report).status();
+    @Test
+    void haltedNodeIsReportedAndNeedsManualAction() throws IOException {
+        TimeNetworkStatus status =
+                decideWhere("gold-0", "{'synced': false, 'halted': '" + UNKNOWN_RULES + "'}").status();
 
         assertThat(state(status, "gold-0")).isEqualTo(MemberState.HALTED);
         assertThat(UnhealthyConditions.of(status))
