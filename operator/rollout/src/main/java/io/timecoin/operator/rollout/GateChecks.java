@@ -80,7 +80,8 @@ final class GateChecks {
                 signers,
                 seenAt,
                 Optional.ofNullable(proof.firstBlock()).filter(_ -> context.current().missedSlots() == 0),
-                context.stable().isPresent() && !proof.paymentsWereStopped());
+                context.stable().isPresent() && !proof.paymentsWereStopped(),
+                context.stable().filter(stable -> stable.image().equals(context.target().image())).isEmpty());
     }
 
     /** Names the masternodes that match and that the gates check, unless they are excused. */

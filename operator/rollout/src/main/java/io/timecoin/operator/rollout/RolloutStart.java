@@ -8,7 +8,9 @@ import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.OldReleases;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.plan.WaveLimits;
 import io.timecoin.operator.rollout.reconcile.EventReason;
@@ -23,13 +25,15 @@ import io.timecoin.operator.rollout.reconcile.Strategies;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * Starts a rollout and chooses its strategy.
  *
  * <ol>
- *   <li>An image that is known not to support the active rule set fails before any masternode restarts.
+ *   <li>An image that is known not to support the active rule set fails before any masternode restarts. So does an
+ *       upgrade that skips the oldest supported release.
  *   <li>Masternodes that are down while the chain is live are excused: the gates check them only once they are live on
  *       the change.
  *   <li>On a live chain, the new image checks its settings first: {@link Preflight}.
@@ -92,8 +96,17 @@ final class RolloutStart {
         List<String> restarting = LostMasternodes.restarting(context);
         PartialDecision begun = PartialDecision.of(context, state -> state.begin(excused, restarting));
         return KnownRules.refusal(context.input().previous(), context.input().desired().image())
+                .or(() -> skippedRelease(context))
                 .map(refusal -> begun.to(new Move.Fail(refusal)))
                 .orElse(begun);
+    }
+
+    /** A network of an unsupported release changes its image only to the oldest supported one. */
+    private static Optional<String> skippedRelease(ReconcileContext context) {
+        Revision desired = context.input().desired();
+        return context.stable()
+                .filter(stable -> !stable.image().equals(desired.image()) && !OldReleases.isNextStep(desired.version()))
+                .flatMap(stable -> OldReleases.problem(context.network(), one -> one.runs(stable.id())));
     }
 
     /** Chooses the strategy, or waits for the preflight, or while the chain's liveness is in doubt. */

@@ -103,8 +103,7 @@ class ImageSourceTest {
         images.require(ImageReference.parse("time-node:1.0.0"));
 
         assertThat(output())
-                .contains("time-node:1.0.0 holds an earlier build")
-                .endsWith("timenet upgrade --image " + OWN + "\n");
+                .endsWith("time-node:1.0.0 holds a release older than 1.6.0: run 1.6.0 first, on every node\n");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.timecoin.cli.Version;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.operator.rollout.network.OldReleases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,12 +61,17 @@ public record Build(String version, String commit, String id) {
     }
 
     /**
-     * Returns a notice if an image's tag is misleading about the build that it contains.
+     * Returns a notice if an image holds an unsupported release, or its tag is misleading about its build.
      *
      * @param recorded the build in that image, if known
      * @param upgrade the command that upgrades a network to this build
      */
     public Optional<String> noticeAbout(ImageReference image, Optional<Build> recorded, String upgrade) {
+        if (OldReleases.isOldVersion(recorded.map(Build::version).orElse(image.tag()))) {
+            return Optional.of(
+                    "image %s holds a release older than %s: %s"
+                            .formatted(image, OldReleases.OLDEST_SUPPORTED, OldReleases.ADVICE));
+        }
         if (!isIn(recorded)) {
             return Optional.of(
                     "image %s holds %s, but this timenet is %s. To run this build: %s"

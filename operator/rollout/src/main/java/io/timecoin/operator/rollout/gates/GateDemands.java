@@ -12,12 +12,18 @@ import java.util.Set;
  * @param firstBlock the height of the first block that was signed with the change, if it counts towards {@code
  *     minAdvance}
  * @param approvals whether the voters must approve payments even if no node is left to compare them with
+ * @param supportedRelease whether the nodes must run a supported release. A network may keep the image that it has
  */
-public record GateDemands(Set<String> signers, Map<String, Long> seenAt, Optional<Long> firstBlock, boolean approvals) {
+public record GateDemands(
+        Set<String> signers,
+        Map<String, Long> seenAt,
+        Optional<Long> firstBlock,
+        boolean approvals,
+        boolean supportedRelease) {
 
     /** Returns the demands of gates for which only the spec counts. */
     public static GateDemands none(Map<String, Long> seenAt) {
-        return new GateDemands(Set.of(), seenAt, Optional.empty(), false);
+        return new GateDemands(Set.of(), seenAt, Optional.empty(), false, false);
     }
 
     public GateDemands {

@@ -6,12 +6,14 @@ import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.network.OldReleases;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 
 /**
  * Checks that each masternode runs the target revision and reports its version. The failure is permanent for a node on
- * another network, chain or protocol version, for one that lacks the active rule set, and for a crash loop.
+ * another network, chain or protocol version, for one that lacks the active rule set or runs an unsupported release,
+ * and for a crash loop.
  */
 final class VersionGate implements Gate {
     /** The message suffix for a container that does not appear to run a masternode. */
@@ -142,6 +144,9 @@ final class VersionGate implements Gate {
                     "protocol version",
                     Integer.toString(status.protocolVersion()),
                     Integer.toString(other.protocolVersion()));
+        }
+        if (context.demands().supportedRelease() && OldReleases.isOld(status)) {
+            return Verdict.failPermanently(OldReleases.describe(masternode.name()));
         }
         int inForce = rulesInForce(context);
         if (status.rules().known() < inForce) {

@@ -7,6 +7,7 @@ import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.OldReleases;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
@@ -58,7 +59,8 @@ final class RolloutCondition {
             String plan = MessageText.count(wait.plan().size(), "wave") + " waiting for " + PauseText.END;
             return no(type, ConditionReason.PAUSED, plan);
         }
-        return yes(type, ConditionReason.AS_EXPECTED, image + " on every masternode" + idlePause(context));
+        String old = OldReleases.problem(context.network(), _ -> true).map("; "::concat).orElse("");
+        return yes(type, ConditionReason.AS_EXPECTED, image + " on every masternode" + old + idlePause(context));
     }
 
     /** A pause outlasts the rollout that it was meant for, and would hold the next one. */

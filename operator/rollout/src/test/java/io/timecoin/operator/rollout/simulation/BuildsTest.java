@@ -18,9 +18,9 @@ class BuildsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "cc40e74d, 0f7cba31, False", "cc40e74d, cc40e74d-dirty, False", "v1.2.0, v1.2.1, False",
-        "cc40e74d, CC40E74D1b2c, True", "cc40e74d, v1.1.0-90-gcc40e74, True", "cc40e74d, v1.2.0, True",
-        "cc40e74d, unknown, True", "cc40e74d, '', True"
+        "ab12cd34, 0e56f789, False", "ab12cd34, ab12cd34-dirty, False", "v2.2.0, v2.2.1, False",
+        "ab12cd34, AB12CD341b2c, True", "ab12cd34, v2.1.0-90-gab12cd3, True", "ab12cd34, v2.2.0, True",
+        "ab12cd34, unknown, True", "ab12cd34, '', True"
     })
     void aFirstStartOnlyWarnsAndOnlyOfAnotherCommit(String most, String other, String match) {
         Scenario scenario = Scenario.fresh(FOUR);
@@ -32,11 +32,11 @@ class BuildsTest {
 
     @Test
     void anUpgradeToTwoBuildsFailsAtTheSecondAndNamesBoth() {
-        Scenario scenario = report(Scenario.running(FOUR), "cc40e74d", "0f7cba31");
+        Scenario scenario = report(Scenario.running(FOUR), "ab12cd34", "0e56f789");
 
         scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.ROLLED_BACK);
 
-        assertThat(scenario.rollout().failure()).contains("commit 0f7cba31 on free-0; commit cc40e74d on bronze-0");
+        assertThat(scenario.rollout().failure()).contains("commit 0e56f789 on free-0; commit ab12cd34 on bronze-0");
         assertThat(scenario.network.starts("silver-0")).isEqualTo(1);
     }
 
@@ -45,7 +45,7 @@ class BuildsTest {
         Scenario scenario = Scenario.running(CanaryHoldTest.holding(FOUR, "0s", "Manual"));
         scenario.upgrade("mirror/" + FOUR.image(), Behaviour.GOOD).run(Duration.ofSeconds(30));
 
-        report(scenario, "cc40e74d", "0f7cba31").run(Duration.ofSeconds(5));
+        report(scenario, "ab12cd34", "0e56f789").run(Duration.ofSeconds(5));
 
         assertThat(Promotions.hold(scenario.rollout())).isPresent();
         assertThat(FailureTest.condition(scenario, "VersionsMatch").getStatus()).isEqualTo("True");
@@ -56,19 +56,19 @@ class BuildsTest {
         Scenario scenario = Scenario.running(FOUR);
         scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        report(scenario, "cc40e74d", "0f7cba31").upgrade(FOUR.image(), Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+        report(scenario, "ab12cd34", "0e56f789").upgrade(FOUR.image(), Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
         assertThat(FailureTest.condition(scenario, "VersionsMatch").getStatus()).isEqualTo("False");
     }
 
     @Test
     void anUpgradeOfAHaltedChainOnlyWarns() {
-        Scenario scenario = report(Scenario.running(FOUR), "cc40e74d", "0f7cba31");
+        Scenario scenario = report(Scenario.running(FOUR), "ab12cd34", "0e56f789");
         scenario.network.names().forEach(scenario.network::stop);
 
         scenario.run(Duration.ofMinutes(1)).upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(FailureTest.condition(scenario, "VersionsMatch").getMessage()).contains("commit 0f7cba31 on free-0");
+        assertThat(FailureTest.condition(scenario, "VersionsMatch").getMessage()).contains("commit 0e56f789 on free-0");
     }
 
     /** Has free-0 report one commit, and the others another. */

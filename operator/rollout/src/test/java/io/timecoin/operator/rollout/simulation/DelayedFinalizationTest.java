@@ -98,10 +98,10 @@ class DelayedFinalizationTest {
 
     @Test
     void aBuildThatAnAbortedRestartHasPulledIsNotFinalized() {
-        rollout.network.nodes().forEach(node -> node.commit = "cc40e74d");
+        rollout.network.nodes().forEach(node -> node.commit = "ab12cd34");
         rollout.until(() -> rollout.scenario.rollout().finalizedAt() != null);
         rollout.scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "now"));
-        rollout.network.node(rollout.untilChanged(1).changed().getFirst()).commit = "0f7cba31";
+        rollout.network.node(rollout.untilChanged(1).changed().getFirst()).commit = "0e56f789";
 
         rollout.scenario.annotate(AbortAnnotation.ANNOTATION, rollout.scenario.revision());
 
