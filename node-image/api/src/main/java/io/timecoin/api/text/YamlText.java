@@ -13,8 +13,8 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
- * Parses user-written YAML or JSON. It resolves aliases and merge keys, and ignores artifacts of copying from web pages
- * and chats: a Markdown code fence, and no-break spaces between tokens.
+ * Parses user-written YAML or JSON. It resolves aliases and merge keys, and accepts tabs and no-break spaces between
+ * tokens.
  */
 public final class YamlText {
     /** Selects how unquoted scalars are interpreted. */
@@ -24,11 +24,6 @@ public final class YamlText {
         /** By the rules of YAML 1.1, as Kubernetes reads them: {@code off} is false. */
         TYPES
     }
-
-    /** The opening line of a Markdown code fence. No YAML token starts with a backtick. */
-    private static final Pattern FENCE = Pattern.compile("\\A(\\s*)```[^\\n]*");
-
-    private static final Pattern END_OF_FENCE = Pattern.compile("\\n\\s*```\\s*\\z");
 
     private static final Pattern TAB_INDENTATION = Pattern.compile(" *\\t");
 
@@ -50,11 +45,10 @@ public final class YamlText {
 
     /** Like {@link #read(String, Values)}, but passes each document on, and keeps none in memory. */
     public static void read(String text, Values values, Consumer<JsonNode> documents) {
-        String unfenced = withoutFence(text);
-        refuseControlCharacters(unfenced);
+        refuseControlCharacters(text);
         YamlTree tree = new YamlTree(values);
         try {
-            String plain = WhitespaceNormalizer.normalize(new Yaml(options()), unfenced);
+            String plain = WhitespaceNormalizer.normalize(new Yaml(options()), text);
             BoundedComposer composer = new BoundedComposer(plain, options());
             while (composer.checkNode()) {
                 JsonNode root = tree.ofDocument(composer.getNode());
@@ -63,13 +57,7 @@ public final class YamlText {
                 }
             }
         } catch (MarkedYAMLException e) {
-            Mark mark = e.getProblemMark();
-            throw new IllegalArgumentException(
-                    position(mark)
-                            + (isIndentedByTab(unfenced, mark.getLine())
-                                    ? "a tab in the indentation: use spaces"
-                                    : e.getProblem()),
-                    e);
+            throw new IllegalArgumentException(position(e.getProblemMark()) + cause(e, text), e);
         } catch (YAMLException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -82,12 +70,6 @@ public final class YamlText {
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         options.setMergeOnCompose(true);
         return options;
-    }
-
-    /** Removes a code fence and preserves line numbers. */
-    private static String withoutFence(String text) {
-        Matcher fence = FENCE.matcher(text);
-        return fence.find() ? END_OF_FENCE.matcher(fence.replaceFirst("$1")).replaceFirst("\n") : text;
     }
 
     private static void refuseControlCharacters(String text) {
@@ -108,11 +90,12 @@ public final class YamlText {
         return "line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + ": ";
     }
 
-    private static boolean isIndentedByTab(String text, int line) {
-        return text.lines()
-                .skip(line)
-                .findFirst()
-                .filter(content -> TAB_INDENTATION.matcher(content).lookingAt())
-                .isPresent();
+    /** Names the two causes that the parser's own words hide. */
+    private static String cause(MarkedYAMLException error, String text) {
+        String line = text.lines().skip(error.getProblemMark().getLine()).findFirst().orElse("");
+        if (line.strip().startsWith("```")) {
+            return "a Markdown code fence: delete this line";
+        }
+        return TAB_INDENTATION.matcher(line).lookingAt() ? "a tab in the indentation: use spaces" : error.getProblem();
     }
 }

@@ -94,6 +94,7 @@ class YamlTextTest {
                     [a]: 1                | line 1, column 1: a key must be a scalar
                     a: 1\\n\\tb: 2        | line 2, column 1: a tab in the indentation: use spaces
                     a:\\n\\tb: 2          | line 2, column 1: a tab in the indentation: use spaces
+                    ```yaml\\na: 1\\n``` | line 1, column 1: a Markdown code fence: delete this line
                     a: [                  | line 1, column 5: expected the node content, but found '<stream end>'
                     a: 1\\nb: x\\u0001     | line 2, column 5: the control character U+0001 is not allowed
                     """)
@@ -106,14 +107,12 @@ class YamlTextTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "```yaml\na:\n  b: x y\n```\n",
-                "\n ```\na:\n  b: x y\n ```",
                 "a:\n\u00A0 b:\u00A0x y",
                 "---\na:\n  b: x y\n...\n---\n# nothing\n",
                 "{\n\t\"a\": {\n\t\t\"b\": \"x y\"\n\t}\n}",
                 "a:\n  b:\tx y"
             })
-    void codeFencesAndOddWhitespaceFromPastedTextAreIgnored(String text) {
+    void oddWhitespaceFromPastedTextIsIgnored(String text) {
         assertThat(words(text)).singleElement().hasToString("{\"a\":{\"b\":\"x y\"}}");
     }
 
@@ -127,12 +126,6 @@ class YamlTextTest {
             })
     void blanksWithinValuesStay(String text) {
         assertThat(words(text).getFirst().path("a").textValue()).isEqualTo("x\ty\u00A0z");
-    }
-
-    @Test
-    void theLinesOfAFencedTextKeepTheirNumbers() {
-        assertThatThrownBy(() -> words("```yaml\na: [\n```")).hasMessageStartingWith("line ");
-        assertThatThrownBy(() -> words("```yaml\na: *b\n```")).hasMessageStartingWith("line 2,");
     }
 
     @Test

@@ -74,7 +74,6 @@ class SavedSettingsTest {
                 way("with tabs after keys", text -> text.replace(": ", ":\t")),
                 way("with tabs before comments", text -> text.replace("\n", "\t# x\n")),
                 way("with no-break spaces", text -> text.replace(' ', '\u00A0')),
-                way("within a fence", text -> "```yaml\n" + text + "```\n"),
                 way("as a document", text -> "%YAML 1.1\n---\n" + text + "...\n"),
                 way("with quotes", text -> text.replaceAll(": ([^\"\n]+)", ": '$1'")),
                 way("in capitals", text -> text.replace("Testnet", "TESTNET").replace(": off", ": OFF")),

@@ -14,12 +14,20 @@ class TextDecoderTest {
     private static final String TEXT = "# für vier\nname: gold-0 \uD83D\uDE00\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void theEncodingIsSeenWithAndWithoutItsMark(String name) {
         Charset charset = Charset.forName(name);
 
         assertThat(TextDecoder.decode((MARK + TEXT).getBytes(charset))).isEqualTo(TEXT);
         assertThat(TextDecoder.decode(TEXT.getBytes(charset))).isEqualTo(TEXT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-32LE", "UTF-32BE"})
+    void anotherUnicodeEncodingIsRefused(String name) {
+        assertThatThrownBy(() -> TextDecoder.decode((MARK + TEXT).getBytes(Charset.forName(name))))
+                .hasMessageStartingWith("line 1 is not ")
+                .hasMessageEndingWith("save the file as UTF-8");
     }
 
     @Test

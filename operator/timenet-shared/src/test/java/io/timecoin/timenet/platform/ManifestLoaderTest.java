@@ -113,7 +113,6 @@ class ManifestLoaderTest {
                 way("with blanks at the ends of lines", text -> text.replace("\n", "  \n")),
                 way("with tabs after keys", text -> text.replace(": ", ":\t")),
                 way("with no-break spaces", text -> text.replaceAll("(?m)^ ", "\u00A0")),
-                way("within a fence", text -> "```yaml\n" + text + "```\n"),
                 way("with quotes", text -> text.replaceAll("(?m): ([^ {}\n]+)$", ": \"$1\"")),
                 way("as JSON", _ -> TimeNetworkCodec.toJson(TimeNetworkCodec.parse(NETWORK))),
                 way("with other lengths", text -> text.replace(" 2s", " 0m2s").replace(" 4s", " 4 s")),
