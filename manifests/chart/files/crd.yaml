@@ -85,8 +85,8 @@ spec:
                     maxItems: 8
                     type: array
                   objectStore:
-                    description: 'Object store to which every backup is uploaded;
-                      the claim is then a cache. '
+                    description: Object store to which every backup is uploaded; the
+                      claim is then a cache.
                     properties:
                       caSecret:
                         description: Secret with ca.crt, the certificate authorities
@@ -2210,7 +2210,7 @@ spec:
                     type: object
                   tls:
                     description: 'For rpc, on a cluster only: the port also serves
-                      TLS, and accepts client tokens only over TLS. '
+                      TLS, and accepts client tokens only over TLS.'
                     properties:
                       secretName:
                         description: Secret with tls.crt and tls.key, in the namespace
@@ -3067,7 +3067,7 @@ spec:
                     - step
                     type: object
                   proof:
-                    description: 'What the rollout has yet to prove. '
+                    description: What the rollout has yet to prove.
                     properties:
                       awaitsFirstBlock:
                         description: Internal; do not rely on it. True if the last
@@ -3147,8 +3147,8 @@ spec:
                     format: date-time
                     type: string
                   servesRestarts:
-                    description: 'Internal; do not rely on it. Marks an abort by an
-                      operator that serves later restart requests. '
+                    description: Internal; do not rely on it. Marks an abort by an
+                      operator that serves later restart requests.
                     type: boolean
                   staleAbort:
                     description: Internal; do not rely on it. Value of the annotation

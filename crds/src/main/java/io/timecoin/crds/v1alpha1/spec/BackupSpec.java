@@ -27,7 +27,7 @@ public record BackupSpec(
                 @Size(max = 253)
                 String claimName,
         @JsonPropertyDescription("Number of backups to keep.") @Default("7") @Min(1) Integer keep,
-        @JsonPropertyDescription("Object store to which every backup is uploaded; the claim is then a cache. ")
+        @JsonPropertyDescription("Object store to which every backup is uploaded; the claim is then a cache.")
                 @Nullable ObjectStoreSpec objectStore,
         @JsonPropertyDescription(
                         "Public keys of age, as age-keygen prints them. Each backup then carries the generated keys and the genesis, encrypted so that any one of the private keys opens them. A new Mainnet with generated keys needs one.")

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record EndpointSpec(
         @JsonPropertyDescription("The Service that exposes this port.") @Default("{}") ServiceSpec service,
         @JsonPropertyDescription(
-                        "For rpc, on a cluster only: the port also serves TLS, and accepts client tokens only over TLS. ")
+                        "For rpc, on a cluster only: the port also serves TLS, and accepts client tokens only over TLS.")
                 @Nullable TlsSpec tls,
         @JsonPropertyDescription(
                         "For rpc, on a cluster only: a load balancer or proxy in front of the Service terminates TLS. A network created by 1.7.0 or newer needs this or tls for a Service of type NodePort or LoadBalancer. Default: false.")

@@ -82,9 +82,9 @@ public record RolloutStatus(
                         "Internal; do not rely on it. Hash of the restart requests, as of kubectl rollout restart or Reloader, that this rollout covers.")
                 @Nullable String restartRequest,
         @JsonPropertyDescription(
-                        "Internal; do not rely on it. Marks an abort by an operator that serves later restart requests. ")
+                        "Internal; do not rely on it. Marks an abort by an operator that serves later restart requests.")
                 @Nullable Boolean servesRestarts,
-        @JsonPropertyDescription("What the rollout has yet to prove. ") @Nullable ProofStatus proof,
+        @JsonPropertyDescription("What the rollout has yet to prove.") @Nullable ProofStatus proof,
         @JsonPropertyDescription("Internal; do not rely on it. The times from which the rollout measures its limits.")
                 @Nullable RolloutTimers timers,
         @JsonPropertyDescription(

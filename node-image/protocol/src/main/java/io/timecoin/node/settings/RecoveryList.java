@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reads and writes the file of accepted recovery IDs, one per line, which nodes expect next to their peers file. Its
- * path is not a setting, because a changed setting restarts nodes .
+ * path is not a setting, because a changed setting restarts nodes.
  */
 public final class RecoveryList {
 

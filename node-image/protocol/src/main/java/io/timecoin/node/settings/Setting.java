@@ -66,7 +66,7 @@ public enum Setting {
             "endorsementsFile",
             "",
             "File with the masternodes that this one endorses for a seat, each {id, name}; reloaded on change, and may be absent. Unset, it is endorsed.yaml beside peersFile, or else beside the configuration file."),
-    LOG_FORMAT("log.format", "text", "text, or ecs for JSON with flat fields , or json for Logback's own JSON."),
+    LOG_FORMAT("log.format", "text", "text, or ecs for JSON with flat fields, or json for Logback's own JSON."),
     LOG_LEVEL("log.level", "info", "Minimum log level: error, warn, info, debug or trace."),
     HANDSHAKE_TIMEOUT("handshakeTimeout", "10s", "Time allowed for a peer to complete its handshake."),
     DIAL_BACKOFF_INITIAL(

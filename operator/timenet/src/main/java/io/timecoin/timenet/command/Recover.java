@@ -48,7 +48,7 @@ final class Recover extends NetworkCommand {
             description = "Show what is kept and what is at risk. Without --lost, assumes the silent voters.")
     private boolean dryRun;
 
-    @Option(names = "--image", paramLabel = "NAME:TAG", description = "Upgrade the survivors to this image first. ")
+    @Option(names = "--image", paramLabel = "NAME:TAG", description = "Upgrade the survivors to this image first.")
     private Optional<String> image = Optional.empty();
 
     @Option(
