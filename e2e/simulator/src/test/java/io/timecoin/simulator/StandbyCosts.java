@@ -9,6 +9,7 @@ import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.Closings;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -165,7 +166,8 @@ public final class StandbyCosts implements NetworkObserver {
                         all,
                         before.departing(),
                         before.unseated(),
-                        Branch.ORIGINAL);
+                        Branch.ORIGINAL,
+                        Closings.NONE);
         standbys.forEach(node -> node.disk().restore(voters.getFirst().disk()));
         network.nodes().forEach(node -> node.disk().overrideMembership(after));
     }

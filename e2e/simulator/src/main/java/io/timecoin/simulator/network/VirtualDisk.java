@@ -122,6 +122,10 @@ public final class VirtualDisk {
         payments.countAsAdoptedBeforeRepair(membership.branch().firstSet());
         if (mayHaveLostLocks) {
             payments.dropKeptHandover();
+            payments.locksLost(
+                    Math.max(
+                            payments.locksLostThrough(),
+                            Abstention.locksLostThrough(Math.max(known, origin.heightDue().getAsLong()))));
         }
         rewind = Optional.empty();
         rewindWitnesses = RewindWitnesses.NONE;
@@ -282,6 +286,12 @@ public final class VirtualDisk {
             case Write.SaveBackfilled(CertifiedBlock block) -> backfill(block);
             case Write.SaveLostChange(CertifiedBlock block) -> storeOld(block);
             case Write.Lock(Transaction transaction, long lockedAt) -> payments.saveLocks(transaction, lockedAt);
+            case Write.Claim(Transaction transaction, long set, long at) -> payments.claim(transaction, set, at);
+            case Write.Approve(Transaction transaction, long set, long at, var claims) ->
+                    payments.approve(transaction, set, at, claims);
+            case Write.Pause(var pause) -> payments.pause(pause);
+            case Write.ForgetPayments() -> payments.forgetPayments();
+            case Write.LocksLost(long through) -> payments.locksLost(through);
             case Write.Contest(OutPoint outpoint, long lockedAt) -> payments.contest(outpoint, lockedAt);
             case Write.SaveReported(var payment) -> payments.saveReported(payment);
             case Write.DeleteReported(Hash txid, Hash awaited) -> payments.deleteReported(txid, awaited);
@@ -295,7 +305,7 @@ public final class VirtualDisk {
             case Write.Abstain(long through) -> payments.abstain(through);
             case Write.Adopted(long set) -> payments.adopt(set);
             case Write.SaveCertificate(FinalityCertificate certificate) -> {
-                payments.certificates().put(certificate.txid(), certificate);
+                payments.saveCertificate(certificate);
                 certified.add(certificate.txid());
             }
             case Write.SaveRecovery(RecoveryState state) -> recovery = RecoveryState.fromBytes(state.toBytes());

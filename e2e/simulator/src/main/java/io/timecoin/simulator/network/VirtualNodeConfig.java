@@ -81,6 +81,7 @@ public final class VirtualNodeConfig {
                     Capability.NOTICES,
                     Capability.COMPACT,
                     Capability.HEADS,
+                    Capability.CLAIMS,
                     Capability.PROPOSALS,
                     Capability.CHAINS);
 

@@ -52,7 +52,8 @@ public final class Footprint {
                             of(proposal.block())
                                     + FRAME * proposal.extension().map(given -> given.justification().size()).orElse(0);
                     case CompactProposal compact -> of(compact.outline()) + HASH * compact.txids().size();
-                    case TransactionApprovals approvals -> HASH * approvals.txids().size();
+                    case TransactionApprovals approvals ->
+                            HASH * (approvals.txids().size() + approvals.claims().size());
                     case LockReports report -> HASH * report.txids().size();
                     case Message other -> throw new IllegalArgumentException(other.name() + " has no known footprint");
                 };
@@ -75,7 +76,7 @@ public final class Footprint {
 
     /** A tree has about two nodes for each txid. */
     public static long of(ApprovalBatch batch) {
-        return FRAME + 3 * HASH * batch.txids().size();
+        return FRAME + 3 * HASH * (batch.txids().size() + batch.claims().size());
     }
 
     public static long of(Transaction transaction) {

@@ -61,6 +61,7 @@ public final class GenesisDiscovery implements StateMachine {
                     NodeEvent.RolloutKnown _,
                     NodeEvent.SlotRequested _,
                     NodeEvent.Endorsed _,
+                    NodeEvent.PaymentsNamed _,
                     NodeEvent.HistoryKnown _,
                     NodeEvent.ShutdownRequested _ -> {}
         }

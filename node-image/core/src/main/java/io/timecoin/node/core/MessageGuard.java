@@ -127,7 +127,7 @@ final class MessageGuard {
         for (int i = 0; i < proofs.size() && total < CHECKS_PER_ANSWER; i++) {
             FinalityProof proof = proofs.get(i);
             int checks = CheckAccounts.checksOf(proof.transaction());
-            total += checks + proof.certificate().map(shown -> shown.approvals().size()).orElse(0);
+            total += checks + proof.signatures().size();
             if (checks <= CheckAccounts.FREE_CHECKS || isVouchedFor(proof)) {
                 cheap.add(proof);
             } else {
@@ -139,15 +139,16 @@ final class MessageGuard {
     }
 
     /**
-     * A block or a lock handover may need this payment. Its own signatures are checked only if its certificate is
-     * valid.
+     * A block or a lock handover may need this payment. Its own signatures are checked only if its certificate or its
+     * claims are valid.
      */
     private boolean isVouchedFor(FinalityProof proof) {
-        return proof.certificate()
-                .filter(shown ->
-                        shown.set() >= chain.membership().number() - 1
-                                && chain.membership().setOf(shown.set()).isPresent())
-                .isPresent();
+        return proof.claims().filter(shown -> shown.set() == chain.membership().number()).isPresent()
+                || proof.certificate()
+                        .filter(shown ->
+                                shown.set() >= chain.membership().number() - 1
+                                        && chain.membership().setOf(shown.set()).isPresent())
+                        .isPresent();
     }
 
     private void routeProofs(ConnectionId from, List<FinalityProof> proofs) {
@@ -209,8 +210,7 @@ final class MessageGuard {
                             .anyMatch(proof -> proof.signature().equals(signature));
             case FinalityProofs(List<FinalityProof> proofs) ->
                     proofs.stream()
-                            .flatMap(proof -> proof.certificate().stream())
-                            .flatMap(certificate -> certificate.approvals().stream())
+                            .flatMap(proof -> proof.signatures().stream())
                             .anyMatch(approval -> approval.signature().equals(signature));
             case TransactionApprovals approvals -> approvals.signature().equals(signature);
             case LockReports report ->

@@ -125,7 +125,7 @@ final class NodeComponents {
                         presence,
                         heartbeats.standbys(),
                         step);
-        rules = new RulesDriver(settings, chain, peers, seats, notices, step);
+        rules = new RulesDriver(settings, chain, peers, seats, finality, notices, step);
         driver = new ConsensusDriver(settings, chain, finality, rules, found, consensusPeers, activity, budget, step);
         consensus = new ConsensusRouter(own, signatures, chain, driver, consensusPeers, relay, buffers, step);
         peerHeights = new PeerHeights(peers, chain, step);
@@ -240,6 +240,7 @@ final class NodeComponents {
                 driver.suspended().isPresent(),
                 !sync.hasCaughtUp(),
                 !sync.isIdle(),
-                driver.abstention().isIntact());
+                driver.abstention().isIntact(),
+                driver.abstention().needsClosing());
     }
 }

@@ -119,7 +119,7 @@ final class ReadinessCheck {
             case BEHIND -> behind();
             case STORE_INCOMPLETE -> Optional.of(Payments.ABSTAINS);
             case HANDOVER -> Optional.of(finality.state().describeHandover());
-            case BACKLOG, SYNCING, UNCHECKED_REPORTS -> Optional.empty();
+            case PAUSED, BACKLOG, SYNCING, UNCHECKED_REPORTS -> Optional.empty();
         };
     }
 
@@ -258,6 +258,9 @@ final class ReadinessCheck {
         }
         if (obstacles.contains(ApprovalObstacle.STORE_INCOMPLETE) && chain.height() < from) {
             return "; it approves payments again at height " + from;
+        }
+        if (driver.abstention().isMute()) {
+            return "; it has lost its locks, and approves payments again after the next block that settles";
         }
         return obstacles.contains(ApprovalObstacle.HANDOVER)
                 ? "; before it approves payments, it " + finality.state().describeHandover()

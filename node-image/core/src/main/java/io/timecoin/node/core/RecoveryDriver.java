@@ -3,11 +3,15 @@ package io.timecoin.node.core;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
+import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.certificate.recovery.RecoveryRefused;
 import io.timecoin.node.certificate.recovery.RecoverySignature;
 import io.timecoin.node.certificate.recovery.Statement;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.event.NodeAction;
@@ -17,6 +21,7 @@ import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.core.sync.SyncDriver;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
@@ -26,6 +31,8 @@ import io.timecoin.node.recovery.RecoveryAnswer;
 import io.timecoin.node.recovery.RecoveryRequest;
 import io.timecoin.node.recovery.RecoveryTracker;
 import io.timecoin.node.step.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -128,11 +135,13 @@ final class RecoveryDriver {
         }
         Finality payments = finality.state();
         List<Statement.Locked> locks =
-                payments.lockedTransactions()
-                        .map(payment ->
-                                new Statement.Locked(
-                                        payment, payments.contents().certificate(payment.txid()).isPresent()))
-                        .toList();
+                chain.rules().hasClaims()
+                        ? debts(payments)
+                        : payments.lockedTransactions()
+                                .map(payment ->
+                                        new Statement.Locked(
+                                                payment, payments.contents().certificate(payment.txid()).isPresent()))
+                                .toList();
         return use.apply(
                 new Statement(
                         own,
@@ -144,6 +153,34 @@ final class RecoveryDriver {
                         recovery.signedRecord(),
                         payments.adoptedSet(),
                         locks));
+    }
+
+    /** The proofs of all survivors fill at most half a record. Those of payments that are not final yet go first. */
+    private List<Statement.Locked> debts(Finality payments) {
+        List<Transaction> debts =
+                payments.lockedTransactions()
+                        .sorted(
+                                Comparator.comparing((Transaction debt) -> payments.isCertified(debt.txid()))
+                                        .thenComparing(Transaction::txid))
+                        .toList();
+        long room = RecoveryRecord.MAX_BYTES / 2 / chain.members().size();
+        List<Statement.Locked> stated = new ArrayList<>();
+        for (Transaction debt : debts) {
+            Optional<FinalityCertificate> certificate = payments.contents().certificate(debt.txid());
+            Optional<ClaimCertificate> claims = payments.contents().claims(debt.txid());
+            room -=
+                    certificate
+                            .map(FinalityCertificate::toBytes)
+                            .or(() -> claims.map(ClaimCertificate::toBytes))
+                            .map(Bytes::length)
+                            .orElse(0);
+            Optional<Statement.Proof> proof =
+                    certificate
+                            .map(kept -> new Statement.Proof(kept.set(), kept.approvals()))
+                            .or(() -> claims.map(kept -> new Statement.Proof(kept.set(), kept.claims())));
+            stated.add(new Statement.Locked(debt, certificate.isPresent(), room >= 0 ? proof : Optional.empty()));
+        }
+        return stated;
     }
 
     private static Statement.Prevoted prevoted(ConsensusRecord.ValidBlock valid) {

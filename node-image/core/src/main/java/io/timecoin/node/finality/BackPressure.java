@@ -31,12 +31,12 @@ final class BackPressure {
     }
 
     /** Called after every event. */
-    void observe(Instant now, boolean holdsBackCheap) {
+    void observe(Instant now, boolean holdsBackCheap, boolean isDraining) {
         if (holdsBackCheap) {
             lastCheapPause = now;
         }
         boolean isPaused = mempool.isBusy(chain.blockBytes());
-        if (isPaused) {
+        if (isPaused || isDraining) {
             lastPause = now;
         }
         if (!isPaused && !mempool.isFull()) {

@@ -32,9 +32,19 @@ final class FinalityNotifier {
     void finalized(PendingTransaction pending) {
         emit(new FinalityNotice.Finalized(pending.transaction(), pending.votes(), chain.members().size()));
         emitInputStates(pending);
+        emitOutputs(pending);
+    }
+
+    private void emitOutputs(PendingTransaction pending) {
         for (Utxo utxo : Utxo.createdBy(pending.transaction())) {
             emit(utxo.outpoint(), new UtxoState.Unspent(), pending.transaction());
         }
+    }
+
+    /** Reports a payment that a closing block holds without a certificate. The block's own notices follow. */
+    void finalizedByBlock(PendingTransaction pending) {
+        emit(new FinalityNotice.Finalized(pending.transaction(), pending.votes(), chain.members().size()));
+        emitOutputs(pending);
     }
 
     void confirmed(Transaction transaction, Block block) {

@@ -1,6 +1,7 @@
 package io.timecoin.node.finality;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -70,6 +71,12 @@ final class MempoolCleaner {
             }
         }
         if (certified.size() < known.size()) {
+            if (BlockTerms.closes(block)) {
+                known.stream()
+                        .flatMap(Optional::stream)
+                        .filter(pending -> !pending.isFinal())
+                        .forEach(notifier::finalizedByBlock);
+            }
             List<Transaction> payments = block.transactions().stream().skip(1).toList();
             payments.forEach(payment -> removeWithConflicts(payment, block));
             return payments;

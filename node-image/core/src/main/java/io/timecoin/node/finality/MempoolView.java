@@ -1,5 +1,6 @@
 package io.timecoin.node.finality;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.KnownPayments;
@@ -24,12 +25,17 @@ public final class MempoolView implements KnownPayments {
     /** A leader includes only certificates at least this old, by which time the other voters have them too. */
     private static final Duration INCLUDE_AFTER = Duration.ofSeconds(1);
 
+    /** A payment without a proof that is older than this has failed to reach a quorum. */
+    private static final Duration RECENT = Duration.ofSeconds(10);
+
     /**
      * A transaction that this node can serve to peers.
      *
      * @param certificate its latest known certificate
+     * @param claims those of a quorum, while the current set has not certified it
      */
-    public record Known(Transaction transaction, Optional<FinalityCertificate> certificate) {}
+    public record Known(
+            Transaction transaction, Optional<FinalityCertificate> certificate, Optional<ClaimCertificate> claims) {}
 
     private final FinalityChain chain;
     private final Mempool mempool;
@@ -108,6 +114,35 @@ public final class MempoolView implements KnownPayments {
         return mempool.find(txid).filter(PendingTransaction::isUnconfirmed).map(this::view);
     }
 
+    /** Returns the claims of a quorum of the current set, which are kept until the transaction is certified. */
+    public Optional<ClaimCertificate> claims(Hash txid) {
+        return mempool.find(txid).flatMap(PendingTransaction::claimQuorum).or(() -> store.claims(txid));
+    }
+
+    private boolean isCertified(Hash txid) {
+        return mempool.find(txid).filter(PendingTransaction::isCertified).isPresent();
+    }
+
+    /** Whether a quorum of the current set has claimed or approved this mempool transaction. */
+    public boolean hasProof(Hash txid) {
+        return mempool.find(txid)
+                .filter(pending -> pending.isCertified() || pending.claimQuorum().isPresent())
+                .isPresent();
+    }
+
+    /**
+     * Whether other voters can find the payments of a closing block by their txids. They fetch one with a proof, and
+     * have a recent one. Any other may be a rival of their own locks, which keeps it out of their mempools.
+     */
+    public boolean isWidelyKnown(Block block, Instant now) {
+        return mempool.paymentsOf(block).stream()
+                .allMatch(payment ->
+                        payment.filter(pending ->
+                                        hasProof(pending.txid())
+                                                || Cooldown.isRunning(pending.arrivedAt(), RECENT, now))
+                                .isPresent());
+    }
+
     /** Whether the certified transactions need more than one block. */
     public boolean exceedsOneBlock() {
         return mempool.backlogBytes(chain.blockBytes()) > chain.blockBytes();
@@ -128,7 +163,8 @@ public final class MempoolView implements KnownPayments {
         return mempool.find(txid)
                 .map(PendingTransaction::transaction)
                 .or(() -> store.transaction(txid))
-                .map(transaction -> new Known(transaction, certificate(txid)));
+                .map(transaction ->
+                        new Known(transaction, certificate(txid), isCertified(txid) ? Optional.empty() : claims(txid)));
     }
 
     private PendingView view(PendingTransaction pending) {

@@ -7,7 +7,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityChain;
-import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Resends, once a quorum approves again, the payments that this voter locked while there was none (finality.md, After
@@ -126,6 +124,13 @@ final class OutageResender {
         }
     }
 
+    /** Whether a quorum has approved since the last outage for long enough to complete the payments of that outage. */
+    boolean isQuorumSteady(Instant now) {
+        return hasQuorum
+                && !Cooldown.isRunning(
+                        outageEnd, Collections.min(List.of(IN_FLIGHT, chain.settleTimes().after())), now);
+    }
+
     private boolean hasHadItsChance(Instant arrival) {
         return (arrival.isAfter(outageEnd) ? arrival : outageEnd).plus(IN_FLIGHT).isBefore(lastQuorum);
     }
@@ -156,7 +161,7 @@ final class OutageResender {
         if (stranded.isEmpty() || mempool.find(submitted.txid()).isPresent()) {
             return Optional.empty();
         }
-        return holdersAgainst(submitted)
+        return store.holdersAgainst(submitted)
                 .filter(stranded::contains)
                 .findFirst()
                 .map(holder ->
@@ -170,7 +175,7 @@ final class OutageResender {
      * split the returning voters, whereas their owner can still complete one of them.
      */
     void contestedBy(Transaction conflicting) {
-        List<Hash> holders = holdersAgainst(conflicting).filter(this::mayBeResent).toList();
+        List<Hash> holders = store.holdersAgainst(conflicting).filter(this::mayBeResent).toList();
         if (!holders.isEmpty() && isSignedByOwners(conflicting)) {
             for (Hash holder : holders) {
                 mempool.find(holder).ifPresent(PendingTransaction::passOver);
@@ -178,14 +183,6 @@ final class OutageResender {
                 undecided.remove(holder);
             }
         }
-    }
-
-    /** Returns the other transactions for which this node has locked the inputs of this one. */
-    private Stream<Hash> holdersAgainst(Transaction transaction) {
-        return transaction.spends().stream()
-                .flatMap(spend -> store.lock(spend).stream())
-                .map(OutputLock::txid)
-                .filter(holder -> !holder.equals(transaction.txid()));
     }
 
     private boolean mayBeResent(Hash txid) {

@@ -123,7 +123,7 @@ final class Rebroadcaster {
         repeated.addAll(relayed);
         repeated.forEach(pending -> pending.sent(step.now()));
         List<Hash> approved =
-                repeated.stream().filter(PendingTransaction::isApproved).map(PendingTransaction::txid).toList();
+                repeated.stream().filter(PendingTransaction::isSigned).map(PendingTransaction::txid).toList();
         for (PendingTransaction pending : relayed) {
             step.add(new FinalityEffect.Relay(pending.transaction()));
             due.accept(pending);
@@ -152,17 +152,22 @@ final class Rebroadcaster {
     }
 
     /**
-     * Broadcasts the certificates that peers may lack, least recently sent first: those of ended sets, and those of
-     * payments that a block has passed over. A faulty voter may have completed a quorum for this node alone.
+     * Broadcasts the certificates that peers may lack, least recently sent first: the claims of approved payments, the
+     * certificates of ended sets, and those of payments that a block has passed over. A faulty voter may have completed
+     * a quorum for this node alone.
      */
     void broadcastCertificates() {
         withinLimit(
-                        Stream.concat(mempool.uncertified().stream().filter(PendingTransaction::isFinal), overdue())
+                        Stream.concat(mempool.uncertified().stream().filter(Rebroadcaster::hasProof), overdue())
                                 .filter(pending -> pending.isUnconfirmed() && isDue(pending.certificateSentAt()))
                                 .sorted(Comparator.comparing(PendingTransaction::certificateSentAt))
                                 .limit(MAX_CERTIFICATES_PER_ROUND)
                                 .toList())
                 .forEach(this::broadcastCertificate);
+    }
+
+    private static boolean hasProof(PendingTransaction uncertified) {
+        return uncertified.isFinal() || (uncertified.isApproved() && uncertified.claimQuorum().isPresent());
     }
 
     /**
@@ -185,8 +190,12 @@ final class Rebroadcaster {
     }
 
     private void broadcastCertificate(PendingTransaction pending) {
-        store.certificate(pending.txid())
-                .ifPresent(kept -> step.add(new FinalityEffect.Show(pending.transaction(), kept)));
+        pending.claimQuorum()
+                .<FinalityEffect>map(claims -> new FinalityEffect.ShowClaims(pending.transaction(), claims))
+                .or(() ->
+                        store.certificate(pending.txid())
+                                .map(kept -> new FinalityEffect.Show(pending.transaction(), kept)))
+                .ifPresent(step::add);
         pending.certificateSentAt(step.now());
     }
 
@@ -236,6 +245,7 @@ final class Rebroadcaster {
                         ? arrived.plus(BRIEF_STAY)
                         : (arrived.isAfter(lastPause) ? arrived : lastPause)
                                 .plus(pending.isReturned() ? BRIEF_STAY : EXPIRES_AFTER);
-        return !pending.isFinal() && !pending.awaitsReapproval() && end.isBefore(step.now());
+        boolean mayBeOwed = pending.claimQuorum().isPresent() && !orphans.contains(pending);
+        return !pending.isFinal() && !pending.awaitsReapproval() && !mayBeOwed && end.isBefore(step.now());
     }
 }

@@ -14,7 +14,7 @@ import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.finality.approval.DoubleApprovalDetector;
 import io.timecoin.node.finality.approval.EarlyApprovals;
-import io.timecoin.node.finality.handover.LockHandover;
+import io.timecoin.node.finality.approval.LockRules;
 import io.timecoin.node.finality.mempool.AbandonedPayments;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
@@ -26,6 +26,7 @@ import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Takes a transaction from a client, a peer or the store into the mempool, then relays and announces it. */
 final class TransactionIntake {
@@ -37,10 +38,11 @@ final class TransactionIntake {
     private final Orphans orphans;
     private final SpendableOutputs outputs;
     private final EarlyApprovals early;
+    private final EarlyApprovals earlyClaims;
     private final DoubleApprovalDetector doubles;
     private final MempoolAdmission admission;
     private final Certifier certifier;
-    private final LockHandover handover;
+    private final Supplier<LockRules> locks;
     private final Step<FinalityEffect> step;
     private final FinalityNotifier announcements;
 
@@ -53,10 +55,11 @@ final class TransactionIntake {
             Orphans orphans,
             SpendableOutputs outputs,
             EarlyApprovals early,
+            EarlyApprovals earlyClaims,
             DoubleApprovalDetector doubles,
             MempoolAdmission admission,
             Certifier certifier,
-            LockHandover handover,
+            Supplier<LockRules> locks,
             Step<FinalityEffect> step) {
         this.chain = chain;
         this.store = store;
@@ -66,10 +69,11 @@ final class TransactionIntake {
         this.orphans = orphans;
         this.outputs = outputs;
         this.early = early;
+        this.earlyClaims = earlyClaims;
         this.doubles = doubles;
         this.admission = admission;
         this.certifier = certifier;
-        this.handover = handover;
+        this.locks = locks;
         this.step = step;
         this.announcements = new FinalityNotifier(chain, outputs, step);
     }
@@ -100,9 +104,15 @@ final class TransactionIntake {
         Optional<FinalityCertificate> kept = isOutsideBlocks ? store.pendingCertificate(txid) : store.certificate(txid);
         boolean awaitsReapproval = source.isLocked() && store.awaitsReapproval(transaction);
         boolean isFinal =
-                source == PaymentSource.CERTIFICATE || kept.isPresent() || early.hasQuorum(txid) || awaitsReapproval;
+                source == PaymentSource.CERTIFICATE
+                        || kept.isPresent()
+                        || early.hasQuorum(txid)
+                        || awaitsReapproval
+                        || source == PaymentSource.CLAIMS
+                        || earlyClaims.hasQuorum(txid);
         if (isFinal && !isOutsideBlocks && store.isInBlock(txid)) {
             early.take(txid);
+            earlyClaims.take(txid);
             return new SubmissionOutcome.Accepted(txid, true);
         }
         if (isFinal) {
@@ -131,7 +141,7 @@ final class TransactionIntake {
         }
         if (source != PaymentSource.STORE) {
             announcements.accepted(pending);
-        } else if (pending.isCertificateStored() && store.lockedAt(transaction).isPresent()) {
+        } else if (pending.isCertificateStored() && store.isApproved(transaction)) {
             // Its locks are on disk too, so a restart with a full mempool rewrites nothing.
             pending.approve();
         }
@@ -149,7 +159,7 @@ final class TransactionIntake {
                 .ifPresent(pending ->
                         store.pendingCertificate(txid)
                                 .ifPresent(kept -> {
-                                    handover.keep(pending.transaction());
+                                    locks.get().keep(pending.transaction());
                                     certifier.finalizeEarlier(pending, kept);
                                 }));
     }
@@ -171,7 +181,7 @@ final class TransactionIntake {
     }
 
     /**
-     * Adds a checked transaction to the mempool, with the approvals and the certificate that preceded it.
+     * Adds a checked transaction to the mempool, with the claims, the approvals and the certificate that preceded it.
      *
      * @return whether others were evicted to make room
      */
@@ -188,11 +198,15 @@ final class TransactionIntake {
         kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
         // On a pruned node, an orphan may be the replay of an old block's payment.
         if (kept.isPresent() && !orphans.contains(pending)) {
-            handover.keep(transaction);
+            locks.get().keep(transaction);
         }
         mempool.add(pending);
         for (ApprovalBatch.Entry approval : early.take(txid)) {
             mempool.count(pending, approval);
+        }
+        for (ApprovalBatch.Entry claim : earlyClaims.take(txid)) {
+            pending.noteVote();
+            mempool.countClaim(pending, claim, chain.members().quorum());
         }
         return hasEvicted;
     }

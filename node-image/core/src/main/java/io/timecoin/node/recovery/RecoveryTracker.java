@@ -252,6 +252,12 @@ public final class RecoveryTracker {
     }
 
     private static Optional<RecoveryAnswer> refusalOfLoss(RecoveryPlan plan) {
+        if (plan.mayDisplacePayment()) {
+            return Optional.of(
+                    refused(
+                            "the statements name rival payments, such as %s, and no proof decides between them; a final payment may be lost, which must be accepted explicitly"
+                                    .formatted(plan.contested().getFirst())));
+        }
         return plan.shortfalls().stream()
                 .findFirst()
                 .map(lack ->

@@ -3,6 +3,7 @@ package io.timecoin.node.rules;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.finality.api.ClosingStance;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param voters all voters of the height, including this one
  * @param tookOver whether this voter has completed its lock handover
  * @param lockedPayments how many payments its next lock report would list
+ * @param closing what its locks say about a closing block
  */
 public record Motions(
         RuleSettings settings,
@@ -33,6 +35,7 @@ public record Motions(
         List<Standby> standbys,
         boolean tookOver,
         long lockedPayments,
+        ClosingStance closing,
         Instant now) {
     /** Nine tenths of what a lock report can carry. The rest is for the locks that arrive until the motion's block. */
     public static final int MAX_LOCKED_PAYMENTS = LockReport.MAX_REPORTED * 9 / 10;
@@ -63,14 +66,27 @@ public record Motions(
 
     /** Returns all changes that this voter would propose, the most urgent first. A block carries one change. */
     public Stream<BlockTerms> proposals() {
-        return Stream.concat(
-                inForce.next().filter(_ -> mayActivateNext()).map(BlockTerms::new).stream(),
-                motions().map(motion -> new BlockTerms(inForce, Optional.of(motion))));
+        return Stream.of(
+                        activation().stream(),
+                        motions().map(motion -> new BlockTerms(inForce, Optional.of(motion))),
+                        Stream.of(BlockTerms.settling(inForce)).filter(_ -> closing.wantsSettle()))
+                .flatMap(Function.identity())
+                .filter(terms -> !terms.closes() || closing.isAble());
+    }
+
+    /** Returns the terms that activate the next rule set, once enough voters have signalled it. */
+    public Optional<BlockTerms> activation() {
+        return inForce.next()
+                .filter(_ -> mayActivateNext())
+                .map(next -> next.hasClaims() ? BlockTerms.settling(next) : new BlockTerms(next));
     }
 
     /** Whether this voter votes for a valid block with these terms. */
     public boolean supports(BlockTerms terms) {
-        return terms.equals(new BlockTerms(inForce)) || proposals().anyMatch(terms::equals);
+        boolean isSettleDue = closing.isAble() && closing.supportsSettle();
+        return terms.equals(new BlockTerms(inForce))
+                || (isSettleDue && terms.equals(BlockTerms.settling(inForce)))
+                || proposals().anyMatch(terms::equals);
     }
 
     /** Returns the voters that have not signalled the next rule set; empty if there is no next one. */

@@ -1,5 +1,6 @@
 package io.timecoin.node.rules;
 
+import io.timecoin.node.finality.api.SettleTimes;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -11,8 +12,10 @@ import java.time.Instant;
  *     head after which it is seated again, and the longest backoff of a rejected proposal
  * @param absentAfter a standby that is absent this long is deregistered; under rule set 2, a voter
  * @param waitsUntil the deadline after which an activation does not wait for lagging voters
+ * @param settle how long frozen coins wait
  */
-public record RuleSettings(Duration agreeAfter, Duration awayAfter, Duration absentAfter, Instant waitsUntil) {
+public record RuleSettings(
+        Duration agreeAfter, Duration awayAfter, Duration absentAfter, Instant waitsUntil, SettleTimes settle) {
     /** Longer than an upgrade or a reboot takes. */
     private static final Duration AWAY_AFTER = Duration.ofHours(1);
 
@@ -22,6 +25,11 @@ public record RuleSettings(Duration agreeAfter, Duration awayAfter, Duration abs
     /** An owner who never upgrades must not block a protocol upgrade forever. */
     private static final Instant ACTIVATION_DEADLINE = Instant.parse("2028-01-01T00:00:00Z");
 
+    /** Creates settings with the default times for frozen coins. */
+    public RuleSettings(Duration agreeAfter, Duration awayAfter, Duration absentAfter, Instant waitsUntil) {
+        this(agreeAfter, awayAfter, absentAfter, waitsUntil, SettleTimes.DEFAULT);
+    }
+
     /** Returns this release's defaults with the given {@code agreeAfter}. */
     public static RuleSettings agreeingAfter(Duration time) {
         return new RuleSettings(time, AWAY_AFTER, ABSENT_AFTER, ACTIVATION_DEADLINE);
@@ -29,6 +37,11 @@ public record RuleSettings(Duration agreeAfter, Duration awayAfter, Duration abs
 
     /** Returns a copy with another {@code awayAfter}. */
     public RuleSettings withAwayAfter(Duration time) {
-        return new RuleSettings(agreeAfter, time, absentAfter, waitsUntil);
+        return new RuleSettings(agreeAfter, time, absentAfter, waitsUntil, settle);
+    }
+
+    /** Returns a copy with other times for frozen coins. */
+    public RuleSettings withSettleTimes(SettleTimes times) {
+        return new RuleSettings(agreeAfter, awayAfter, absentAfter, waitsUntil, times);
     }
 }

@@ -1,15 +1,18 @@
 package io.timecoin.node.simulated;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -30,6 +33,7 @@ public final class MemoryFinalityStore implements FinalityStore {
     private final Map<OutPoint, OutputLock> locks = new TreeMap<>();
     private final Map<Hash, Transaction> pending = new TreeMap<>();
     private final Map<Hash, FinalityCertificate> certificates = new TreeMap<>();
+    private final Map<Hash, ClaimCertificate> claims = new TreeMap<>();
     private final Set<Hash> inBlocks = new TreeSet<>();
     private final Set<OutPoint> spent = new TreeSet<>();
     private final Map<Hash, ReportedPayment> reported = new TreeMap<>();
@@ -38,11 +42,44 @@ public final class MemoryFinalityStore implements FinalityStore {
     private long adopted;
     private long abstainsThrough;
     private long adoptedBeforeRepair;
+    private long locksLostThrough;
+    private Optional<ClosingPause> pause = Optional.empty();
     private Optional<RepairedStore> repaired = Optional.empty();
     private final Map<Hash, FinalityCertificate> beforeRepair = new TreeMap<>();
 
     public void saveLocks(Transaction transaction, long lockedAt) {
-        OutputLock lock = new OutputLock(transaction.txid(), lockedAt);
+        put(transaction, new OutputLock(transaction.txid(), lockedAt));
+    }
+
+    public void claim(Transaction transaction, long set, long at) {
+        put(transaction, new OutputLock(transaction.txid(), at, set, false));
+    }
+
+    public void approve(Transaction transaction, long set, long at, Optional<ClaimCertificate> quorum) {
+        put(transaction, new OutputLock(transaction.txid(), at, set, true));
+        quorum.ifPresent(kept -> claims.put(kept.txid(), kept));
+    }
+
+    public void saveCertificate(FinalityCertificate certificate) {
+        certificates.put(certificate.txid(), certificate);
+        claims.remove(certificate.txid());
+    }
+
+    public void pause(ClosingPause next) {
+        pause = Optional.of(next);
+    }
+
+    public void locksLost(long through) {
+        locksLostThrough = through;
+    }
+
+    public void forgetPayments() {
+        pending.clear();
+        claims.clear();
+        clearReported();
+    }
+
+    private void put(Transaction transaction, OutputLock lock) {
         transaction.spends().forEach(spend -> locks.put(spend, lock));
         pending.put(transaction.txid(), transaction);
     }
@@ -78,10 +115,12 @@ public final class MemoryFinalityStore implements FinalityStore {
         adopted = set;
     }
 
-    /** With 0, also forgets the handover that preceded a repair. */
+    /** With 0, also forgets the pause, the loss of locks, and the handover that preceded a repair. */
     public void abstain(long through) {
         abstainsThrough = through;
         if (through == 0) {
+            pause = Optional.empty();
+            locksLostThrough = 0;
             endRepair();
         }
     }
@@ -99,11 +138,16 @@ public final class MemoryFinalityStore implements FinalityStore {
     public void commit(Block block) {
         index(block);
         for (Transaction transaction : block.transactions()) {
-            pending.remove(transaction.txid());
+            delete(transaction.txid());
             for (OutPoint outpoint : transaction.spends()) {
-                Optional.ofNullable(locks.remove(outpoint)).ifPresent(lock -> pending.remove(lock.txid()));
+                Optional.ofNullable(locks.remove(outpoint)).ifPresent(lock -> delete(lock.txid()));
             }
         }
+    }
+
+    private void delete(Hash txid) {
+        pending.remove(txid);
+        claims.remove(txid);
     }
 
     /** Records a block's transactions and the outputs that they spend. */
@@ -165,9 +209,16 @@ public final class MemoryFinalityStore implements FinalityStore {
         repaired = repaired.map(old -> RepairedStore.fromBytes(old.toBytes(), false));
     }
 
-    /** Adds what a backup of another store holds, except its lock handover. An own lock wins over the backup's. */
+    /**
+     * Adds what a backup of another store holds, except its lock handover. An own lock wins over the backup's, whose
+     * claims and approvals of rule set 4 are not this key's.
+     */
     public void addBackup(MemoryFinalityStore other) {
-        other.locks.forEach(locks::putIfAbsent);
+        other.locks.forEach((output, lock) -> {
+            if (lock.set() == OutputLock.NO_SET) {
+                locks.putIfAbsent(output, lock);
+            }
+        });
         pending.putAll(other.pending);
         certificates.putAll(other.certificates);
         inBlocks.addAll(other.inBlocks);
@@ -182,20 +233,23 @@ public final class MemoryFinalityStore implements FinalityStore {
         spent.clear();
     }
 
-    /** Takes what another store knows of its key's repairs and handovers, as a copy of the disk has it. */
+    /** Takes what another store knows of its key's locks, repairs and handovers, as a copy of the disk has it. */
     public void copyProgress(MemoryFinalityStore other) {
         adopted = other.adopted;
         abstainsThrough = other.abstainsThrough;
         adoptedBeforeRepair = other.adoptedBeforeRepair;
         repaired = other.repaired;
+        locks.putAll(other.locks);
+        claims.putAll(other.claims);
+        pause = other.pause;
+        locksLostThrough = other.locksLostThrough;
         beforeRepair.clear();
         beforeRepair.putAll(other.beforeRepair);
     }
 
     public void clearLocks() {
         locks.clear();
-        pending.clear();
-        clearReported();
+        forgetPayments();
     }
 
     /** Returns the mutable map of certificates. */
@@ -206,6 +260,26 @@ public final class MemoryFinalityStore implements FinalityStore {
     @Override
     public Optional<OutputLock> lock(OutPoint outpoint) {
         return Optional.ofNullable(locks.get(outpoint));
+    }
+
+    @Override
+    public Stream<OutPoint> lockedOutputs() {
+        return List.copyOf(locks.keySet()).stream();
+    }
+
+    @Override
+    public Optional<ClaimCertificate> claims(Hash txid) {
+        return Optional.ofNullable(claims.get(txid));
+    }
+
+    @Override
+    public Optional<ClosingPause> pause() {
+        return pause;
+    }
+
+    @Override
+    public long locksLostThrough() {
+        return locksLostThrough;
     }
 
     @Override

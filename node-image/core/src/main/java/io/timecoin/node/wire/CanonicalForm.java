@@ -46,6 +46,13 @@ public final class CanonicalForm {
             case CertifiedBlocks(var blocks) ->
                     firstFault(
                             blocks, one -> faultOfBlock(one.block()).or(() -> faultOfCertificate(one.certificate())));
+            case FinalityMessage.TransactionApprovals batch
+                    when batch.txids().size() + batch.claims().size() > WireLimits.APPROVALS ->
+                    Optional.of("a batch has at most %d approvals and claims".formatted(WireLimits.APPROVALS));
+            case FinalityMessage.FinalityProofs(var proofs)
+                    when proofs.stream()
+                            .anyMatch(proof -> proof.certificate().isPresent() && proof.claims().isPresent()) ->
+                    Optional.of("a payment has both a certificate and claims");
             case Message _ -> Optional.empty();
         };
     }

@@ -41,5 +41,8 @@ public final class Capability {
     /** Answers {@link ExtensionMessage.CompareHead}. */
     public static final String HEADS = "heads/1";
 
+    /** Reads the claims of rule set 4 in {@link FinalityMessage.TransactionApprovals}. */
+    public static final String CLAIMS = "claims/1";
+
     private Capability() {}
 }

@@ -13,14 +13,22 @@ import java.util.Optional;
  */
 public sealed interface FinalityMessage extends Message {
     /**
-     * A masternode's approval of several transactions with one signature.
+     * A masternode's approvals and claims of several transactions with one signature.
      *
      * @param set number of the voter set in which the approval is given
+     * @param txids the approved transactions
+     * @param claims the claimed ones. A message with any is sent only to peers that announced {@link Capability#CLAIMS}
      */
-    record TransactionApprovals(long set, List<Hash> txids, PublicKey voter, Signature signature)
+    record TransactionApprovals(long set, List<Hash> txids, PublicKey voter, Signature signature, List<Hash> claims)
             implements FinalityMessage {
         public TransactionApprovals {
             txids = List.copyOf(txids);
+            claims = List.copyOf(claims);
+        }
+
+        /** Creates a message without claims. */
+        public TransactionApprovals(long set, List<Hash> txids, PublicKey voter, Signature signature) {
+            this(set, txids, voter, signature, List.of());
         }
     }
 
@@ -68,11 +76,23 @@ public sealed interface FinalityMessage extends Message {
      * A transaction that is not in a block yet.
      *
      * @param certificate present if a quorum has approved it
+     * @param claims in place of a certificate, the claims of a quorum; older nodes ignore them
      */
-    record FinalityProof(Transaction transaction, Optional<CertificateData> certificate) {}
+    record FinalityProof(
+            Transaction transaction, Optional<CertificateData> certificate, Optional<CertificateData> claims) {
+        /** Creates a proof without claims. */
+        public FinalityProof(Transaction transaction, Optional<CertificateData> certificate) {
+            this(transaction, certificate, Optional.empty());
+        }
+
+        /** Returns the signatures of its certificate or its claims. */
+        public List<ApprovalData> signatures() {
+            return certificate.or(() -> claims).map(CertificateData::approvals).orElse(List.of());
+        }
+    }
 
     /**
-     * The approvals of a quorum.
+     * The approvals or the claims of a quorum.
      *
      * @param set number of the voter set
      */

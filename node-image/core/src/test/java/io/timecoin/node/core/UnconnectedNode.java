@@ -155,7 +155,7 @@ public final class UnconnectedNode {
                         presence,
                         heartbeats.standbys(),
                         step);
-        rules = new RulesDriver(settings, chain, peers, seats, notices, step);
+        rules = new RulesDriver(settings, chain, peers, seats, finality, notices, step);
         ConsensusPeers voters = new ConsensusPeers(own, chain, peers, step);
         ConsensusDriver driver =
                 new ConsensusDriver(settings, chain, finality, rules, found, voters, activity, budget, step);

@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -16,6 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which payments enter the mempool of masternode 0, and which of two conflicting ones stays. */
 class AdmissionTest extends ScriptedVoters {
+    AdmissionTest() {
+        super(RuleSet.THIRD);
+    }
+
     private final Transaction payment = world.payment();
     private final Transaction conflicting = world.secondPayment();
     private final Transaction orphan = join(invented(0, 1).spends().getFirst(), payment);

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.gate.ApprovalObstacle;
@@ -14,14 +15,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each obstacle is named, and keeps the key from what it must not sign. */
 class ApprovalGateTest extends ScriptedVoters {
+    ApprovalGateTest() {
+        super(RuleSet.THIRD);
+    }
+
     private final Transaction payment = world.payment();
 
     static Stream<Arguments> keyStates() {
         return Stream.of(
-                Arguments.of(ApprovalObstacle.HALTED, new KeyState(true, false, false, false, true)),
-                Arguments.of(ApprovalObstacle.RECOVERY, new KeyState(false, true, false, false, true)),
-                Arguments.of(ApprovalObstacle.BEHIND, new KeyState(false, false, true, false, true)),
-                Arguments.of(ApprovalObstacle.SYNCING, new KeyState(false, false, false, true, true)),
+                Arguments.of(ApprovalObstacle.HALTED, new KeyState(true, false, false, false, true, false)),
+                Arguments.of(ApprovalObstacle.RECOVERY, new KeyState(false, true, false, false, true, false)),
+                Arguments.of(ApprovalObstacle.BEHIND, new KeyState(false, false, true, false, true, false)),
+                Arguments.of(ApprovalObstacle.SYNCING, new KeyState(false, false, false, true, true, false)),
                 Arguments.of(ApprovalObstacle.STORE_INCOMPLETE, KeyState.caughtUp(false)));
     }
 

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the batching of approvals at one of four masternodes, which is isolated and so reaches no quorum. */
 class ApprovalPaceTest {
-    private final OneApprover world = new OneApprover();
+    private final OneApprover world = new OneApprover(RuleSet.THIRD);
     private final Finality finality = world.finality;
     private final Instant now = Instant.EPOCH.plusSeconds(60);
 

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Hash;
@@ -20,6 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What masternode 0 calls final after a restart, a repair, a recovery and a rewind. */
 class CarriedPaymentsTest extends ScriptedVoters {
+    CarriedPaymentsTest() {
+        super(RuleSet.THIRD);
+    }
+
     private final Transaction payment = world.payment();
     private final Transaction conflicting = world.secondPayment();
 

@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -21,6 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a quorum of the current voter set lets a payment into a block. */
 class CertificatesTest extends ScriptedVoters {
+    CertificatesTest() {
+        super(RuleSet.THIRD);
+    }
+
     private final Transaction payment = world.payment();
 
     @Test

@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.BusyCause;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -15,6 +16,10 @@ import org.junit.jupiter.api.Test;
 
 /** Payments that do not pay for their size get the block space that is left, and their locks need a stake. */
 class CheapPaymentsTest extends ScriptedPayers {
+    CheapPaymentsTest() {
+        super(RuleSet.THIRD);
+    }
+
     private static final int BLOCK = 100_000;
     private static final int QUARTER = BLOCK / 4;
 

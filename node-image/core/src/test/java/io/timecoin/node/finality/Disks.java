@@ -10,9 +10,14 @@ final class Disks {
     static void write(MemoryFinalityStore disk, FinalityEffect effect) {
         switch (effect) {
             case FinalityEffect.Lock(var transaction, long at) -> disk.saveLocks(transaction, at);
+            case FinalityEffect.Claim(var transaction, long set, long at) -> disk.claim(transaction, set, at);
+            case FinalityEffect.Owe(var transaction, long set, long at, var claims) ->
+                    disk.approve(transaction, set, at, claims);
+            case FinalityEffect.Pause(var pause) -> disk.pause(pause);
+            case FinalityEffect.ForgetPayments() -> disk.forgetPayments();
             case FinalityEffect.Contest(var outpoint, long at) -> disk.contest(outpoint, at);
             case FinalityEffect.Adopted(long set) -> disk.adopt(set);
-            case FinalityEffect.Keep(var proof) -> disk.certificates().put(proof.txid(), proof);
+            case FinalityEffect.Keep(var proof) -> disk.saveCertificate(proof);
             case FinalityEffect.KeepReported(var payment) -> disk.saveReported(payment);
             case FinalityEffect.DeleteReported(var txid, var awaited) -> disk.deleteReported(txid, awaited);
             case FinalityEffect.RepairEnded() -> disk.endRepair();

@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
@@ -21,6 +22,10 @@ import org.junit.jupiter.api.Test;
 /** A full mempool makes room for a newcomer by dropping payments of no higher priority, oldest first. */
 @Tag("slow")
 class EvictionTest extends ScriptedPayers {
+    EvictionTest() {
+        super(RuleSet.THIRD);
+    }
+
     private static final int FULL = 24;
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
@@ -19,6 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** By default, a node takes no payment from its client whose fee looks like forgotten change. */
 class FeeLimitTest extends ScriptedPayers {
+    FeeLimitTest() {
+        super(RuleSet.THIRD);
+    }
+
     private static final long TIME = TxOutput.UNITS_PER_TIME;
 
     @Test

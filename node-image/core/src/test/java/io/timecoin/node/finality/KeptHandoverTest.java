@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -15,6 +16,10 @@ import org.junit.jupiter.api.Test;
  * Keeping the lock handover).
  */
 class KeptHandoverTest extends ScriptedVoters {
+    KeptHandoverTest() {
+        super(RuleSet.THIRD);
+    }
+
     private static final Hash OLD_HEAD = Sha256.hash(Bytes.utf8("old head"));
 
     private final Transaction payment = world.payment();

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.BusyCause;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -15,6 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** New payments wait when they make blocks late, and only then. */
 class LateBlockThrottleTest extends ScriptedPayers {
+    LateBlockThrottleTest() {
+        super(RuleSet.THIRD);
+    }
+
     private static final Duration SLOW = Duration.ofSeconds(3);
 
     /** With four voters, this many payments in flight may delay a block. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Hash;
@@ -18,6 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Masternode 0 takes over two payments that spend the same output. */
 class LockConflictsTest extends ScriptedVoters {
+    LockConflictsTest() {
+        super(RuleSet.THIRD);
+    }
+
     private final Transaction payment = world.payment();
     private final Transaction conflicting = world.secondPayment();
 

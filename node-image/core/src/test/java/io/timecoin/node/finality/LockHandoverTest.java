@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LockHandoverTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
 
-    private final OneApprover world = new OneApprover();
+    private final OneApprover world = new OneApprover(RuleSet.THIRD);
 
     /** Four voters remain; number 4 has left. */
     @ParameterizedTest(name = "{0} of the others have taken over, {1} have not, {2} have left: {3}")

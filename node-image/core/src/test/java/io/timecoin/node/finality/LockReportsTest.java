@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -22,6 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What masternode 0 reports about an ended set, and which reports of others count. */
 class LockReportsTest extends ScriptedVoters {
+    LockReportsTest() {
+        super(RuleSet.THIRD);
+    }
+
     private final Transaction payment = world.payment();
 
     @Test

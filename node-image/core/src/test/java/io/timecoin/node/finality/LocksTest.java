@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -14,6 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** Masternode 0 approves a payment only after it has locked its inputs, and never a conflicting one. */
 class LocksTest extends ScriptedVoters {
+    LocksTest() {
+        super(RuleSet.THIRD);
+    }
+
     private final Transaction payment = world.payment();
     private final Transaction conflicting = world.secondPayment();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -27,7 +28,7 @@ class MempoolCleanerTest {
     /** Each payment has an input and an output. */
     private static final int PER_SLICE = 4;
 
-    private final OneApprover node = new OneApprover();
+    private final OneApprover node = new OneApprover(RuleSet.THIRD);
     private final Finality finality = node.restarted(new Slices(1, 1, 1, 1, 2 * PER_SLICE, 1, 1));
     private final List<Transaction> block = new ArrayList<>(node.payments(2 * PER_SLICE));
     private final Transaction last = node.payment();

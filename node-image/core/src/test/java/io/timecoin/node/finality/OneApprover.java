@@ -19,6 +19,7 @@ import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoSource;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -64,11 +65,13 @@ final class OneApprover {
     /** The hashes of the blocks, from the genesis to the head. */
     final List<Hash> blocks = new ArrayList<>(List.of(FinalityWorld.CHAIN));
 
-    final Finality finality = restarted();
+    final Finality finality;
     final List<OutPoint> prefetched = new ArrayList<>();
     private int minted;
     private long blockBytes = BlockRules.MAX_BLOCK_BYTES;
-    private RuleSet inForce = RuleSet.FIRST;
+    private RuleSet inForce;
+    private long firstOpenSet;
+    private Optional<Instant> lastSettle = Optional.empty();
 
     /** Whether the masternode has caught up and lost none of its locks. */
     KeyState keyState = KeyState.caughtUp(true);
@@ -88,7 +91,9 @@ final class OneApprover {
     Duration blockInterval = Duration.ofMinutes(10);
     Instant nextSlot = Instant.EPOCH.plus(blockInterval);
 
-    OneApprover() {
+    OneApprover(RuleSet inForce) {
+        this.inForce = inForce;
+        this.finality = restarted();
         createCoin();
     }
 
@@ -98,7 +103,11 @@ final class OneApprover {
     }
 
     Finality restarted(Slices slices) {
-        return new Finality(new Chain(), rules, Optional.of(signers.getFirst()), disk, slices, Capacity.DEFAULT);
+        return restarted(slices, Capacity.DEFAULT);
+    }
+
+    Finality restarted(Slices slices, Capacity capacity) {
+        return new Finality(new Chain(), rules, Optional.of(signers.getFirst()), disk, slices, capacity);
     }
 
     FinalityChain chain() {
@@ -157,6 +166,44 @@ final class OneApprover {
         }
         disk.commit(block);
         return new FinalityEvent.Committed(block);
+    }
+
+    /** Returns a block that settles, as a leader would propose it for the next height. */
+    Block closing(Transaction... payments) {
+        TxOutput terms = new TxOutput(0, Bytes.utf8("masternode/3 " + Hash.ZERO.toHex() + " settle"));
+        List<Transaction> all = new ArrayList<>(List.of(payments));
+        all.addFirst(new Transaction(1, List.of(), List.of(terms), 0, blocks.size()));
+        return new Block(
+                new BlockHeader(
+                        RuleSet.FOURTH.number(), blocks.size(), Hash.ZERO, Hash.ZERO, nextSlot.getEpochSecond(), 0),
+                all,
+                List.of());
+    }
+
+    /** Commits a block that settles, and activates rule set 4 if that is not in force. */
+    FinalityEvent close(Transaction... payments) {
+        Block block = closing(payments);
+        for (Transaction payment : payments) {
+            payment.spends().forEach(unspent::remove);
+            create(payment);
+        }
+        disk.commit(block);
+        blocks.add(block.hash());
+        inForce = RuleSet.FOURTH;
+        beginSet(sets.getLast());
+        firstOpenSet = sets.size() - 1L;
+        lastSettle = Optional.of(nextSlot);
+        return new FinalityEvent.Committed(block);
+    }
+
+    /** Takes the chain back to the genesis under these rules, as a resync does. */
+    void resync(RuleSet first) {
+        disk.abstain(Abstention.afterRepair(0, blocks.size() - 1L));
+        disk.keepOnlySigningState(blocks.size() - 1L, blocks.getLast());
+        blocks.subList(1, blocks.size()).clear();
+        sets.subList(1, sets.size()).clear();
+        inForce = first;
+        firstOpenSet = 0;
     }
 
     static Block block(Instant slot, List<Transaction> payments) {
@@ -221,6 +268,16 @@ final class OneApprover {
                 .skip(1)
                 .limit(others)
                 .map(signer -> ApprovalBatch.sign(FinalityWorld.CHAIN, set, List.of(transaction.txid()), signer))
+                .toList();
+    }
+
+    /** Claims from other masternodes, starting with the second. */
+    List<ApprovalBatch> claims(Hash txid, int others) {
+        long set = sets.size() - 1L;
+        return signers.stream()
+                .skip(1)
+                .limit(others)
+                .map(signer -> ApprovalBatch.sign(FinalityWorld.CHAIN, set, List.of(), List.of(txid), signer))
                 .toList();
     }
 
@@ -368,6 +425,16 @@ final class OneApprover {
         @Override
         public long firstSet() {
             return firstSet;
+        }
+
+        @Override
+        public long firstOpenSet() {
+            return Math.max(firstSet, firstOpenSet);
+        }
+
+        @Override
+        public Optional<Instant> lastSettle() {
+            return lastSettle;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.EarlySlots;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -18,6 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A voter resends what it locked while no quorum approved payments, and nothing else. */
 class OutageResenderTest extends ScriptedPayers {
+    OutageResenderTest() {
+        super(RuleSet.THIRD);
+    }
+
     private static final Duration EXPIRY = Duration.ofSeconds(601);
     private static final Duration ROUND = Duration.ofSeconds(2);
 

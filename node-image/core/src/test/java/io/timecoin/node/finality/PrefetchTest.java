@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PrefetchTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
 
-    private final OneApprover node = new OneApprover();
+    private final OneApprover node = new OneApprover(RuleSet.THIRD);
 
     @Test
     void outputsOfTheMempoolAreNotLookedForOnDisk() {

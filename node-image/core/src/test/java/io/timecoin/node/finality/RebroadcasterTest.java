@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class RebroadcasterTest {
     private static final int PAYMENTS = 40;
 
-    private final OneApprover world = new OneApprover();
+    private final OneApprover world = new OneApprover(RuleSet.THIRD);
     private Instant now = Instant.EPOCH.plusSeconds(60);
 
     /** Each has several kilobytes; repeatedly resending all at once kept a busy network from producing blocks. */

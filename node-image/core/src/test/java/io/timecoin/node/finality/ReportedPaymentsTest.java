@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
@@ -27,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which payments masternode 0 locks when masternode 3, honest or not, reports them. */
 class ReportedPaymentsTest extends ScriptedVoters {
+    ReportedPaymentsTest() {
+        super(RuleSet.FIRST);
+    }
 
     @Test
     void aForgedSpendOfAFutureCoinDoesNotFreezeIt() {
@@ -229,6 +234,10 @@ class ReportedPaymentsTest extends ScriptedVoters {
 
     @Test
     void aChainIsLockedWholeAlthoughTheMempoolRefusesIt() {
+        node =
+                world.restarted(
+                        Slices.DEFAULT,
+                        new Capacity(BlockRules.MAX_BLOCK_BYTES, BlockRules.MAX_BLOCK_BYTES, 100, 1_000_000));
         List<Transaction> chain = Stream.iterate(world.payment(), world::paymentAfter).limit(300).toList();
 
         handOver(chain);

@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.BusyCause;
@@ -17,6 +18,10 @@ import java.util.Optional;
 
 /** A test fixture that plays clients and peers of masternode 0, under a clock that tests advance. */
 abstract class ScriptedPayers extends ScriptedVoters {
+    ScriptedPayers(RuleSet inForce) {
+        super(inForce);
+    }
+
     static final int MEGABYTE = 1_000_000;
 
     /** Worth the fee for the largest payment, which is a hundred times its least fee. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -31,8 +32,13 @@ abstract class ScriptedVoters {
     static final FinalityEvent APPROVE = new FinalityEvent.TimerFired(FinalityTimer.APPROVE);
     static final FinalityEvent RESEND = new FinalityEvent.TimerFired(FinalityTimer.RESEND);
 
-    final OneApprover world = new OneApprover();
-    Finality node = world.finality;
+    final OneApprover world;
+    Finality node;
+
+    ScriptedVoters(RuleSet inForce) {
+        world = new OneApprover(inForce);
+        node = world.finality;
+    }
 
     List<FinalityEffect> restart() {
         node = world.restarted();

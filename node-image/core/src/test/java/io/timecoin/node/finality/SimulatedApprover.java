@@ -264,6 +264,10 @@ final class SimulatedApprover implements FinalityChain {
         switch (effect) {
             case FinalityEffect.Lock _,
                     FinalityEffect.Contest _,
+                    FinalityEffect.Claim _,
+                    FinalityEffect.Owe _,
+                    FinalityEffect.Pause _,
+                    FinalityEffect.ForgetPayments _,
                     FinalityEffect.KeepReported _,
                     FinalityEffect.DeleteReported _,
                     FinalityEffect.ClearReported _,
@@ -284,6 +288,8 @@ final class SimulatedApprover implements FinalityChain {
                     world.broadcast(this, new FinalityEvent.Gossiped(transaction, false));
             case FinalityEffect.Show(Transaction transaction, FinalityCertificate certificate) ->
                     world.broadcast(this, new FinalityEvent.Certified(certificate, Optional.of(transaction)));
+            case FinalityEffect.ShowClaims(var transaction, var claims) ->
+                    world.broadcast(this, new FinalityEvent.Claimed(claims, transaction));
             case FinalityEffect.Approve(ApprovalBatch batch) -> approve(batch);
             case FinalityEffect.Ask(List<Hash> txids, List<PublicKey> from) ->
                     txids.forEach(txid ->

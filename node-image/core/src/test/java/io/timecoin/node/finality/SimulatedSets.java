@@ -107,6 +107,10 @@ final class SimulatedSets {
                     FinalityEvent.Committed _,
                     FinalityEvent.Recovered _,
                     FinalityEvent.StandingChanged _,
+                    FinalityEvent.Claimed _,
+                    FinalityEvent.Paused _,
+                    FinalityEvent.Intended _,
+                    FinalityEvent.Named _,
                     FinalityEvent.ProbeRequested _,
                     FinalityEvent.TimerFired _ ->
                     true;

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SubmissionTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
 
-    private final OneApprover world = new OneApprover();
+    private final OneApprover world = new OneApprover(RuleSet.THIRD);
     private final Transaction first = world.payment();
     private final Transaction next = world.paymentAfter(first);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.evidence.Evidence;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class TransactionFaultsTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
 
-    private final OneApprover world = new OneApprover();
+    private final OneApprover world = new OneApprover(RuleSet.THIRD);
     private final Transaction payment = world.payment();
 
     @Test

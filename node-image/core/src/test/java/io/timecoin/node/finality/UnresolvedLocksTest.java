@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
@@ -23,6 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * it.
  */
 class UnresolvedLocksTest extends ScriptedPayers {
+    UnresolvedLocksTest() {
+        super(RuleSet.THIRD);
+    }
+
     private static final Duration EXPIRY = Duration.ofSeconds(601);
 
     private final Transaction unresolved = ordinary();

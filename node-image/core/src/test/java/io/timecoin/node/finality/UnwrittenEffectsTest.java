@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.crypto.Bytes;
@@ -29,7 +30,7 @@ class UnwrittenEffectsTest {
     private static final FinalityEvent TAKEOVER = new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER);
     private static final FinalityEvent APPROVE = new FinalityEvent.TimerFired(FinalityTimer.APPROVE);
 
-    private final OneApprover world = new OneApprover();
+    private final OneApprover world = new OneApprover(RuleSet.THIRD);
     private final Finality node = world.finality;
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.KnownPayments.PartialSum;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionEffects;
 import io.timecoin.node.chain.UtxoAccumulator;
@@ -25,7 +26,7 @@ class UtxoSumsTest {
     /** Each payment has an input and an output. */
     private static final int GROUP = Slices.DEFAULT.summedChanges() / 2;
 
-    private final OneApprover node = new OneApprover();
+    private final OneApprover node = new OneApprover(RuleSet.THIRD);
     private final List<Transaction> payments = node.payments(2 * GROUP + 1);
 
     @BeforeEach

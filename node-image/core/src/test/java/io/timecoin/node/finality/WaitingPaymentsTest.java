@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
@@ -15,6 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A payment that waits for a parent reserves nothing that is not its signer's. */
 class WaitingPaymentsTest extends ScriptedPayers {
+    WaitingPaymentsTest() {
+        super(RuleSet.THIRD);
+    }
+
     private final Transaction parent = ordinary();
     private final Transaction victim = world.payment();
 

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.ClosingStance;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.Closings;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -30,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MotionsTest {
+    private ClosingStance closing = new ClosingStance(true, false, false);
+
     private static final RuleSettings SETTINGS = RuleSettings.agreeingAfter(Duration.ZERO);
     private static final Instant EARLY = SETTINGS.waitsUntil().minusSeconds(1);
     private static final BlockTerms SECOND = new BlockTerms(RuleSet.SECOND);
@@ -232,7 +236,9 @@ class MotionsTest {
                         new MemberSet(all),
                         departing,
                         unseated,
-                        Branch.ORIGINAL);
-        return new Motions(SETTINGS, inForce, membership, admission, voters, standbys, tookOver, lockedPayments, now);
+                        Branch.ORIGINAL,
+                        Closings.NONE);
+        return new Motions(
+                SETTINGS, inForce, membership, admission, voters, standbys, tookOver, lockedPayments, closing, now);
     }
 }

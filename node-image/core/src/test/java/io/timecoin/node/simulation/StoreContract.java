@@ -20,6 +20,7 @@ import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.Closings;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -624,7 +625,8 @@ public abstract class StoreContract<S> {
                         first.registered(),
                         first.departing(),
                         first.unseated(),
-                        new Branch(1, SET_OF_A_REWIND));
+                        new Branch(1, SET_OF_A_REWIND),
+                        Closings.NONE);
         Write.Commit commit = writes.nextCommit(List.of());
         write(store, List.of(new Write.Commit(commit.block(), commit.after(), commit.changes(), Optional.of(rewound))));
 

@@ -3,6 +3,7 @@ package io.timecoin.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
@@ -17,6 +18,7 @@ import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.ReportedPayment;
@@ -47,6 +49,7 @@ final class StoreModel {
     private final Map<OutPoint, OutputLock> locks = new HashMap<>();
     private final Map<Hash, Transaction> pending = new HashMap<>();
     private final Map<Hash, FinalityCertificate> certificates = new HashMap<>();
+    private final Map<Hash, ClaimCertificate> claims = new HashMap<>();
     private final SortedMap<Hash, ReportedPayment> reported = new TreeMap<>();
 
     /** Every transaction and awaited parent that a write has named, so that absence is checked too. */
@@ -63,6 +66,8 @@ final class StoreModel {
     private RewindWitnesses rewindWitnesses = RewindWitnesses.NONE;
     private long adopted;
     private long abstainsThrough;
+    private long locksLostThrough;
+    private Optional<ClosingPause> pause = Optional.empty();
     private long missedSlots;
     private long rebuiltFor;
 
@@ -83,13 +88,25 @@ final class StoreModel {
                 int height = Math.toIntExact(certificate.height());
                 blocks.set(height, new CertifiedBlock(blocks.get(height).block(), certificate));
             }
-            case Write.Lock(var payment, long at) -> {
-                named.add(payment);
-                pending.put(payment.txid(), payment);
-                payment.spends().forEach(spend -> locks.put(spend, new OutputLock(payment.txid(), at)));
+            case Write.Lock(var payment, long at) -> lock(payment, new OutputLock(payment.txid(), at));
+            case Write.Claim(var payment, long set, long at) ->
+                    lock(payment, new OutputLock(payment.txid(), at, set, false));
+            case Write.Approve(var payment, long set, long at, var quorum) -> {
+                lock(payment, new OutputLock(payment.txid(), at, set, true));
+                quorum.ifPresent(kept -> claims.put(kept.txid(), kept));
             }
+            case Write.ForgetPayments() -> {
+                pending.clear();
+                claims.clear();
+                reported.clear();
+            }
+            case Write.Pause(var next) -> pause = Optional.of(next);
+            case Write.LocksLost(long through) -> locksLostThrough = through;
             case Write.Contest(var outpoint, long at) -> locks.put(outpoint, OutputLock.contested(outpoint, at));
-            case Write.SaveCertificate(var certificate) -> certificates.put(certificate.txid(), certificate);
+            case Write.SaveCertificate(var certificate) -> {
+                certificates.put(certificate.txid(), certificate);
+                claims.remove(certificate.txid());
+            }
             case Write.SaveReported(var payment) -> {
                 named.add(payment.transaction());
                 parents.add(payment.awaited());
@@ -106,7 +123,13 @@ final class StoreModel {
             case Write.SaveRewindWitnesses(var witnesses) -> rewindWitnesses = witnesses;
             case Write.ClearReported() -> reported.clear();
             case Write.Adopted(long set) -> adopted = set;
-            case Write.Abstain(long through) -> abstainsThrough = through;
+            case Write.Abstain(long through) -> {
+                abstainsThrough = through;
+                if (through == 0) {
+                    pause = Optional.empty();
+                    locksLostThrough = 0;
+                }
+            }
             case Write.SaveRecord(var bytes) -> record = Optional.of(bytes);
             case Write.SaveRecovery(var state) -> recovery = state;
             case Write.SaveMissedSlots(long count) -> missedSlots = count;
@@ -118,6 +141,12 @@ final class StoreModel {
             // The core never reads evidence, and a backfill restores what the model has not pruned.
             case Write.SaveEvidence _, Write.SaveBackfilled _, Write.SaveLostChange _ -> {}
         }
+    }
+
+    private void lock(Transaction payment, OutputLock lock) {
+        named.add(payment);
+        pending.put(payment.txid(), payment);
+        payment.spends().forEach(spend -> locks.put(spend, lock));
     }
 
     private void append(CertifiedBlock block, List<UtxoChange> changes) {
@@ -190,6 +219,11 @@ final class StoreModel {
         assertReported(store);
         assertThat(store.adopted()).isEqualTo(adopted);
         assertThat(store.abstainsThrough()).isEqualTo(abstainsThrough);
+        assertThat(store.pause()).isEqualTo(pause);
+        assertThat(store.locksLostThrough()).isEqualTo(locksLostThrough);
+        assertThat(Set.copyOf(store.lockedOutputs().toList()).containsAll(locks.keySet()))
+                .as("all locks are listed")
+                .isTrue();
         named.forEach(payment -> assertPayment(store, payment.txid()));
         // Last, because isSpent makes the real store complete its index.
         assertOutputs(found);
@@ -217,6 +251,10 @@ final class StoreModel {
         assertThat(store.pendingCount()).isEqualTo(stored.size());
         for (Transaction payment : named) {
             assertThat(store.transaction(payment.txid())).isEqualTo(Optional.of(payment).filter(stored::contains));
+            Optional<ClaimCertificate> quorum = Optional.ofNullable(claims.get(payment.txid()));
+            if (required.contains(payment) || quorum.isEmpty() || inBlocks.contains(payment.txid())) {
+                assertThat(store.claims(payment.txid())).isEqualTo(quorum.filter(_ -> required.contains(payment)));
+            }
         }
     }
 

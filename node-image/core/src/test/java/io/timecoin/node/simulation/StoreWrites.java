@@ -5,6 +5,7 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
@@ -27,9 +28,11 @@ import io.timecoin.node.chain.UtxoOverlay;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
@@ -110,7 +113,7 @@ final class StoreWrites {
 
     /** Adds the writes of one step of a node. */
     void addRandom() {
-        switch (random.nextInt(13)) {
+        switch (random.nextInt(17)) {
             case 0, 1 -> Stream.generate(this::payment).limit(random.nextInt(1, 4)).toList().forEach(this::lock);
             case 2 -> some(4).forEach(this::certify);
             case 3 -> some(6).stream().map(this::conflictingWith).forEach(this::lock);
@@ -123,6 +126,10 @@ final class StoreWrites {
                     some(6).stream()
                             .map(this::conflictingWith)
                             .forEach(conflicting -> add(new Write.SavePayment(conflicting)));
+            case 10 -> Stream.generate(this::payment).limit(random.nextInt(1, 4)).toList().forEach(this::claim);
+            case 11 -> some(3).forEach(this::approve);
+            case 12 -> some(6).stream().map(this::conflictingWith).forEach(this::approve);
+            case 13 -> add(random.nextInt(3) == 0 ? new Write.ForgetPayments() : randomValue());
             default -> commit(includable(some(3)));
         }
     }
@@ -166,6 +173,18 @@ final class StoreWrites {
 
     void lock(Transaction payment) {
         add(new Write.Lock(payment, number()));
+    }
+
+    void claim(Transaction payment) {
+        add(new Write.Claim(payment, number(), number()));
+    }
+
+    void approve(Transaction payment) {
+        long set = number();
+        ApprovalBatch claimed = new ApprovalBatch(set, List.of(Hash.ZERO), List.of(payment.txid()), KEY, signature());
+        ClaimCertificate claims =
+                new ClaimCertificate(payment.txid(), set, List.of(new ApprovalBatch.Entry(claimed, 1).approval()));
+        add(new Write.Approve(payment, set, number(), Optional.of(claims)));
     }
 
     void certify(Transaction payment) {
@@ -217,6 +236,8 @@ final class StoreWrites {
                 new Write.SaveRecord(ConsensusRecord.committed(number()).toBytes()),
                 new Write.Adopted(number()),
                 new Write.Abstain(number()),
+                new Write.Pause(new ClosingPause(number(), number())),
+                new Write.LocksLost(number()),
                 new Write.SaveMissedSlots(number()),
                 new Write.SaveAbsences(new TreeMap<>(Map.of(KEY, Duration.ofMillis(number())))),
                 new Write.SaveRecovery(new RecoveryState(Optional.empty(), Optional.empty(), List.of(recovery))),

@@ -84,6 +84,10 @@ public final class NodeLog {
                             .with("rules", rules.number())
                             .log("protocol upgrade activated");
             case NodeReport.MotionCarried carried -> write(carried);
+            case NodeReport.Settled settled ->
+                    LogLine.at(Level.INFO, CHAIN)
+                            .with("height", settled.height())
+                            .log("a block has settled: all locks have ended");
             case NodeReport.SlotOpenedEarly early ->
                     LogLine.at(Level.INFO, CONSENSUS)
                             .with("height", early.height())

@@ -51,6 +51,7 @@ public final class NodeMetrics {
     private final TransactionMetrics transactions;
     private final MasternodeMetrics masternodes;
     private final ClockMetrics clocks;
+    private final ClaimMetrics claims;
     private final AtomicLong height;
     private final AtomicLong lastBlock;
     private final Counter committed;
@@ -85,6 +86,7 @@ public final class NodeMetrics {
         transactions = new TransactionMetrics(metrics);
         masternodes = new MasternodeMetrics(registry);
         clocks = new ClockMetrics(metrics, clock);
+        this.claims = new ClaimMetrics(metrics);
         height = metrics.gauge("height", "Height of the newest block");
         lastBlock =
                 metrics.gauge(
@@ -149,6 +151,7 @@ public final class NodeMetrics {
                     NodeReport.Recovered _,
                     NodeReport.Rewound _,
                     NodeReport.RewindSkipped _,
+                    NodeReport.Settled _,
                     NodeReport.MotionCarried _ -> {}
         }
     }
@@ -167,6 +170,7 @@ public final class NodeMetrics {
     public void update(NodeStatus status) {
         masternodes.update(status);
         clocks.update(status);
+        claims.update(status);
     }
 
     /** Updates the mempool size metrics. */

@@ -55,6 +55,7 @@ public record NotificationPublisher(NoticeFeed feed, NetworkType network, LongFu
                     NodeReport.Recovered _,
                     NodeReport.Rewound _,
                     NodeReport.RewindSkipped _,
+                    NodeReport.Settled _,
                     NodeReport.MotionCarried _,
                     NodeReport.ShutdownDelayed _,
                     NodeReport.ShuttingDown _ -> {}

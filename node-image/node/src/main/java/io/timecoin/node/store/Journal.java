@@ -1,5 +1,6 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
@@ -25,8 +26,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the locks, transactions and certificates of recent payments that are not in a block yet. They are in memory,
- * and on disk as one row of {@link JournalEntry entries} per write, which is replayed at startup. Most are soon
+ * Holds the locks, transactions, claims and certificates of recent payments that are not in a block yet. They are in
+ * memory, and on disk as one row of {@link JournalEntry entries} per write, which is replayed at startup. Most are soon
  * included in a block and never get their own rows; {@link JournalWriter} evicts the rest.
  *
  * <p>One thread applies entries; any thread may read.
@@ -37,6 +38,7 @@ final class Journal {
 
     private final SequencedMap<OutPoint, RowValue<OutputLock>> locks = new LinkedHashMap<>();
     private final SequencedMap<Hash, RowValue<Transaction>> transactions = new LinkedHashMap<>();
+    private final SequencedMap<Hash, RowValue<ClaimCertificate>> claims = new LinkedHashMap<>();
     private final SequencedMap<Hash, RowValue<FinalityCertificate>> unsealed = new LinkedHashMap<>();
     private final SequencedMap<Hash, RowValue<Long>> pages = new LinkedHashMap<>();
 
@@ -56,15 +58,17 @@ final class Journal {
     record Evicted(
             Map<OutPoint, OutputLock> locks,
             Map<Hash, Transaction> transactions,
+            Map<Hash, ClaimCertificate> claims,
             Map<Hash, FinalityCertificate> certificates,
             Map<Hash, Long> pages) {
-        /** Returns the locks and transactions as individual rows. */
+        /** Returns the locks, transactions and claims as individual rows. */
         List<SigningState.Entry> signingState() {
             List<SigningState.Entry> rows = new ArrayList<>();
             locks.forEach(
                     (outpoint, lock) -> rows.add(row(Column.LOCKS, Bincode.encode(outpoint), LedgerCodec.lock(lock))));
             transactions.forEach(
                     (txid, transaction) -> rows.add(row(Column.PENDING, txid.bytes(), Bincode.encode(transaction))));
+            claims.forEach((txid, quorum) -> rows.add(row(Column.CLAIMS, txid.bytes(), quorum.toBytes())));
             return rows;
         }
 
@@ -94,20 +98,26 @@ final class Journal {
     synchronized void apply(JournalEntry entry, long row) {
         lastRow = row;
         switch (entry) {
-            case JournalEntry.Locked(Transaction transaction, long lockedAt) -> {
-                RowValue<OutputLock> lock = new RowValue<>(new OutputLock(transaction.txid(), lockedAt), row);
-                for (OutPoint outpoint : transaction.spends()) {
-                    locks.putLast(outpoint, lock);
-                }
-                if (transactions.putLast(transaction.txid(), new RowValue<>(transaction, row)) == null) {
-                    transactionBytes += Bincode.size(transaction);
-                }
+            case JournalEntry.Locked(Transaction transaction, long lockedAt) ->
+                    put(transaction, new OutputLock(transaction.txid(), lockedAt), row);
+            case JournalEntry.Claimed(Transaction transaction, long set, long at) ->
+                    put(transaction, new OutputLock(transaction.txid(), at, set, false), row);
+            case JournalEntry.Approved(Hash txid, List<OutPoint> spends, long set, long at) ->
+                    put(spends, new OutputLock(txid, at, set, true), row);
+            case JournalEntry.Backed(List<ClaimCertificate> quorums) ->
+                    quorums.forEach(quorum -> claims.putLast(quorum.txid(), new RowValue<>(quorum, row)));
+            case JournalEntry.Forgotten() -> {
+                removeAllDecided();
+                transactions.clear();
+                transactionBytes = 0;
+                claims.clear();
             }
             case JournalEntry.Contested(OutPoint outpoint, long lockedAt) ->
                     locks.putLast(outpoint, new RowValue<>(OutputLock.contested(outpoint, lockedAt), row));
             case JournalEntry.Certified(List<FinalityCertificate> certificates) -> {
                 for (FinalityCertificate certificate : certificates) {
                     pages.remove(certificate.txid());
+                    claims.remove(certificate.txid());
                     unsealed.putLast(certificate.txid(), new RowValue<>(certificate, row));
                 }
             }
@@ -115,6 +125,7 @@ final class Journal {
                 RowValue<Long> held = new RowValue<>(page, row);
                 for (Hash txid : txids) {
                     unsealed.remove(txid);
+                    claims.remove(txid);
                     pages.putLast(txid, held);
                 }
             }
@@ -123,6 +134,20 @@ final class Journal {
                 decidedTxids = txids.iterator();
                 decidedSpends = spent.iterator();
             }
+        }
+    }
+
+    private void put(Transaction transaction, OutputLock lock, long row) {
+        put(transaction.spends(), lock, row);
+        if (transactions.putLast(transaction.txid(), new RowValue<>(transaction, row)) == null) {
+            transactionBytes += Bincode.size(transaction);
+        }
+    }
+
+    private void put(List<OutPoint> spends, OutputLock lock, long row) {
+        RowValue<OutputLock> held = new RowValue<>(lock, row);
+        for (OutPoint outpoint : spends) {
+            locks.putLast(outpoint, held);
         }
     }
 
@@ -161,6 +186,7 @@ final class Journal {
     }
 
     private void removeTransaction(Hash txid) {
+        claims.remove(txid);
         RowValue<Transaction> held = transactions.remove(txid);
         if (held != null) {
             transactionBytes -= Bincode.size(held.value());
@@ -175,6 +201,7 @@ final class Journal {
                 new Evicted(
                         removeBelow(locks, row),
                         removeBelow(transactions, row),
+                        removeBelow(claims, row),
                         removeBelow(unsealed, row),
                         removeBelow(pages, row));
         transactionBytes -= evicted.transactions().values().stream().mapToLong(Bincode::size).sum();
@@ -192,7 +219,7 @@ final class Journal {
 
     /** Returns the oldest row with live entries; the rows below it can be deleted. */
     synchronized long oldestRow() {
-        long ofPayments = Math.min(oldestRow(locks), oldestRow(transactions));
+        long ofPayments = Math.min(oldestRow(locks), Math.min(oldestRow(transactions), oldestRow(claims)));
         long ofCertificates = Math.min(oldestRow(unsealed), oldestRow(pages));
         return Math.min(lastRow + 1, Math.min(ofPayments, ofCertificates));
     }
@@ -243,6 +270,18 @@ final class Journal {
 
     synchronized Optional<Transaction> transaction(Hash txid) {
         return findUndecided(transactions, txid);
+    }
+
+    /**
+     * Whether it has a transaction that no block has decided. Unlike {@link #transaction}, this never waits for a
+     * removal.
+     */
+    synchronized boolean holdsUndecided(Hash txid) {
+        return transactions.containsKey(txid);
+    }
+
+    synchronized Optional<ClaimCertificate> claims(Hash txid) {
+        return findUndecided(claims, txid);
     }
 
     /** Returns the transactions, oldest first. */

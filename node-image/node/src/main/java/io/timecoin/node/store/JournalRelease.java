@@ -59,9 +59,12 @@ final class JournalRelease {
     /** Only existing rows are deleted: they are rare, and a lookup costs less than a delete. */
     private void findEvicted(RowReader rows) {
         for (Database.Row lock : findEvicted(rows, Column.LOCKS, entry.spent().stream().map(Bincode::encode))) {
-            evictedRows.add(new Key(Column.PENDING, LedgerCodec.toLock(lock.value()).txid().bytes()));
+            Bytes holder = LedgerCodec.toLock(lock.value()).txid().bytes();
+            evictedRows.add(new Key(Column.PENDING, holder));
+            findEvicted(rows, Column.CLAIMS, Stream.of(holder));
         }
         findEvicted(rows, Column.PENDING, entry.txids().stream().map(Hash::bytes));
+        findEvicted(rows, Column.CLAIMS, entry.txids().stream().map(Hash::bytes));
         findEvicted(rows, Column.FINALITY, pages.keySet().stream().map(Hash::bytes));
     }
 

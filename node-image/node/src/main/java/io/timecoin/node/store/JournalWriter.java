@@ -1,9 +1,11 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.codec.CertificatePage;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Gatherers;
 
 /**
  * Applies one atomic write to the {@link Journal}: adds a row, seals certificates into pages, deletes the rows that
@@ -40,6 +43,9 @@ public final class JournalWriter {
     /** Decided txids and outpoints that one write removes from memory, in under a millisecond. */
     static final int REMOVED_PER_WRITE = 1_024;
 
+    /** Sorts after every txid. */
+    private static final Bytes END = Bytes.fromHex("ff".repeat(Hash.LENGTH + 1));
+
     private final Journal journal;
     private final CertificatePageTable pages;
     private final RowReader rows;
@@ -48,6 +54,8 @@ public final class JournalWriter {
     private long awaited;
     private final List<Bytes> entries = new ArrayList<>();
     private final SequencedMap<Hash, FinalityCertificate> certified = new LinkedHashMap<>();
+
+    private final SequencedMap<Hash, ClaimCertificate> backed = new LinkedHashMap<>();
 
     /** Final transactions without locks. The journal has no entry for them, so they get rows of their own at once. */
     private final Map<Hash, Transaction> unlocked = new HashMap<>();
@@ -76,6 +84,41 @@ public final class JournalWriter {
 
     void addCertificate(FinalityCertificate certificate) {
         certified.putLast(certificate.txid(), certificate);
+        backed.remove(certificate.txid());
+        if (!rows.isKnownEmpty(Column.CLAIMS) && rows.get(Column.CLAIMS, certificate.txid().bytes()).isPresent()) {
+            writes.delete(Column.CLAIMS, certificate.txid().bytes());
+        }
+    }
+
+    /** Adds a debt. Its transaction is usually in the journal already, since its claim. */
+    void approve(Write.Approve debt) {
+        Transaction transaction = debt.transaction();
+        if (!journal.holdsUndecided(transaction.txid())) {
+            add(new JournalEntry.Claimed(transaction, debt.set(), debt.at()));
+        }
+        add(new JournalEntry.Approved(transaction.txid(), transaction.spends(), debt.set(), debt.at()));
+        debt.claims().ifPresent(claims -> backed.putLast(claims.txid(), claims));
+    }
+
+    /** Deletes all payments and their claims, in constant time. */
+    void forgetPayments() {
+        unlocked.clear();
+        backed.clear();
+        add(new JournalEntry.Forgotten());
+        for (Column column : List.of(Column.PENDING, Column.CLAIMS)) {
+            if (!rows.isKnownEmpty(column)) {
+                writes.deleteRange(column, Bytes.EMPTY, END);
+            }
+        }
+    }
+
+    private void putClaims() {
+        if (!backed.isEmpty()) {
+            backed.values().stream()
+                    .gather(Gatherers.windowFixed(CertificatePage.CAPACITY))
+                    .forEach(page -> add(new JournalEntry.Backed(page)));
+            backed.clear();
+        }
     }
 
     void addUnlocked(Transaction transaction) {
@@ -88,6 +131,7 @@ public final class JournalWriter {
      * @param prepared the result of an earlier lookup for this block
      */
     JournalRelease decide(Block block, Optional<JournalRelease> prepared) {
+        putClaims();
         sealAll();
         awaited = block.height() + 1;
         if (!unlocked.isEmpty()) {
@@ -135,6 +179,7 @@ public final class JournalWriter {
         putUnlocked();
         journal.removeDecided(REMOVED_PER_WRITE);
         seal(CertificatePage.CAPACITY);
+        putClaims();
         if (!entries.isEmpty()) {
             writes.put(Column.JOURNAL, StoreCodec.key(row), JournalCodec.row(entries));
         }

@@ -1,5 +1,6 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
@@ -13,6 +14,7 @@ import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.chain.UtxoStateHash;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.RepairedStore;
@@ -61,6 +63,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Stored with the consensus record, for the same reasons. */
     static final Bytes ADOPTED_BEFORE_REPAIR = Bytes.utf8("adopted-before-repair");
+
+    /** Stored with the consensus record, for the same reasons. */
+    static final Bytes PAUSE = Bytes.utf8("closing-pause");
+
+    /** Stored with the consensus record, for the same reasons. */
+    static final Bytes LOCKS_LOST = Bytes.utf8("locks-lost-through");
 
     /** Stored with the consensus record, for the same reasons. */
     static final Bytes RECOVERY = Bytes.utf8("recovery");
@@ -281,6 +289,28 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                         .flatMap(List::stream)
                         .map(row -> rows.decode(() -> "the key of a lock", row.key(), Bincode::decodeOutPoint));
         return Stream.concat(recent.stream(), evicted.filter(output -> !recent.contains(output)));
+    }
+
+    @Override
+    public Optional<ClaimCertificate> claims(Hash txid) {
+        return journal.claims(txid)
+                .or(() ->
+                        rows.get(Column.CLAIMS, txid.bytes(), () -> "claims of " + txid, ClaimCertificate::fromBytes));
+    }
+
+    @Override
+    public Optional<ClosingPause> pause() {
+        return rows.get(Column.CONSENSUS, PAUSE, () -> "the pause for a closing block", ClosingPause::fromBytes);
+    }
+
+    @Override
+    public long locksLostThrough() {
+        return locksLostThrough(rows);
+    }
+
+    static long locksLostThrough(RowReader rows) {
+        return rows.get(Column.CONSENSUS, LOCKS_LOST, () -> "the height of the loss of locks", StoreCodec::toHeight)
+                .orElse(0L);
     }
 
     @Override

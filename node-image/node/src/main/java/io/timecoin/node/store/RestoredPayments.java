@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 /**
  * Stores the payments of a backup that are in no block, once the restored chain is complete. Only a valid spend gets a
  * lock, because a lock freezes its coin. The locks follow from the payments as in a lock handover: of two that spend
- * one output, a final one wins, and otherwise the output is contested.
+ * one output, a final one wins, and otherwise the output is contested. Under rule set 4 only the final payments are
+ * kept, without locks: a key's claims and approvals are its own.
  */
 final class RestoredPayments {
     private final RestoreBatch batch;
@@ -38,6 +39,7 @@ final class RestoredPayments {
     private final Set<OutPoint> unwritten = new HashSet<>();
 
     private long lockedAt;
+    private boolean hasClaims;
 
     RestoredPayments(RestoreBatch batch, LedgerStore ledger, TransactionRules rules, PublicKey own) {
         this.batch = batch;
@@ -46,9 +48,10 @@ final class RestoredPayments {
         this.own = own;
     }
 
-    /** Sets the Unix time of the locks, in seconds. Nothing proves a backup's own times. */
-    void lockAt(long time) {
-        lockedAt = time;
+    /** Takes the rule set, and the time of the locks, from the head. Nothing proves a backup's own times. */
+    void follow(VerifiedItem.Chain chain) {
+        lockedAt = chain.head().timestamp();
+        hasClaims = chain.rules().hasClaims();
     }
 
     void put(VerifiedItem.Pending pending) {
@@ -56,16 +59,25 @@ final class RestoredPayments {
         if (!(rules.checkInputs(payment, inputs(pending)) instanceof TransactionVerdict.Valid)) {
             return;
         }
-        if (payment.spends().stream().anyMatch(unwritten::contains)) {
-            flush();
-        }
-        for (OutPoint spend : payment.spends()) {
-            lockAfter(pending, spend).ifPresent(lock -> put(spend, lock));
+        if (!hasClaims) {
+            putLocks(pending);
+        } else if (pending.certificate().isEmpty()) {
+            return;
         }
         batch.writes().put(Column.PENDING, payment.txid().bytes(), Bincode.encode(payment));
         pending.certificate().ifPresent(this::put);
         if (batch.isFull()) {
             flush();
+        }
+    }
+
+    private void putLocks(VerifiedItem.Pending pending) {
+        List<OutPoint> spends = pending.payment().spends();
+        if (spends.stream().anyMatch(unwritten::contains)) {
+            flush();
+        }
+        for (OutPoint spend : spends) {
+            lockAfter(pending, spend).ifPresent(lock -> put(spend, lock));
         }
     }
 

@@ -106,7 +106,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
         batch.flush();
         indexWithUndo(chain);
         indexWithoutUndo(chain);
-        payments.lockAt(chain.head().timestamp());
+        payments.follow(chain);
     }
 
     private void indexWithUndo(VerifiedItem.Chain chain) {

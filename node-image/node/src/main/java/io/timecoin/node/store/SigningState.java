@@ -1,5 +1,6 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.ChainState;
@@ -8,6 +9,7 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
@@ -34,9 +36,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What a key takes from its store into the one that replaces it: its consensus record, recovery state, locks and
- * approved transactions, the certificates of those that are final, the reported payments that wait for their check, and
- * the {@link Abstention} that stands in for the blocks left behind.
+ * What a key takes from its store into the one that replaces it: its consensus record, recovery state, pause, locks,
+ * claimed and approved transactions with their claims, the certificates of those that are final, the reported payments
+ * that wait for their check, and the {@link Abstention} that stands in for the blocks left behind.
  */
 public final class SigningState {
     /** The state of a key that has no store. */
@@ -79,7 +81,12 @@ public final class SigningState {
         Reader reader = new Reader(directory, genesis, forget);
         Optional<Database> opened = reader.signingPart(() -> Database.open(place));
         if (opened.isEmpty()) {
-            return new SigningState(List.of(), Optional.empty(), Abstention.afterLoss(0, heightDue(genesis)), 0);
+            long due = heightDue(genesis);
+            return new SigningState(
+                    List.of(locksLost(Abstention.locksLostThrough(due))),
+                    Optional.empty(),
+                    Abstention.afterLoss(0, due),
+                    0);
         }
         try (Database database = opened.get()) {
             return reader.read(database, place);
@@ -122,6 +129,10 @@ public final class SigningState {
         writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(common));
     }
 
+    private static Entry locksLost(long through) {
+        return new Entry(Column.CONSENSUS, LedgerStore.LOCKS_LOST, StoreCodec.key(through));
+    }
+
     private static long heightDue(Genesis genesis) {
         return Abstention.heightDue(genesis, Instant.now());
     }
@@ -142,12 +153,13 @@ public final class SigningState {
         SigningState read(Database database, Path place) {
             RowReader rows = database.rows();
             List<Entry> entries = new ArrayList<>();
-            for (Column column : List.of(Column.CONSENSUS, Column.LOCKS, Column.PENDING)) {
+            for (Column column : List.of(Column.CONSENSUS, Column.LOCKS, Column.PENDING, Column.CLAIMS)) {
                 entries.addAll(entries(rows, column));
             }
             // The journal's rows come last, because they are newer.
             signingPart(() -> Journal.read(rows).evictBelow(Long.MAX_VALUE).signingState()).ifPresent(entries::addAll);
             long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
+            long lostThrough = signingPart(() -> LedgerStore.locksLostThrough(rows)).orElse(0L);
             long adopted = unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L);
             long adoptedBefore = signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L);
             Optional<Membership> membership = membership(rows);
@@ -174,7 +186,7 @@ public final class SigningState {
                                     membership.map(Membership::number).orElse(0L));
             Optional<Path> reportedIn = Optional.empty();
             if (isOfAnotherChain(rows)) {
-                entries.removeIf(entry -> entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
+                entries.removeIf(entry -> entry.column() == Column.CONSENSUS && isOfOneChain(entry.key()));
             } else {
                 entries.addAll(certificates(database, entries));
                 Optional<Long> reported = unlessDamaged(() -> countReportedPayments(rows));
@@ -190,8 +202,19 @@ public final class SigningState {
             }
             // The store's own heights count too, in case the clock is behind.
             long known = Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L));
+            if (!hasAllLocks) {
+                entries.add(
+                        locksLost(
+                                Math.max(
+                                        lostThrough,
+                                        Abstention.locksLostThrough(Math.max(known, heightDue(genesis))))));
+            }
             return new SigningState(
                     entries, reportedIn, Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))), 0);
+        }
+
+        private static boolean isOfOneChain(Bytes key) {
+            return RepairTable.isPage(key) || key.equals(LedgerStore.PAUSE) || key.equals(LedgerStore.LOCKS_LOST);
         }
 
         /** A declared rewind is about the blocks that the repair replaces. */
@@ -280,6 +303,12 @@ public final class SigningState {
                 return rows.decode(what, entry.value(), LedgerCodec::toLock);
             } else if (entry.column() == Column.PENDING) {
                 return rows.decode(what, entry.value(), Bincode::decodeTransaction);
+            } else if (entry.column() == Column.CLAIMS) {
+                return rows.decode(what, entry.value(), ClaimCertificate::fromBytes);
+            } else if (entry.key().equals(LedgerStore.PAUSE)) {
+                return rows.decode(what, entry.value(), ClosingPause::fromBytes);
+            } else if (entry.key().equals(LedgerStore.LOCKS_LOST)) {
+                return rows.decode(what, entry.value(), StoreCodec::toHeight);
             } else if (entry.key().equals(LedgerStore.RECOVERY)) {
                 return rows.decode(what, entry.value(), RecoveryState::fromBytes);
             } else if (RepairTable.isPage(entry.key())) {

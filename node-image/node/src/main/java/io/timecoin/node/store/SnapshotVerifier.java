@@ -4,8 +4,10 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.MembershipProof;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.codec.SnapshotFile;
 import io.timecoin.node.store.codec.StoreCodec;
@@ -23,7 +25,8 @@ import java.util.function.Function;
 /**
  * Verifies that a snapshot, from any source, is of this network's chain (decision 15). Its membership changes must lead
  * from the genesis to the voters at its height, and a quorum of those must have signed the block and its UTXO digest.
- * The headers below must link to the genesis or the trusted block, and include the changes.
+ * The headers below must link to the genesis or the trusted block, and include the changes, unless those only settle a
+ * closed chain.
  */
 public final class SnapshotVerifier {
     private final Path file;
@@ -32,10 +35,14 @@ public final class SnapshotVerifier {
     private final MembershipProof members;
     private final Map<Long, Hash> changes = new TreeMap<>();
 
+    /** Whether no former voter exists that could have signed another history. */
+    private boolean hasVotersOfGenesis;
+
     public SnapshotVerifier(Path file, ChainVerifier verifier, ProgressListener progress) {
         this.progress = progress;
         this.file = file;
         this.verifier = verifier;
+        this.hasVotersOfGenesis = verifier.genesis().admission() == AdmissionRule.CLOSED;
         this.members = new MembershipProof(verifier.genesis(), verifier.signatures(), verifier.recoveries());
     }
 
@@ -71,6 +78,7 @@ public final class SnapshotVerifier {
                 keep.accept(change);
             }
             changes.put(change.height(), change.block().hash());
+            hasVotersOfGenesis &= BlockTerms.of(change.block()).filter(BlockTerms::settles).isPresent();
         }
         if (take(block)) {
             changed.add(block.height());
@@ -123,7 +131,7 @@ public final class SnapshotVerifier {
         if (lowest.height() == 1 && !lowest.previousHash().equals(verifier.genesis().hash())) {
             throw unproven(1, "it does not follow the first block");
         }
-        if (!changes.isEmpty()) {
+        if (!changes.isEmpty() && !hasVotersOfGenesis) {
             throw unproven(lowest.height(), "headers down to the changes are missing");
         }
         verifier.trusted()

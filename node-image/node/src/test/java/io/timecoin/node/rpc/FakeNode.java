@@ -99,7 +99,9 @@ public final class FakeNode implements NodeQuery {
             "rttMillis":0.4,"pongs":1,"missedPongs":0}],\
             "flappingPeers":[{"address":"198.51.100.7:24100","name":"","drops":3,"reason":"reset","reference":true}],\
             "waitingToStop":[{"nodeId":"%2$s","name":"free-0","since":"2026-11-20T10:00:20Z","lacking":1}],\
-            "rules":{"inForce":1,"known":2,"waitingFor":["%2$s"]},\
+            "rules":{"inForce":1,"known":2,"waitingFor":["%2$s"],"locks":{"closing":true,"open":2,\
+            "settleAt":"2025-12-02T00:00:00Z","unresolvedCount":1,\
+            "unresolved":[{"txid":"%2$s","contested":true,"since":"2025-12-01T00:00:00Z"}]}},\
             "seats":{"byMotion":false,"set":0,"handover":0,\
             "voters":[{"nodeId":"%1$s","name":"gold-0","live":true,"tookOver":true,"departing":false,"silentSeconds":0},\
             {"nodeId":"%2$s","name":"free-0","live":false,"tookOver":true,"departing":true,"silentSeconds":60}],\

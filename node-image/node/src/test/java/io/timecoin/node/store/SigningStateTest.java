@@ -15,6 +15,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.Closings;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.MembershipCodec;
@@ -182,7 +183,8 @@ class SigningStateTest {
                         voters,
                         new TreeSet<>(),
                         new TreeSet<>(),
-                        new Branch(HEAD, SET_OF_A_REWIND));
+                        new Branch(HEAD, SET_OF_A_REWIND),
+                        Closings.NONE);
         damage(writes -> writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(rewound)));
 
         repair(false);

@@ -58,6 +58,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                 header(state, block.header())
                         .or(() -> size(block))
                         .or(() -> coinbase(block))
+                        .or(() -> activation(terms))
                         .or(() -> terms.motion().flatMap(motion -> motion(motion, terms.rules(), members)))
                         .or(() -> terms.rewind().flatMap(set -> rewind(set, terms, block, members)));
         if (fault.isPresent()) {
@@ -81,6 +82,13 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
         return stated == rules.inForce() || rules.inForce().next().equals(Optional.of(stated));
     }
 
+    /** The locks of the earlier rule sets must end in the block that activates claims. */
+    private Optional<Invalid> activation(BlockTerms terms) {
+        return terms.rules().hasClaims() && !rules.inForce().hasClaims() && !terms.settles()
+                ? invalid(Violation.WRONG_MOTION, "the block that activates rule set 4 must have the motion \"settle\"")
+                : Optional.empty();
+    }
+
     private Optional<Invalid> motion(Motion motion, RuleSet stated, Membership membership) {
         // The block that activates rule set 3 empties the queue, and does nothing else to the
         // membership.
@@ -102,6 +110,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
         return set > membership.number()
                         && block.transactions().size() == 1
                         && terms.motion().isEmpty()
+                        && !terms.settles()
                         && terms.rules() == rules.inForce()
                 ? Optional.empty()
                 : invalid(

@@ -13,12 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The rule set, and the optional motion or rewind, that a leader chooses for its block (rule-sets.md).
+ * The rule set, and the optional motion, rewind or settlement, that a leader chooses for its block (rule-sets.md).
  *
  * @param rules the rule set of this block and later ones
  * @param rewind in a rewind block, the number of the voter set that it begins (rewind.md, How a rewind works)
+ * @param settles whether the block ends the voter set and keeps its voters, which frees all frozen coins
  */
-public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> rewind) {
+public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> rewind, boolean settles) {
     private static final String REWIND = "rewind/1 ";
     private static final Pattern REWIND_FORM = Pattern.compile(REWIND + "(?<set>[1-9][0-9]{0,17})");
     private static final String SECOND = "masternode/2";
@@ -26,8 +27,16 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> 
     private static final Bytes COMMITMENT = Bytes.utf8(THIRD);
     private static final String KEY = " (?<key>[0-9a-f]{64})";
     private static final Pattern SECOND_FORM = Pattern.compile(SECOND + " (?<kind>absent)" + KEY);
-    private static final Pattern THIRD_FORM =
-            Pattern.compile(THIRD + "(?<membership>[0-9a-f]{64})(?: (?<kind>seat|unseat|depart|absent)" + KEY + ")?");
+    private static final String MEMBERSHIP = THIRD + "(?<membership>[0-9a-f]{64})";
+    private static final String MOTION = " (?<kind>seat|unseat|depart|absent)" + KEY;
+    private static final String SETTLE = " settle";
+    private static final Pattern THIRD_FORM = Pattern.compile(MEMBERSHIP + "(?:" + MOTION + ")?");
+    private static final Pattern FOURTH_FORM = Pattern.compile(MEMBERSHIP + "(?:" + MOTION + "|" + SETTLE + ")?");
+
+    /** Creates terms that do not settle. */
+    public BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> rewind) {
+        this(rules, motion, rewind, false);
+    }
 
     /** Creates terms without a rewind. */
     public BlockTerms(RuleSet rules, Optional<Motion> motion) {
@@ -39,11 +48,29 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> 
         this(rules, Optional.empty());
     }
 
+    /** Returns the terms of a block that settles. The block that activates rule set 4 is one. */
+    public static BlockTerms settling(RuleSet rules) {
+        return new BlockTerms(rules, Optional.empty(), Optional.empty(), true);
+    }
+
     /** Returns the terms that a block states, or empty if its rule set is unknown. */
     public static Optional<BlockTerms> of(Block block) {
         return RuleSet.of(block.header())
-                .map(rules ->
-                        new BlockTerms(rules, statement(block, rules).flatMap(BlockTerms::motion), rewindOf(block)));
+                .map(rules -> {
+                    Optional<Matcher> stated = statement(block, rules);
+                    boolean settles = stated.filter(script -> script.group().endsWith(SETTLE)).isPresent();
+                    return new BlockTerms(rules, stated.flatMap(BlockTerms::motion), rewindOf(block), settles);
+                });
+    }
+
+    /** Whether these are the terms of a closing block, which ends a voter set and all its locks (finality.md). */
+    public boolean closes() {
+        return rules.hasClaims() && (settles || motion.filter(one -> one.kind() != Motion.Kind.ABSENT).isPresent());
+    }
+
+    /** Whether a block {@linkplain #closes() closes} its voter set. */
+    public static boolean closes(Block block) {
+        return of(block).filter(terms -> terms.closes()).isPresent();
     }
 
     /** Returns the number of the voter set that a rewind block begins; empty for any other block. */
@@ -69,7 +96,12 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> 
     }
 
     private static Optional<Matcher> statement(Block block, RuleSet rules) {
-        Pattern form = rules.hasSeats() ? THIRD_FORM : SECOND_FORM;
+        Pattern form =
+                switch (rules) {
+                    case FIRST, SECOND -> SECOND_FORM;
+                    case THIRD -> THIRD_FORM;
+                    case FOURTH -> FOURTH_FORM;
+                };
         return block.transactions().stream()
                 .findFirst()
                 .map(Transaction::outputs)
@@ -95,12 +127,14 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> 
      * Returns the coinbase outputs: a zero-value output with the rewind, if there is one; the rewards; and a zero-value
      * output with the commitment and the motion, if either exists.
      *
-     * @param membership the membership hash; present only under rule set 3
+     * @param membership the membership hash; present from rule set 3 on
      */
     List<TxOutput> coinbaseOutputs(List<MasternodeReward> rewards, Optional<Hash> membership) {
         Optional<String> moved = motion.map(one -> " " + one.kind().wireName() + " " + one.key().toHex());
         Optional<String> script =
-                membership.map(hash -> THIRD + hash.toHex() + moved.orElse("")).or(() -> moved.map(SECOND::concat));
+                membership
+                        .map(hash -> THIRD + hash.toHex() + moved.orElse(settles ? SETTLE : ""))
+                        .or(() -> moved.map(SECOND::concat));
         return Stream.of(
                         rewind.stream().map(set -> new TxOutput(0, Bytes.utf8(REWIND + set))),
                         rewards.stream().map(MasternodeReward::output),

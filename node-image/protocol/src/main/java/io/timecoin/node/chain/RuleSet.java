@@ -10,9 +10,11 @@ public enum RuleSet {
     /** Masternodes that stop signing are removed from the set, and change outputs incur no fee. */
     SECOND(2),
     /** Motions grant and revoke voting seats. */
-    THIRD(3);
+    THIRD(3),
+    /** Voters claim a coin before they approve its spend, and a closing block ends all locks of their set. */
+    FOURTH(4);
 
-    public static final RuleSet NEWEST = THIRD;
+    public static final RuleSet NEWEST = FOURTH;
 
     private static final List<RuleSet> ALL = List.of(values());
 
@@ -62,5 +64,10 @@ public enum RuleSet {
     /** Whether a registration creates a standby, and every coinbase commits to the membership. */
     public boolean hasSeats() {
         return compareTo(THIRD) >= 0;
+    }
+
+    /** Whether approvals need a quorum of claims, and only a closing block ends a voter set. */
+    public boolean hasClaims() {
+        return compareTo(FOURTH) >= 0;
     }
 }

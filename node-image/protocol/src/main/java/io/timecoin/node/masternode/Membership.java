@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * The masternodes of the next height, derived from the chain (membership.md): the genesis set, updated by the
  * registrations, deregistrations and motions in blocks. The voters change by at most one per block.
  *
- * @param number the set number: 0 at the genesis, incremented with each change of the voters, and raised by a rewind
+ * @param number the set number: 0 at the genesis, incremented with each change of the voters and each settlement, and
+ *     raised by a rewind
  * @param set the voters, who decide the next height
  * @param earlier up to {@link #KEPT} previous voter sets of this branch, newest last
  * @param waiting committed changes that are queued to take effect, in order; empty under rule set 3
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * @param departing voters that have asked to leave, and keep their seats until a motion removes them
  * @param unseated standbys that lost their seats for inactivity, and need no new endorsement
  * @param branch the part of the chain since its latest rewind
+ * @param closings the traces of the latest closing blocks
  */
 public record Membership(
         long number,
@@ -44,8 +46,8 @@ public record Membership(
         MemberSet registered,
         SortedSet<PublicKey> departing,
         SortedSet<PublicKey> unseated,
-        Branch branch) {
-
+        Branch branch,
+        Closings closings) {
     /** The minimum number of voters that a deregistration may leave. */
     public static final int LEAST = 3;
 
@@ -69,7 +71,17 @@ public record Membership(
             List<MemberSet> earlier,
             List<MembershipChange> waiting,
             SortedMap<OutPoint, PublicKey> deposits) {
-        this(number, set, earlier, waiting, deposits, set, new TreeSet<>(), new TreeSet<>(), Branch.ORIGINAL);
+        this(
+                number,
+                set,
+                earlier,
+                waiting,
+                deposits,
+                set,
+                new TreeSet<>(),
+                new TreeSet<>(),
+                Branch.ORIGINAL,
+                Closings.NONE);
     }
 
     /** The masternodes of the first height. */
@@ -112,6 +124,11 @@ public record Membership(
         return locked;
     }
 
+    /** Returns the number of the first voter set of this branch that no closing block has ended. */
+    public long firstOpenSet() {
+        return Math.max(closings.firstOpenSet(), branch.firstSet());
+    }
+
     /** Returns the voter set with this number, or empty if it is not retained or does not exist yet. */
     public Optional<MemberSet> setOf(long wanted) {
         if (wanted == number) {
@@ -124,8 +141,8 @@ public record Membership(
     /**
      * Returns the membership after the next block, which must be valid.
      *
-     * @param admission the chain's admission rule; on a closed chain, only a recovery or a rewind changes the
-     *     membership
+     * @param admission the chain's admission rule; on a closed chain, only a recovery, a rewind or a settlement changes
+     *     the membership
      */
     public Membership after(Block block, NetworkType network, AdmissionRule admission) {
         Optional<RecoveryMark> recovery = RecoveryMark.of(block);
@@ -135,12 +152,21 @@ public record Membership(
         Branch next = branch.after(block);
         if (!next.equals(branch)) {
             return new Membership(
-                    next.firstSet(), set, List.of(), waiting, deposits, registered, departing, unseated, next);
-        }
-        if (admission == AdmissionRule.CLOSED) {
-            return this;
+                    next.firstSet(),
+                    set,
+                    List.of(),
+                    waiting,
+                    deposits,
+                    registered,
+                    departing,
+                    unseated,
+                    next,
+                    closings);
         }
         Optional<BlockTerms> seated = BlockTerms.of(block).filter(terms -> terms.rules().hasSeats());
+        if (admission == AdmissionRule.CLOSED && seated.filter(BlockTerms::settles).isEmpty()) {
+            return this;
+        }
         if (seated.isEmpty()) {
             List<MembershipChange> queue = new MembershipQueue(this, network).with(block).changes();
             return withoutSeats(number, set, earlier, queue, deposits).applyNextQueued();
@@ -148,7 +174,9 @@ public record Membership(
         Seating seating = new Seating(this);
         seated.get().motion().ifPresent(seating::applyMotion);
         block.transactions().stream().skip(1).forEach(spend -> seating.add(spend, network));
-        return seating.membership();
+        return seated.get().closes()
+                ? seating.closedSet(seated.get().settles() ? block.height() : closings.lastSettle())
+                : seating.membership();
     }
 
     /**
@@ -245,7 +273,16 @@ public record Membership(
             List<MembershipChange> queue,
             SortedMap<OutPoint, PublicKey> nextDeposits) {
         return new Membership(
-                nextNumber, voters, retained, queue, nextDeposits, voters, new TreeSet<>(), new TreeSet<>(), branch);
+                nextNumber,
+                voters,
+                retained,
+                queue,
+                nextDeposits,
+                voters,
+                new TreeSet<>(),
+                new TreeSet<>(),
+                branch,
+                closings);
     }
 
     private List<Member> with(Member member) {

@@ -19,8 +19,8 @@ public final class MembershipCodec {
     private MembershipCodec() {}
 
     /**
-     * Serializes for storage. Seats and the branch are appended only if needed, so older releases can read the states
-     * that they know.
+     * Serializes for storage. Seats, the branch and the closings are appended only if needed, so older releases can
+     * read the states that they know.
      */
     public static Bytes write(Membership membership) {
         BincodeWriter out = new BincodeWriter().u64(membership.number());
@@ -28,18 +28,24 @@ public final class MembershipCodec {
         out.list(membership.earlier(), set -> write(out, set));
         writeRequests(out, membership);
         Branch branch = membership.branch();
-        if (!membership.standbys().isEmpty() || !membership.departing().isEmpty() || branch.isRewound()) {
+        Closings closings = membership.closings();
+        boolean hasClosings = !closings.equals(Closings.NONE);
+        boolean needsBranch = branch.isRewound() || hasClosings;
+        if (!membership.standbys().isEmpty() || !membership.departing().isEmpty() || needsBranch) {
             writeSeats(out, membership);
         }
-        if (branch.isRewound()) {
+        if (needsBranch) {
             out.u64(branch.height()).u64(branch.firstSet());
+        }
+        if (hasClosings) {
+            out.u64(closings.firstOpenSet()).u64(closings.lastSettle());
         }
         return out.toBytes();
     }
 
     /**
-     * Returns the bytes that {@link Membership#hash} covers: everything except the earlier sets and the branch, which
-     * the number implies.
+     * Returns the bytes that {@link Membership#hash} covers: everything except the earlier sets, the branch and the
+     * closings, which follow from the blocks that raised the number.
      */
     static Bytes committed(Membership membership) {
         BincodeWriter out = new BincodeWriter().u64(membership.number());
@@ -83,9 +89,19 @@ public final class MembershipCodec {
         SortedSet<PublicKey> departing = readKeys(in);
         SortedSet<PublicKey> unseated = readKeys(in);
         Branch branch = in.hasRemaining() ? new Branch(in.u64(), in.u64()) : Branch.ORIGINAL;
+        Closings closings = in.hasRemaining() ? new Closings(in.u64(), in.u64()) : Closings.NONE;
         in.end();
         return new Membership(
-                number, set, earlier, waiting, deposits, new MemberSet(registered), departing, unseated, branch);
+                number,
+                set,
+                earlier,
+                waiting,
+                deposits,
+                new MemberSet(registered),
+                departing,
+                unseated,
+                branch,
+                closings);
     }
 
     private static SortedSet<PublicKey> readKeys(BincodeReader in) {

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Builds the membership after one block of rule set 3 (membership.md). Registrations do not queue: they change no
- * quorum, so a block may carry any number of them.
+ * Builds the membership after one block of rule set 3 or later (membership.md). Registrations do not queue: they change
+ * no quorum, so a block may carry any number of them.
  */
 final class Seating {
     private final Membership before;
@@ -122,7 +122,7 @@ final class Seating {
 
     /** Returns the result: a new set if a seat has changed, and the same instance if nothing has. */
     Membership membership() {
-        Membership after = changesSeats() ? newSet() : build(before.number(), before.earlier());
+        Membership after = changesSeats() ? newSet() : build(before.number(), before.earlier(), before.closings());
         return after.equals(before) ? before : after;
     }
 
@@ -132,10 +132,16 @@ final class Seating {
 
     /** The result under the next set number. */
     Membership newSet() {
-        return build(before.number() + 1, before.retainedSets());
+        return build(before.number() + 1, before.retainedSets(), before.closings());
     }
 
-    private Membership build(long number, List<MemberSet> earlier) {
+    /** The result of a closing block, given the height of the latest settlement. */
+    Membership closedSet(long lastSettle) {
+        long next = before.number() + 1;
+        return build(next, before.retainedSets(), new Closings(next, lastSettle));
+    }
+
+    private Membership build(long number, List<MemberSet> earlier, Closings closings) {
         List<Member> all = List.copyOf(registered.values());
         return new Membership(
                 number,
@@ -146,6 +152,7 @@ final class Seating {
                 new MemberSet(all),
                 departing,
                 unseated,
-                before.branch());
+                before.branch(),
+                closings);
     }
 }

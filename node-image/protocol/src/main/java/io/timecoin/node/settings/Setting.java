@@ -36,6 +36,14 @@ public enum Setting {
             "unseatAfter",
             "1h",
             "Silence after which this masternode votes to take a voter's seat away. Shorten it only to rehearse a loss."),
+    SETTLE_AFTER(
+            "settleAfter",
+            "10m",
+            "Age at which a payment that is not final counts as frozen, so that this masternode asks for a block that frees its coins."),
+    SETTLE_INTERVAL(
+            "settleInterval",
+            "23h",
+            "Least time between two blocks that free frozen coins, as far as this masternode votes for them."),
     P2P_LISTEN(
             "p2p.listen",
             "0.0.0.0:24100",

@@ -474,13 +474,20 @@ public record NodeStatus(
      *
      * @param known the newest rule set that this release supports
      * @param waitingFor node IDs of the masternodes that have not signalled the next rule set
+     * @param locks the locks that a closing block or the activation of rule set 4 would end
      */
-    public record Rules(int inForce, int known, List<String> waitingFor) {
+    public record Rules(int inForce, int known, List<String> waitingFor, LockStatus locks) {
         /** The default for a node that supports only rule set 1. */
         static final Rules UNTOLD = new Rules(1, 1, List.of());
 
         public Rules {
             waitingFor = List.copyOf(waitingFor);
+            locks = requireNonNullElse(locks, LockStatus.NONE);
+        }
+
+        /** Creates an instance that says nothing about locks. */
+        public Rules(int inForce, int known, List<String> waitingFor) {
+            this(inForce, known, waitingFor, LockStatus.NONE);
         }
     }
 

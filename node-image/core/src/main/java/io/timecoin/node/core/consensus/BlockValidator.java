@@ -2,6 +2,7 @@ package io.timecoin.node.core.consensus;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.consensus.ConsensusEvent;
 import io.timecoin.node.consensus.Validity;
 import io.timecoin.node.core.event.NodeEffect;
@@ -26,7 +27,8 @@ import java.util.TreeSet;
 
 /**
  * Validates blocks for consensus. A block waits until this node has a finality certificate for each of its transactions
- * (finality.md), unless a quorum has committed the block and so has seen the certificates.
+ * (finality.md), unless a quorum has committed the block and so has seen the certificates. The payments of a closing
+ * block need none.
  *
  * <p>A large block is validated in slices, between which the node handles other events, so that payments become final.
  */
@@ -74,12 +76,14 @@ final class BlockValidator {
 
     private void findCertificates() {
         for (Block block : added) {
-            waiting.put(
-                    block.hash(),
-                    new Waiting(block, new ArrayDeque<>(finality.state().contents().uncertified(block)), false));
+            waiting.put(block.hash(), new Waiting(block, new ArrayDeque<>(lacking(block)), false));
         }
         added.clear();
         requestMissing();
+    }
+
+    private List<Hash> lacking(Block block) {
+        return BlockTerms.closes(block) ? List.of() : finality.state().contents().uncertified(block);
     }
 
     private void pause() {
@@ -140,7 +144,7 @@ final class BlockValidator {
     }
 
     private Validity withOwnOpinion(Block block, Validity validity) {
-        return validity instanceof Validity.Valid(Hash utxo) && !rules.supports(block)
+        return validity instanceof Validity.Valid(Hash utxo) && !rules.judge(block)
                 ? new Validity.Opposed(utxo)
                 : validity;
     }

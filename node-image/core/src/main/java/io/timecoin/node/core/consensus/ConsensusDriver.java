@@ -4,10 +4,12 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.HeightContext;
 import io.timecoin.node.certificate.commit.MemberMessage;
+import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.consensus.ConsensusEffect;
 import io.timecoin.node.consensus.ConsensusEvent;
 import io.timecoin.node.consensus.ConsensusRecord;
@@ -38,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs consensus for one height after another (consensus.md, Blocks). It holds the current height and the last decided
@@ -229,6 +232,7 @@ public final class ConsensusDriver {
     /** Opens the slot of the height before its time, as the owner asks, unless there is a {@link #refusalOfSlot}. */
     public void slotRequested(long height) {
         if (refusalOfSlot(height, step.now()).isEmpty() && slotTimer.request(height)) {
+            rules.openedEarly();
             step.add(new NodeReport.SlotOpenedEarly(height, settings.genesis().slotTime(height)));
         }
     }
@@ -327,10 +331,25 @@ public final class ConsensusDriver {
     }
 
     private void feed(ConsensusEvent event) {
+        if (event instanceof ConsensusEvent.BlockChecked(Block block, _) && BlockTerms.closes(block)) {
+            // Before the prevote, so that they arrive before their leader's round begins.
+            deciding.ifPresent(current -> finality.showDebts(nextLeaders(current.round())));
+        }
         deciding.ifPresent(current -> perform(event, current.step(event)));
         deciding.filter(current -> current.round() > reportedRound)
                 .map(HeightConsensus::view)
                 .ifPresent(this::reportRound);
+    }
+
+    private List<PublicKey> nextLeaders(int round) {
+        HeightContext next = chain.next();
+        return Stream.of(next.leader(round + 1), next.leader(round + 2)).distinct().toList();
+    }
+
+    private boolean mayBeCompact(MemberMessage message) {
+        return !(message instanceof Proposal proposal)
+                || !BlockTerms.closes(proposal.block())
+                || finality.state().contents().isWidelyKnown(proposal.block(), step.now());
     }
 
     /** Performs the effects and reports a timeout, unless it was stale and had none. */
@@ -348,15 +367,12 @@ public final class ConsensusDriver {
                 if (message instanceof Vote vote) {
                     activity.voted(vote, step.now());
                 }
-                peers.broadcast(message);
+                peers.broadcast(message, mayBeCompact(message));
             }
             case ConsensusEffect.Send(PublicKey to, MemberMessage message) -> peers.send(to, message);
             case ConsensusEffect.Arm(ConsensusTimeout timeout, Duration after) ->
                     step.add(new NodeEffect.Arm(new NodeTimer.Consensus(timeout), after));
-            case ConsensusEffect.BuildBlock(int round) ->
-                    feed(
-                            new ConsensusEvent.BlockBuilt(
-                                    chain.buildNext(rules.terms(round), finality.includable(round))));
+            case ConsensusEffect.BuildBlock(int round) -> feed(new ConsensusEvent.BlockBuilt(rules.buildNext(round)));
             case ConsensusEffect.CheckBlock(Block block) -> {
                 checks.add(block);
                 recheck();

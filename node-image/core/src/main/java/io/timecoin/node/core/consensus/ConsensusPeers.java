@@ -52,7 +52,10 @@ public final class ConsensusPeers {
         this.backoff = new ResendBackoff(step);
     }
 
-    void broadcast(MemberMessage message) {
+    /**
+     * @param mayBeCompact whether the peers can find the payments of a proposal by their txids
+     */
+    void broadcast(MemberMessage message, boolean mayBeCompact) {
         List<ConnectionId> to =
                 table.ready(peer -> peer.hasCapability(Capability.CONSENSUS)).stream()
                         .filter(peer -> backoff.admits(peer, message))
@@ -62,7 +65,9 @@ public final class ConsensusPeers {
             return;
         }
         ConsensusMessage whole = ConsensusWire.toWire(message);
-        if (whole instanceof ConsensusMessage.BlockProposal proposal && proposal.block().transactions().size() > 1) {
+        if (mayBeCompact
+                && whole instanceof ConsensusMessage.BlockProposal proposal
+                && proposal.block().transactions().size() > 1) {
             Map<Boolean, List<ConnectionId>> byForm =
                     to.stream()
                             .collect(

@@ -2,6 +2,7 @@ package io.timecoin.node.core.event;
 
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.finality.api.FeeLimit;
 import io.timecoin.node.peers.api.PeerEvent;
@@ -68,6 +69,15 @@ public sealed interface NodeEvent {
     record Endorsed(Set<NodeId> masternodes) implements NodeEvent {
         public Endorsed {
             masternodes = Set.copyOf(masternodes);
+        }
+    }
+
+    /**
+     * Replaces the list of old, contested payments that the node's owner agrees to forget when rule set 4 activates.
+     */
+    record PaymentsNamed(Set<Hash> txids) implements NodeEvent {
+        public PaymentsNamed {
+            txids = Set.copyOf(txids);
         }
     }
 

@@ -34,6 +34,9 @@ public sealed interface NodeReport extends NodeAction {
     /** A committed block contains a motion. */
     record MotionCarried(long height, Motion motion) implements NodeReport {}
 
+    /** A committed block has settled: all locks have ended, and the voters stay. */
+    record Settled(long height) implements NodeReport {}
+
     /** The slot of a height was opened before its time, because the owner asked. */
     record SlotOpenedEarly(long height, Instant slot) implements NodeReport {}
 

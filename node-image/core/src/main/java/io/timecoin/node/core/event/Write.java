@@ -2,6 +2,7 @@ package io.timecoin.node.core.event;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.OutPoint;
@@ -11,6 +12,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
@@ -51,7 +53,35 @@ public sealed interface Write extends NodeEffect {
     record ReplaceCertificate(CommitCertificate certificate) implements Write {}
 
     /**
-     * Stores a transaction and locks all its inputs for it.
+     * Stores a transaction and claims all its inputs for it in this voter set.
+     *
+     * @param at seconds since 1970
+     */
+    record Claim(Transaction transaction, long set, long at) implements Write {}
+
+    /**
+     * Stores a transaction as a debt of this voter set, in place of any other locks on its inputs.
+     *
+     * @param at seconds since 1970
+     * @param claims kept until the transaction has a certificate; empty if it has one, or a recovery or rewind carries
+     *     it
+     */
+    record Approve(Transaction transaction, long set, long at, Optional<ClaimCertificate> claims) implements Write {}
+
+    /** Replaces the stored pause. */
+    record Pause(ClosingPause pause) implements Write {}
+
+    /** Deletes all pending and reported payments and their claims, whatever their number. Locks stay. */
+    record ForgetPayments() implements Write {}
+
+    /**
+     * Records that the key has lost its locks, and signs no payment until a closing block above this height. 0 clears
+     * that.
+     */
+    record LocksLost(long through) implements Write {}
+
+    /**
+     * Stores a transaction and locks all its inputs for it, under rule sets 1 to 3.
      *
      * @param lockedAt seconds since 1970
      */
@@ -89,7 +119,7 @@ public sealed interface Write extends NodeEffect {
 
     /**
      * Records that the key approves no payments up to this height, because it lacks earlier locks or blocks. 0 clears
-     * that and all else that a repair has noted.
+     * that, the pause, the loss of its locks, and all else that a repair has noted.
      */
     record Abstain(long through) implements Write {}
 

@@ -80,14 +80,40 @@ public final class FinalityPeers {
      * connection triggers a probe.
      */
     void broadcast(ApprovalBatch batch) {
-        List<ConnectionId> to = table.ready(peer -> peer.hasCapability(Capability.FINALITY));
-        if (batch.txids().equals(List.of(ApprovalProbe.TXID))) {
+        List<ConnectionId> to = table.ready(peer -> peer.hasCapability(capabilityFor(batch)));
+        if (batch.claims().isEmpty() && batch.txids().equals(List.of(ApprovalProbe.TXID))) {
             Set<ConnectionId> skipped = batch.set() == probedSet ? probed : Set.of();
             probed = Set.copyOf(to);
             probedSet = batch.set();
             to = to.stream().filter(connection -> !skipped.contains(connection)).toList();
         }
         NodeAction.Send.toAll(to, FinalityWire.toWire(batch)).ifPresent(step::add);
+    }
+
+    /** Sends a batch to one peer, if it can read that. */
+    void send(ConnectionId to, ApprovalBatch batch) {
+        if (table.hasCapability(to, capabilityFor(batch))) {
+            step.add(new NodeAction.Send(to, FinalityWire.toWire(batch)));
+        }
+    }
+
+    private static String capabilityFor(ApprovalBatch batch) {
+        return batch.claims().isEmpty() ? Capability.FINALITY : Capability.CLAIMS;
+    }
+
+    /** Broadcasts a message to the other voters that know claims. */
+    void broadcastClaims(FinalityMessage message) {
+        List<ConnectionId> to =
+                table.ready(peer ->
+                        peer.hasCapability(Capability.CLAIMS)
+                                && peer.publicKey().filter(chain.members()::contains).isPresent());
+        NodeAction.Send.toAll(to, message).ifPresent(step::add);
+    }
+
+    /** Sends a message to those of these voters that are connected. */
+    void send(List<PublicKey> voters, FinalityMessage message) {
+        NodeAction.Send.toAll(voters.stream().flatMap(key -> connection(key).stream()).toList(), message)
+                .ifPresent(step::add);
     }
 
     /** Lets the next probe go to all peers. */

@@ -2,6 +2,7 @@ package io.timecoin.node.core.finality;
 
 import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.certificate.finality.MerklePath;
@@ -42,32 +43,56 @@ public final class FinalityWire {
         for (int i = 0; i < txids.size() && bytes < ANSWER_BYTES; i++) {
             Optional<MempoolView.Known> known = contents.known(txids.get(i));
             if (known.isPresent()) {
-                bytes += bytes(known.get());
-                proofs.add(toWire(known.get().transaction(), known.get().certificate()));
+                proofs.add(toWire(known.get()));
+                bytes += bytes(proofs.getLast());
             }
         }
         return proofs;
     }
 
-    private static long bytes(MempoolView.Known known) {
-        return Bincode.size(known.transaction())
-                + known.certificate().stream()
-                        .flatMap(certificate -> certificate.approvals().stream())
-                        .mapToLong(approval -> APPROVAL_BYTES + STEP_BYTES * approval.path().steps().size())
+    /** Claims are of the current set, so they go before a certificate, which is then of an earlier one. */
+    private static FinalityProof toWire(MempoolView.Known known) {
+        return known.claims()
+                .map(claims -> toWire(known.transaction(), claims))
+                .orElseGet(() -> toWire(known.transaction(), known.certificate()));
+    }
+
+    private static long bytes(FinalityProof proof) {
+        return Bincode.size(proof.transaction())
+                + proof.signatures().stream()
+                        .mapToLong(signed -> APPROVAL_BYTES + STEP_BYTES * signed.path().size())
                         .sum();
     }
 
+    /** Returns the wire form of a payment with the claims of a quorum. */
+    public static FinalityProof toWire(Transaction transaction, ClaimCertificate claims) {
+        return new FinalityProof(
+                transaction,
+                Optional.empty(),
+                Optional.of(
+                        new CertificateData(
+                                claims.set(), claims.claims().stream().map(FinalityWire::toWire).toList())));
+    }
+
+    static ClaimCertificate parseClaims(Hash txid, CertificateData claims) {
+        return new ClaimCertificate(txid, claims.set(), claims.approvals().stream().map(FinalityWire::parse).toList());
+    }
+
     public static TransactionApprovals toWire(ApprovalBatch batch) {
-        return new TransactionApprovals(batch.set(), batch.txids(), batch.voter(), batch.signature());
+        return new TransactionApprovals(batch.set(), batch.txids(), batch.voter(), batch.signature(), batch.claims());
     }
 
     /** Parses approvals; returns empty if the message has no txids. */
     static Optional<ApprovalBatch> parse(TransactionApprovals approvals) {
-        return approvals.txids().isEmpty()
+        return approvals.txids().isEmpty() && approvals.claims().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new ApprovalBatch(
-                                approvals.set(), approvals.txids(), approvals.voter(), approvals.signature()));
+                                approvals.set(),
+                                approvals.txids(),
+                                approvals.claims(),
+                                approvals.voter(),
+                                approvals.signature()));
     }
 
     public static LockReports toWire(LockReport report) {

@@ -13,6 +13,7 @@ import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
+import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.MasternodeMessage;
 import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
@@ -122,6 +123,7 @@ public final class MessageRelay {
                         .filter(entry -> entry.getValue().contains(author))
                         .map(Map.Entry::getKey)
                         .filter(connection -> !connection.equals(from))
+                        .filter(connection -> !hasClaims(message) || peers.hasCapability(connection, Capability.CLAIMS))
                         .filter(connection ->
                                 !(message instanceof MasternodeMessage.HeartbeatAttestation && isStandby(connection)))
                         .toList();
@@ -142,6 +144,10 @@ public final class MessageRelay {
             return PresenceTracker.noticeInterval(chain.members()).multipliedBy(4).dividedBy(5);
         }
         return message instanceof MemberNotice ? PresenceTracker.DEDUP_WINDOW : DEDUP_WINDOW;
+    }
+
+    private static boolean hasClaims(Message message) {
+        return message instanceof FinalityMessage.TransactionApprovals batch && !batch.claims().isEmpty();
     }
 
     private boolean isStandby(ConnectionId connection) {

@@ -5,21 +5,27 @@ import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.peers.MemberNotices;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.BlockContent;
+import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.rules.Motions;
 import io.timecoin.node.rules.ProposalBackoff;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the terms of this node's blocks, checks other blocks against its {@link Motions}, and signals a rule set. */
 public final class RulesDriver {
@@ -30,24 +36,39 @@ public final class RulesDriver {
         FINAL
     }
 
+    /** Approvals in flight can fail round 0 of a closing block, and the next leader may be down. */
+    private static final int LAST_CLOSING_ROUND = 2;
+
+    /** How often a voter asks itself whether it wants a closing block, apart from after each block. */
+    private static final Duration INTENT_INTERVAL = Duration.ofSeconds(1);
+
     private final Instant agreesAt;
     private final boolean beganEmpty;
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
     private final SeatMonitor seats;
+    private final FinalityDriver finality;
     private final MemberNotices notices;
     private final Step<NodeEffect> step;
     private final ProposalBackoff backoff;
 
     private Rollout rollout = Rollout.NONE;
     private RuleSet reported;
+    private FinalityEvent.Intended intent = new FinalityEvent.Intended(false, false);
+    private Instant intendedAt = Instant.MIN;
+
+    /** The terms of the closing block for which this voter has paused at the current height. */
+    private Optional<BlockTerms> pausedFor = Optional.empty();
+
+    private boolean isOpenedEarly;
 
     public RulesDriver(
             NodeSettings node,
             LocalChain chain,
             PeerTable peers,
             SeatMonitor seats,
+            FinalityDriver finality,
             MemberNotices notices,
             Step<NodeEffect> step) {
         this.agreesAt = Instant.ofEpochMilli(node.local().startMillis()).plus(node.rules().agreeAfter());
@@ -56,6 +77,7 @@ public final class RulesDriver {
         this.chain = chain;
         this.peers = peers;
         this.seats = seats;
+        this.finality = finality;
         this.notices = notices;
         this.step = step;
         this.backoff =
@@ -85,31 +107,98 @@ public final class RulesDriver {
         return agrees ? RuleSet.NEWEST : chain.rules();
     }
 
-    /** Returns the terms of this node's block. Only round 0 proposes a change, so that a rejection costs one round. */
-    public BlockTerms terms(int round) {
+    /** Builds this node's block for a round. */
+    public Block buildNext(int round) {
         if (chain.isRewinding()) {
-            return new BlockTerms(
-                    chain.rules(),
-                    Optional.empty(),
-                    Optional.of(Branch.firstSetAt(step.now(), chain.membership().number())));
+            Optional<Long> set = Optional.of(Branch.firstSetAt(step.now(), chain.membership().number()));
+            return chain.buildNext(new BlockTerms(chain.rules(), Optional.empty(), set), finality.includable(round));
         }
-        BlockTerms unchanged = new BlockTerms(chain.rules());
-        if (round > 0) {
-            return unchanged;
-        }
+        List<BlockTerms> changes = changes(round).filter(terms -> !terms.closes() || !isBeforeSlot()).toList();
+        Optional<BlockContent> closing =
+                changes.stream().anyMatch(terms -> terms.closes())
+                        ? finality.state().closingContent()
+                        : Optional.empty();
         Optional<BlockTerms> change =
-                seats.motions(step.now()).proposals().filter(this::isAgreed).filter(this::isDue).findFirst();
-        change.ifPresent(terms -> backoff.proposed(terms, step.now()));
-        return change.orElse(unchanged);
+                changes.stream().filter(terms -> !terms.closes() || closing.isPresent()).findFirst();
+        change.filter(_ -> round == 0).ifPresent(terms -> backoff.proposed(terms, step.now()));
+        BlockTerms terms = change.orElseGet(() -> new BlockTerms(chain.rules()));
+        return chain.buildNext(terms, closing.filter(_ -> terms.closes()).orElseGet(() -> finality.includable(round)));
+    }
+
+    /** Later rounds propose no change, so that a rejection costs few rounds. */
+    private Stream<BlockTerms> changes(int round) {
+        if (round == 0) {
+            return wanted().filter(this::isDue);
+        }
+        return round <= LAST_CLOSING_ROUND
+                ? Stream.concat(pausedFor.stream(), wanted().filter(terms -> terms.closes()))
+                : Stream.empty();
+    }
+
+    private Stream<BlockTerms> wanted() {
+        return seats.motions(step.now()).proposals().filter(this::isAgreed);
+    }
+
+    /** Notes that the node's owner has opened the slot of the current height before its time. */
+    public void openedEarly() {
+        isOpenedEarly = true;
+    }
+
+    /** The other voters may not have been asked, so a voter that paused now could stay paused until the slot. */
+    private boolean isBeforeSlot() {
+        return isOpenedEarly && step.now().isBefore(chain.nextSlot());
+    }
+
+    /** Tells finality if this voter has begun or ceased to want a closing block. Called after every event. */
+    public void recheck() {
+        if (Cooldown.isRunning(intendedAt, INTENT_INTERVAL, step.now())) {
+            return;
+        }
+        intendedAt = step.now();
+        FinalityEvent.Intended now = new FinalityEvent.Intended(false, false);
+        if (chain.rules().hasSeats() && chain.members().contains(own)) {
+            Motions motions = seats.motions(step.now());
+            now =
+                    new FinalityEvent.Intended(
+                            motions.proposals().anyMatch(this::isAgreedClosing),
+                            motions.activation().filter(this::isAgreedClosing).isPresent());
+        }
+        if (!now.equals(intent)) {
+            intent = now;
+            finality.intend(now);
+        }
+    }
+
+    private boolean isAgreedClosing(BlockTerms terms) {
+        return terms.closes() && isAgreed(terms);
     }
 
     private boolean isDue(BlockTerms change) {
         return backoff.allows(change, step.now());
     }
 
-    /** Whether this node votes for the terms of a valid block. */
-    public boolean supports(Block block) {
+    /**
+     * Decides whether this node prevotes for a valid block of its own accord. For a closing block whose motion it
+     * supports, it first pauses, whatever the answer. The answer then holds in every round, because its debts cannot
+     * grow.
+     */
+    public boolean judge(Block block) {
         BlockTerms terms = BlockTerms.of(block).orElseThrow();
+        if (!supports(terms)) {
+            return false;
+        }
+        if (terms.closes()) {
+            pausedFor = Optional.of(terms);
+            finality.pause();
+            return finality.coversDebts(block);
+        }
+        return true;
+    }
+
+    private boolean supports(BlockTerms terms) {
+        if (terms.closes() && isBeforeSlot()) {
+            return false;
+        }
         if (chain.isRewinding()) {
             return terms.rewind().isPresent();
         }
@@ -128,9 +217,15 @@ public final class RulesDriver {
             step.add(new NodeReport.RuleSetActivated(block.height(), reported.number()));
         }
         terms.motion().ifPresent(motion -> step.add(new NodeReport.MotionCarried(block.height(), motion)));
+        if (terms.settles()) {
+            step.add(new NodeReport.Settled(block.height()));
+        }
         backoff.carried(terms);
+        pausedFor = Optional.empty();
+        isOpenedEarly = false;
         if (block.height() == chain.height()) {
             seats.blockCommitted();
+            intendedAt = Instant.MIN;
         }
     }
 
@@ -159,6 +254,7 @@ public final class RulesDriver {
         return new NodeStatus.Rules(
                 chain.rulesNumber(),
                 RuleSet.NEWEST.number(),
-                motions.awaited().stream().map(member -> member.nodeId().toHex()).toList());
+                motions.awaited().stream().map(member -> member.nodeId().toHex()).toList(),
+                finality.state().lockStatus());
     }
 }

@@ -104,6 +104,7 @@ public final class SeatMonitor {
                 membership.standbys().stream().map(standby -> standby(standby, now)).toList(),
                 finality.hasTakenOver(),
                 isVoter() ? finality.lockedPayments(now) : 0,
+                finality.stance(now),
                 now);
     }
 

@@ -5,6 +5,7 @@ import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.SettleRequest;
 import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.status.NodeStatus;
@@ -50,17 +51,20 @@ public final class VoterActivity {
     }
 
     /**
-     * Records an approval batch, which covers payments, the probe, or both.
+     * Records an approval batch, which covers payments, the probe, or both. A claim shows as much as an approval.
      *
      * @param at empty if it may be a replay
      */
     public void approved(ApprovalBatch batch, Optional<Instant> at) {
+        if (SettleRequest.of(batch).isPresent()) {
+            return;
+        }
         approvedSets.merge(batch.voter(), batch.set(), Math::max);
         boolean hasProbe = batch.txids().contains(ApprovalProbe.TXID);
         if (hasProbe) {
             at.ifPresent(now -> probes.put(batch.voter(), now));
         }
-        if (!hasProbe || batch.txids().size() > 1) {
+        if (!hasProbe || batch.txids().size() + batch.claims().size() > 1) {
             at.ifPresent(now -> approvals.put(batch.voter(), now));
         }
     }

@@ -21,9 +21,9 @@ import java.util.Set;
  * Limits how much dust this node locks. A payment is dust if its coins are worth less than the ordinary fee for its
  * size.
  *
- * <p>A payment that never becomes final pays no fee, but its locks stay on disk forever. The attacker loses only the
- * frozen coins, and with dust that is almost nothing. Honest sweeps of tiny coins are dust too, so dust is not refused
- * outright: all of it shares a fixed number of bytes until it becomes final.
+ * <p>A payment that never becomes final pays no fee, but its locks stay on disk until a closing block. The attacker
+ * loses only the frozen coins, and with dust that is almost nothing. Honest sweeps of tiny coins are dust too, so dust
+ * is not refused outright: all of it shares a fixed number of bytes until it becomes final.
  */
 public final class DustAllowance {
     /** Serialized bytes that are locked and not final: a few of the largest sweeps. */
@@ -82,6 +82,12 @@ public final class DustAllowance {
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(this::release);
+    }
+
+    /** Frees the whole allowance, because a closing block has ended all locks. */
+    public void clear() {
+        undecided.clear();
+        bytes = 0;
     }
 
     void release(Hash txid) {

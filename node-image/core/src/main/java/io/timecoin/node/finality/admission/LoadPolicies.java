@@ -8,16 +8,17 @@ import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 
 /**
- * Groups the three stateful policies that limit the load. {@link MempoolAdmission} consults them before it accepts a
- * payment, and {@code Approvals} before it signs one.
+ * Groups the stateful policies that limit the load. {@link MempoolAdmission} consults them before it accepts a payment,
+ * and {@code Approvals} before it signs one.
  */
-public record LoadPolicies(LeftoverSpace leftover, DustAllowance dust, LateBlockThrottle throttle) {
+public record LoadPolicies(LeftoverSpace leftover, DustAllowance dust, LateBlockThrottle throttle, Drain drain) {
     /** Creates the policies of a node that has just started. */
     public LoadPolicies(FinalityChain chain, Mempool mempool, BufferedStore store, Step<FinalityEffect> step) {
         this(
                 new LeftoverSpace(chain, mempool, step),
                 new DustAllowance(store),
-                new LateBlockThrottle(chain, mempool, step));
+                new LateBlockThrottle(chain, mempool, step),
+                new Drain(chain, mempool, step));
     }
 
     /** Called just before the mempool marks a payment as certified. */
@@ -25,5 +26,6 @@ public record LoadPolicies(LeftoverSpace leftover, DustAllowance dust, LateBlock
         leftover.certified(pending);
         dust.release(pending.txid());
         throttle.certifying(pending);
+        drain.land(pending.txid());
     }
 }

@@ -38,8 +38,8 @@ public final class MempoolAdmission {
     /**
      * A transaction that asks to enter.
      *
-     * @param isFinal whether a quorum has approved it. If so, the only limit is that on orphans, because this node
-     *     needs the transaction to vote for its block
+     * @param isFinal whether a quorum has approved or claimed it. If so, the only limit is that on orphans, because
+     *     this node needs the transaction to vote for its block
      */
     public record Candidate(PendingTransaction pending, PaymentSource source, boolean isFinal, FeeLimit feeLimit) {
         Transaction transaction() {
@@ -65,6 +65,7 @@ public final class MempoolAdmission {
     private final List<Rule> admission =
             List.of(
                     Rule.unlessFinal(CLIENT::equals, _ -> checkBacklog()),
+                    Rule.unlessFinal(CLIENT::equals, this::checkDrain),
                     Rule.unlessFinal(PaymentSource::isEntry, _ -> checkLateBlock()),
                     Rule.always(this::checkForm),
                     Rule.always(this::checkConflicts),
@@ -116,6 +117,10 @@ public final class MempoolAdmission {
     /** Finality must not outpace block production. */
     private Optional<Refused> checkBacklog() {
         return busyIf(mempool.isBusy(chain.blockBytes()), BusyCause.BACKLOG);
+    }
+
+    private Optional<Refused> checkDrain(Candidate candidate) {
+        return busyIf(!policies.drain().hasRoomFor(candidate.pending().bytes()), BusyCause.CLOSING);
     }
 
     private Optional<Refused> checkLateBlock() {

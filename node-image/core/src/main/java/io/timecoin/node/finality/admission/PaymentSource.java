@@ -10,7 +10,9 @@ public enum PaymentSource {
     VOTER,
     /** A peer that sent the transaction with a certificate of the current set. */
     CERTIFICATE,
-    /** The lock handover, which has locked its inputs. */
+    /** A peer that sent the transaction with the claims of a quorum of the current set. */
+    CLAIMS,
+    /** The lock handover or a recovery, which has locked its inputs. */
     TAKEOVER,
     /** This node, which locked its inputs while no quorum approved payments, and resends it now that one does. */
     OUTAGE,

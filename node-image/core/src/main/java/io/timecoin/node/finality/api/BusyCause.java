@@ -6,6 +6,8 @@ import java.util.Optional;
 /** Why a node answers a payment with {@link SubmissionOutcome.Reason#BUSY}, and what helps (finality.md, Admission). */
 public enum BusyCause {
     BACKLOG("final transactions fill more than two blocks; try again after a block"),
+    CLOSING(
+            "the voter set is about to end, and the payments so far must fit into its last block; try again after a block"),
     LATE_BLOCK("payments have made a block late, so the masternodes take fewer; try again in a few seconds"),
     CHEAP(
             "payments below 0.001 TIME per 1,000 bytes get the space that is left in the next block, and none is;"

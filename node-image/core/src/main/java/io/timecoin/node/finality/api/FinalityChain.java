@@ -38,6 +38,25 @@ public interface FinalityChain {
         return 0;
     }
 
+    /** Returns the number of the first voter set that neither a closing block nor a rewind has ended. */
+    default long firstOpenSet() {
+        return firstSet();
+    }
+
+    /** Returns the slot time of the latest block that settled. */
+    default Optional<Instant> lastSettle() {
+        return Optional.empty();
+    }
+
+    default SettleTimes settleTimes() {
+        return SettleTimes.DEFAULT;
+    }
+
+    /** Returns the maximum bytes of payments in a closing block, which no budget limits. */
+    default long closingBytes() {
+        return blockBytes();
+    }
+
     /** Whether a recovery may have begun the current voter set. */
     default boolean followsRecovery() {
         return false;

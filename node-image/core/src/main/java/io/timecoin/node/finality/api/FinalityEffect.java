@@ -1,6 +1,7 @@
 package io.timecoin.node.finality.api;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.OutPoint;
@@ -10,11 +11,37 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** An effect that {@code Finality} returns. Effects must be performed in order. */
 public sealed interface FinalityEffect {
     /**
-     * Permanently lock every input of the transaction. The locks must be on disk before any later effect.
+     * Claim every input of the transaction in this voter set. The claims must be on disk before any later effect.
+     *
+     * @param at Unix time in seconds
+     */
+    record Claim(Transaction transaction, long set, long at) implements FinalityEffect {}
+
+    /**
+     * Persist the transaction as a debt of this voter set, in place of any claims on its inputs.
+     *
+     * @param at Unix time in seconds
+     * @param claims empty if it is final, or a recovery or rewind carries it
+     */
+    record Owe(Transaction transaction, long set, long at, Optional<ClaimCertificate> claims)
+            implements FinalityEffect {}
+
+    /** Persist the pause before any later effect. */
+    record Pause(ClosingPause pause) implements FinalityEffect {}
+
+    /** Delete all stored payments, because a closing block has ended their locks. */
+    record ForgetPayments() implements FinalityEffect {}
+
+    /** Broadcast the claims on which this node has approved a payment that is not final. */
+    record ShowClaims(Transaction transaction, ClaimCertificate claims) implements FinalityEffect {}
+
+    /**
+     * Lock every input of the transaction under rule sets 1 to 3. The locks must be on disk before any later effect.
      *
      * @param lockedAt Unix time in seconds
      */
@@ -75,7 +102,7 @@ public sealed interface FinalityEffect {
     /** Broadcast a certificate, because it is possible that no masternode has it. */
     record Show(Transaction transaction, FinalityCertificate certificate) implements FinalityEffect {}
 
-    /** Broadcast this node's approvals. */
+    /** Broadcast this node's approvals and claims. */
     record Approve(ApprovalBatch batch) implements FinalityEffect {}
 
     /** Request transactions and their certificates from these masternodes. */

@@ -1,12 +1,15 @@
 package io.timecoin.node.finality.api;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** An input to {@link Finality}. A {@link FinalityVerifier} has already checked approvals and certificates. */
 public sealed interface FinalityEvent {
@@ -32,8 +35,25 @@ public sealed interface FinalityEvent {
      */
     record Gossiped(Transaction transaction, boolean relay) implements FinalityEvent {}
 
+    /** A peer sent a transaction with the claims of a quorum of the current set. */
+    record Claimed(ClaimCertificate claims, Transaction transaction) implements FinalityEvent {}
+
+    /** This voter is about to judge a closing block for the next height, whose motion it supports. */
+    record Paused() implements FinalityEvent {}
+
     /**
-     * A voter of the current set approved transactions.
+     * What this voter wants of the next blocks has changed.
+     *
+     * @param wantsClosing it would propose a closing block
+     * @param mayActivate enough voters have signalled rule set 4
+     */
+    record Intended(boolean wantsClosing, boolean mayActivate) implements FinalityEvent {}
+
+    /** Replaces the payments that the node's owner agrees to forget when rule set 4 activates. */
+    record Named(Set<Hash> txids) implements FinalityEvent {}
+
+    /**
+     * A voter of the current set approved or claimed transactions.
      *
      * @param isRecent false if it may be an old batch that another peer repeats, which counts for its payments alone
      */
@@ -54,7 +74,7 @@ public sealed interface FinalityEvent {
      * Ignored before the chain has reached the set, and once this node has taken over.
      *
      * @param set number of the set that the recovery began
-     * @param locked the transactions of all statements
+     * @param locked the transactions of all statements; under rule set 4, in their order of precedence
      * @param certificates those of any set that the statements hold; they decide between conflicting spends
      */
     record Recovered(long set, List<Transaction> locked, List<FinalityCertificate> certificates)

@@ -1,5 +1,6 @@
 package io.timecoin.node.finality.api;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -9,8 +10,22 @@ import java.util.stream.Stream;
 
 /** Reads the stored locks, certificates and pending transactions. */
 public interface FinalityStore {
-    /** Returns this node's lock on an output. */
+    /** Returns this node's latest lock on an output, which may be of an ended voter set. */
     Optional<OutputLock> lock(OutPoint outpoint);
+
+    /** Lazily reads the outputs that have a {@link #lock}, and possibly some that the last block has spent. */
+    Stream<OutPoint> lockedOutputs();
+
+    /** Returns the claims on which this node approved a transaction, until that has a certificate. */
+    Optional<ClaimCertificate> claims(Hash txid);
+
+    /** Returns the latest pause, which may be over. */
+    Optional<ClosingPause> pause();
+
+    /**
+     * Returns the height above which a closing block lets the key sign again, if it has lost its locks; otherwise 0.
+     */
+    long locksLostThrough();
 
     /** Returns the certificate of a transaction, which may already be in a block. */
     Optional<FinalityCertificate> certificate(Hash txid);

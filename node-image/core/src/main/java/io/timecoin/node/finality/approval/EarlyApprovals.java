@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Buffers approvals that arrive before their transactions. They are verified, so each is charged to its author. */
+/**
+ * Buffers approvals, or in a second instance claims, that arrive before their transactions. They are verified, so each
+ * is charged to its author.
+ */
 public final class EarlyApprovals {
     /**
      * Maximum number of buffered approvals. Each voter has an equal share; beyond it the oldest are evicted, and the

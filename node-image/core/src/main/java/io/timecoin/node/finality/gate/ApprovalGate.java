@@ -1,6 +1,7 @@
 package io.timecoin.node.finality.gate;
 
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.KeyState;
@@ -57,7 +58,31 @@ public final class ApprovalGate {
 
     /** Whether the key may sign its approvals again, which adds nothing to a backlog. */
     public boolean allowsRepeats() {
-        return isClearOf(obstacle -> obstacle != ApprovalObstacle.BACKLOG);
+        return isClearOf(obstacle -> obstacle != ApprovalObstacle.BACKLOG && obstacle != ApprovalObstacle.PAUSED);
+    }
+
+    /** Whether the key knows every payment that it owes to a closing block. */
+    public boolean allowsClosing() {
+        return isClearOf(obstacle ->
+                switch (obstacle) {
+                    case NOT_A_VOTER, HALTED, RECOVERY, REWIND, STORE_INCOMPLETE, HANDOVER, UNCHECKED_REPORTS -> true;
+                    case BEHIND, PAUSED, BACKLOG, SYNCING -> false;
+                });
+    }
+
+    /** Whether the key may ask for a closing block, which promises nothing. */
+    public boolean allowsRequests() {
+        return isClearOf(obstacle ->
+                switch (obstacle) {
+                    case NOT_A_VOTER, HALTED, RECOVERY, REWIND, BEHIND -> true;
+                    case STORE_INCOMPLETE, HANDOVER, PAUSED, BACKLOG, SYNCING, UNCHECKED_REPORTS -> false;
+                });
+    }
+
+    /** Whether the key waits for the decision on a closing block. */
+    public boolean isPaused() {
+        Optional<ClosingPause> pause = store.pause();
+        return pause.isPresent() && pause.get().holdsAt(chain.set(), chain.height());
     }
 
     /** Whether the key may report its locks. The next voter set waits for that, also from a voter that has left. */
@@ -65,7 +90,7 @@ public final class ApprovalGate {
         return isClearOf(obstacle ->
                 switch (obstacle) {
                     case HALTED, RECOVERY, REWIND, BEHIND, STORE_INCOMPLETE, SYNCING -> true;
-                    case NOT_A_VOTER, HANDOVER, BACKLOG, UNCHECKED_REPORTS -> false;
+                    case NOT_A_VOTER, HANDOVER, PAUSED, BACKLOG, UNCHECKED_REPORTS -> false;
                 });
     }
 
@@ -87,7 +112,8 @@ public final class ApprovalGate {
             case REWIND -> chain.standing().voidsCertificates();
             case BEHIND -> key.isBehind();
             case STORE_INCOMPLETE -> !key.isIntact();
-            case HANDOVER -> store.adopted() != chain.set();
+            case HANDOVER -> !chain.rules().hasClaims() && store.adopted() != chain.set();
+            case PAUSED -> isPaused();
             case BACKLOG -> mempool.isBusy(chain.blockBytes());
             case SYNCING -> key.isSyncing();
             case UNCHECKED_REPORTS -> hasUncheckedReports.getAsBoolean();

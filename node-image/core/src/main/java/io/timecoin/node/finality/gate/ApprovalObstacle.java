@@ -22,6 +22,8 @@ public enum ApprovalObstacle {
     STORE_INCOMPLETE,
     /** It lacks the locks of earlier voter sets. */
     HANDOVER,
+    /** It has judged a closing block, whose height is not decided yet. */
+    PAUSED,
     /** Final payments fill the next blocks. */
     BACKLOG,
     /** It is fetching a block. */

@@ -10,4 +10,7 @@ public interface TakeoverListener {
 
     /** No spend of the output can be approved until a certificate decides between them. */
     void contested(OutPoint outpoint);
+
+    /** An old payment of this node gets another chance to become final. */
+    void resent(Transaction transaction);
 }

@@ -25,4 +25,9 @@ public final class AbandonedPayments {
     public boolean contains(Hash txid) {
         return txids.contains(txid);
     }
+
+    /** Forgets all of them, because a closing block has freed their coins. */
+    public void clear() {
+        txids.clear();
+    }
 }

@@ -20,7 +20,7 @@ final class EvictionOrder {
     /** Adds a payment, or moves it after a change of its priority. */
     void update(PendingTransaction pending) {
         remove(pending);
-        if (pending.priority() != Priority.FINAL) {
+        if (pending.priority() != Priority.FINAL && pending.claimQuorum().isEmpty()) {
             Tier tier = tier(pending.priority());
             tier.payments.add(pending);
             tier.bytes += pending.bytes();

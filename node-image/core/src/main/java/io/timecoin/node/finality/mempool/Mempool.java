@@ -1,9 +1,11 @@
 package io.timecoin.node.finality.mempool;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
@@ -158,6 +160,25 @@ public final class Mempool {
         pending.count(approval, number);
     }
 
+    /** Adds a claim of the current set, and returns whether it completes a quorum. */
+    public boolean countClaim(PendingTransaction pending, ApprovalBatch.Entry claim, int quorum) {
+        Optional<ClaimCertificate> completed = pending.countClaim(claim, quorum);
+        completed.ifPresent(claims -> claimed(pending, claims));
+        return completed.isPresent();
+    }
+
+    /** Records the claims of a quorum, which protect an uncertified transaction from eviction. */
+    public void claimed(PendingTransaction pending, ClaimCertificate claims) {
+        pending.claimedBy(claims);
+        evictable.remove(pending);
+    }
+
+    /** Protects a transaction that a recovery carries from eviction and expiry. */
+    public void carried(PendingTransaction pending) {
+        pending.setAwaitsReapproval(true);
+        evictable.remove(pending);
+    }
+
     /** Whether another transaction of this size fits, once those with at most this priority are evicted. */
     public boolean canMakeRoom(long transactionBytes, Priority evicted) {
         if (fits(all.size(), bytes + transactionBytes)) {
@@ -263,7 +284,7 @@ public final class Mempool {
     }
 
     /** Starts a new voter set, in which no transaction is certified yet. */
-    public void beginSet() {
+    public void beginSet(RuleSet rules) {
 
         certified.clear();
         uncertified.clear();
@@ -271,7 +292,7 @@ public final class Mempool {
         largeCertified.clear();
         voterNumbers.clear();
         certifiedBytes = 0;
-        all.values().forEach(PendingTransaction::beginSet);
+        all.values().forEach(pending -> pending.beginSet(rules));
         all.values().forEach(evictable::update);
     }
 

@@ -1,5 +1,6 @@
 package io.timecoin.node.finality.mempool;
 
+import io.timecoin.node.chain.RuleSet;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -70,12 +71,17 @@ public sealed interface PendingState {
         NONE,
         /** Its inputs are locked, after an earlier approval or a takeover. */
         LOCKED,
+        /** Claimed in the current set. */
+        CLAIMED,
         /** Approved in the current set. */
         APPROVED;
 
-        /** Returns the value after a voter set change: an approval expires with its set, but a lock never does. */
-        LocalApproval inNextSet() {
-            return this == NONE ? NONE : LOCKED;
+        /**
+         * Returns the value after a voter set change: an approval expires with its set, and under rule set 4 so does
+         * its lock.
+         */
+        LocalApproval inNextSet(RuleSet rules) {
+            return this == NONE || rules.hasClaims() ? NONE : LOCKED;
         }
     }
 }

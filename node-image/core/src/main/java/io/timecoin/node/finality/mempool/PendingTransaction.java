@@ -2,9 +2,11 @@ package io.timecoin.node.finality.mempool;
 
 import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
@@ -36,6 +38,11 @@ public final class PendingTransaction {
     /** The voters that have approved it in the current set, by the index that {@link Mempool} assigns. */
     private final BitSet voters = new BitSet();
 
+    /** The claims of the current set, until they are a quorum. */
+    private final NavigableMap<PublicKey, Approval> claims = new TreeMap<>();
+
+    private Optional<ClaimCertificate> claimQuorum = Optional.empty();
+    private boolean hasVotes;
     private boolean isCertificateStored;
     private boolean isConfirmed;
     private boolean isReturned;
@@ -105,7 +112,8 @@ public final class PendingTransaction {
     }
 
     /**
-     * Whether it was final in the backup of a rewind. It is not called final, but it is neither evicted nor expires.
+     * Whether a recovery, a rewind or a restart has brought it as a debt. It is not called final, but it is neither
+     * evicted nor expires.
      */
     public boolean awaitsReapproval() {
         return awaitsReapproval;
@@ -160,6 +168,7 @@ public final class PendingTransaction {
     public void certify(Valid valid, FinalityCertificate certificate, Instant now) {
         state = valid.certified(new Proof(certificate.approvals().size(), now));
         approvals.clear();
+        clearClaims();
         shown = Optional.empty();
     }
 
@@ -200,6 +209,50 @@ public final class PendingTransaction {
         signingState = LocalApproval.APPROVED;
     }
 
+    /** Whether this node has claimed or approved it in the current set, and so holds its locks. */
+    public boolean isSigned() {
+        return signingState == LocalApproval.CLAIMED || isApproved();
+    }
+
+    public void claim() {
+        signingState = LocalApproval.CLAIMED;
+    }
+
+    /** Returns the claims of a quorum of the current set, until it is certified. */
+    public Optional<ClaimCertificate> claimQuorum() {
+        return claimQuorum;
+    }
+
+    /** Adds a claim, and returns the certificate that it completes. Each voter counts once. */
+    Optional<ClaimCertificate> countClaim(ApprovalBatch.Entry claim, int quorum) {
+        if (isCertified() || claimQuorum.isPresent()) {
+            return Optional.empty();
+        }
+        claims.computeIfAbsent(claim.batch().voter(), _ -> claim.approval());
+        return claims.size() < quorum
+                ? Optional.empty()
+                : Optional.of(new ClaimCertificate(txid, claim.batch().set(), List.copyOf(claims.values())));
+    }
+
+    void claimedBy(ClaimCertificate quorum) {
+        claims.clear();
+        claimQuorum = Optional.of(quorum);
+    }
+
+    private void clearClaims() {
+        claims.clear();
+        claimQuorum = Optional.empty();
+    }
+
+    /** Whether any voter has claimed or approved it, in any set. */
+    public boolean hasVotes() {
+        return hasVotes;
+    }
+
+    public void noteVote() {
+        hasVotes = true;
+    }
+
     /** Marks it as locked: the store has its locks, but does not record in which set it was approved. */
     public void restoreLock() {
         if (signingState == LocalApproval.NONE) {
@@ -208,12 +261,17 @@ public final class PendingTransaction {
     }
 
     /** Starts a new voter set, discarding the approvals of the previous one. */
-    void beginSet() {
+    void beginSet(RuleSet rules) {
+        if (rules.hasClaims()) {
+            awaitsReapproval = false;
+            awaitsOnlyParents = false;
+        }
+        clearClaims();
         approvals.clear();
         voters.clear();
         isCertificateStored = false;
         shown = Optional.empty();
-        signingState = signingState.inNextSet();
+        signingState = signingState.inNextSet(rules);
         state = state.inNextSet();
     }
 
@@ -251,6 +309,7 @@ public final class PendingTransaction {
     /** Adds an approval; each voter counts once. */
     void count(ApprovalBatch.Entry approval, int voterNumber) {
         voters.set(voterNumber);
+        hasVotes = true;
         if (!isCertified()) {
             approvals.computeIfAbsent(approval.batch().voter(), _ -> approval.approval());
         }

@@ -1,5 +1,6 @@
 package io.timecoin.node.wire.codec;
 
+import static io.timecoin.node.wire.codec.JsonField.appended;
 import static io.timecoin.node.wire.codec.JsonField.element;
 import static io.timecoin.node.wire.codec.JsonField.extra;
 import static io.timecoin.node.wire.codec.JsonField.field;
@@ -14,6 +15,7 @@ import static io.timecoin.node.wire.codec.JsonTypes.SIGNATURE_HEX;
 import static io.timecoin.node.wire.codec.JsonTypes.list;
 import static io.timecoin.node.wire.codec.JsonVariants.variant;
 
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.FinalityMessage.ApprovalData;
 import io.timecoin.node.wire.FinalityMessage.CertificateData;
@@ -28,6 +30,7 @@ import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
 import java.util.List;
+import java.util.Optional;
 
 /** Defines the JSON encoding of {@link FinalityMessage}. */
 final class FinalityJson {
@@ -51,7 +54,8 @@ final class FinalityJson {
             struct(
                     FinalityProof::new,
                     field("transaction", ChainJson.TRANSACTION, FinalityProof::transaction),
-                    optional("certificate", CERTIFICATE, FinalityProof::certificate));
+                    optional("certificate", CERTIFICATE, FinalityProof::certificate),
+                    appended("claims", CERTIFICATE, FinalityProof::claims));
 
     private static final JsonType<LockReports> LOCK_REPORTS =
             struct(
@@ -67,11 +71,13 @@ final class FinalityJson {
 
     private static final JsonType<TransactionApprovals> APPROVALS =
             struct(
-                    TransactionApprovals::new,
+                    (set, txids, voter, signature, claims) ->
+                            new TransactionApprovals(set, txids, voter, signature, claims.orElse(List.of())),
                     field("set", U64, TransactionApprovals::set),
                     field("txids", list(HASH_HEX, WireLimits.APPROVALS), TransactionApprovals::txids),
                     field("voter", MEMBER_KEY_HEX, TransactionApprovals::voter),
-                    field("signature", SIGNATURE_HEX, TransactionApprovals::signature));
+                    field("signature", SIGNATURE_HEX, TransactionApprovals::signature),
+                    appended("claims", list(HASH_HEX, WireLimits.APPROVALS), FinalityJson::claimsOf));
 
     static final List<Variant<? extends Message>> KINDS =
             List.of(
@@ -90,4 +96,8 @@ final class FinalityJson {
                             FinalityProofs::proofs));
 
     private FinalityJson() {}
+
+    private static Optional<List<Hash>> claimsOf(TransactionApprovals batch) {
+        return Optional.of(batch.claims()).filter(claims -> !claims.isEmpty());
+    }
 }

@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonStruct<R> implements JsonType<R> {
     private final boolean tuple;
-    private final boolean hasExtras;
+    private final boolean keepsArray;
+    private final List<JsonField<R, ?>> positional;
     private final List<JsonField<R, ?>> fields;
     private final Function<@Nullable Object[], R> constructor;
 
     /** Use {@link JsonStructs}, which checks the constructor's parameters against the fields. */
     JsonStruct(List<JsonField<R, ?>> fields, Function<@Nullable Object[], R> constructor) {
         this.tuple = fields.stream().allMatch(field -> field.name().isEmpty());
-        this.hasExtras = fields.stream().anyMatch(JsonField::extra);
+        this.keepsArray = fields.stream().allMatch(JsonField::keepsArray);
+        this.positional = fields.stream().filter(field -> !field.extra()).toList();
         this.fields = List.copyOf(fields);
         this.constructor = constructor;
     }
@@ -99,15 +101,24 @@ final class JsonStruct<R> implements JsonType<R> {
 
     @Override
     public void write(JsonGenerator out, R value) throws IOException {
-        if (tuple || (out.canWriteBinaryNatively() && !hasExtras)) {
-            out.writeStartArray(value, fields.size());
-            for (JsonField<R, ?> field : fields) {
+        if (tuple || (out.canWriteBinaryNatively() && keepsArray && !hasExtension(value))) {
+            out.writeStartArray(value, positional.size());
+            for (JsonField<R, ?> field : positional) {
                 field.write(out, value);
             }
             out.writeEndArray();
         } else {
             writeObject(out, value);
         }
+    }
+
+    private boolean hasExtension(R value) {
+        for (int i = positional.size(); i < fields.size(); i++) {
+            if (fields.get(i).isPresent().test(value)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void writeObject(JsonGenerator out, R value) throws IOException {

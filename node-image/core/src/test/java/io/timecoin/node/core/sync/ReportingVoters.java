@@ -10,6 +10,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.Closings;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -73,7 +74,8 @@ final class ReportingVoters {
                         voters,
                         new TreeSet<>(),
                         new TreeSet<>(),
-                        branch);
+                        branch,
+                        Closings.NONE);
         StoredChain found =
                 new StoredChain(
                         new ChainState(HEAD, start.hash(), start.timestamp(), start.utxo()),

@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.SettleTimes;
 import io.timecoin.node.log.LogFormat;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.settings.Setting;
@@ -106,6 +107,9 @@ public final class ConfigReader {
                         value(Setting.STOP_TIMEOUT, Durations::parse),
                         value(Setting.NEW_RULES_AFTER, Durations::parse),
                         value(Setting.UNSEAT_AFTER, Durations::parse),
+                        new SettleTimes(
+                                value(Setting.SETTLE_AFTER, Durations::parse),
+                                value(Setting.SETTLE_INTERVAL, Durations::parse)),
                         given(Setting.P2P_LISTEN, ListenAddress::parse)
                                 .orElse(new ListenAddress("0.0.0.0", network.p2pPort())),
                         given(Setting.P2P_ADVERTISE, AddressSettings::parse),

@@ -5,6 +5,7 @@ import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.SettleTimes;
 import io.timecoin.node.log.LogFormat;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.Encryption;
@@ -27,6 +28,7 @@ import org.slf4j.event.Level;
  * @param stopTimeout how long a shutdown waits for the quorum before the node stops regardless
  * @param newRulesAfter the uptime after which a masternode signals the rule set of its release
  * @param unseatAfter the silence after which a masternode votes to unseat a voter
+ * @param settle how long frozen coins wait
  * @param network the network that the node claims to belong to, even if the genesis names another
  * @param warnings the values that are probably mistakes; they are not refused, because nodes have run with them
  */
@@ -45,6 +47,7 @@ public record NodeConfig(
         Duration stopTimeout,
         Duration newRulesAfter,
         Duration unseatAfter,
+        SettleTimes settle,
         ListenAddress p2pListen,
         Optional<PeerAddress> p2pAdvertise,
         Encryption p2pEncryption,

@@ -58,6 +58,8 @@ final class SettingWarnings {
             case STOP_TIMEOUT,
                     NEW_RULES_AFTER,
                     UNSEAT_AFTER,
+                    SETTLE_AFTER,
+                    SETTLE_INTERVAL,
                     HANDSHAKE_TIMEOUT,
                     DIAL_BACKOFF_INITIAL,
                     DIAL_BACKOFF_MAX,

@@ -15,6 +15,8 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.LockHorizon;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.CallException;
@@ -140,11 +142,12 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
     private <T> T withOutputs(Set<String> addresses, BiFunction<LedgerIndex, OwnedOutputs, T> use)
             throws InterruptedException {
         List<PendingView> pending = node.finality(finality -> finality.contents().pending());
+        LockHorizon locks = node.finality(Finality::lockHorizon);
         Set<OutPoint> collateral = node.collateral();
         NetworkType network = node.genesis().type();
         return node.ledger()
-                .withSnapshot(
-                        ledger -> use.apply(ledger, new OwnedOutputs(ledger, addresses, pending, collateral, network)));
+                .withSnapshot(ledger ->
+                        use.apply(ledger, new OwnedOutputs(ledger, addresses, pending, locks, collateral, network)));
     }
 
     private Unspent confirmed(OwnedOutputs.Owned output, long head, PrunedHistory pruned) {

@@ -5,6 +5,7 @@ import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.finality.api.LockHorizon;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.masternode.Member;
@@ -32,6 +33,7 @@ final class OwnedOutputs {
 
     private final LedgerIndex money;
     private final Set<String> addresses;
+    private final LockHorizon locks;
     private final Set<OutPoint> collateral;
     private final NetworkType network;
     private final Set<OutPoint> spent = new HashSet<>();
@@ -61,10 +63,12 @@ final class OwnedOutputs {
             LedgerIndex money,
             Set<String> addresses,
             List<PendingView> mempool,
+            LockHorizon locks,
             Set<OutPoint> collateral,
             NetworkType network) {
         this.money = money;
         this.addresses = addresses;
+        this.locks = locks;
         this.collateral = collateral;
         this.network = network;
         for (PendingView one : mempool) {
@@ -155,7 +159,8 @@ final class OwnedOutputs {
                         ? LedgerView.registered(found.utxo().scriptPubkey(), network)
                         : Optional.empty();
         // A lock outlives its transaction's mempool entry, and blocks any other spend.
-        Optional<OutputLock> spend = money.lock(outpoint).or(() -> Optional.ofNullable(spending.get(outpoint)));
+        Optional<OutputLock> spend =
+                money.lock(outpoint).filter(locks::holds).or(() -> Optional.ofNullable(spending.get(outpoint)));
         return new Owned(found.utxo(), found.inBlock(), masternode, spend);
     }
 }

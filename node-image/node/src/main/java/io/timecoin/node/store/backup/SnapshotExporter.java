@@ -2,6 +2,7 @@ package io.timecoin.node.store.backup;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoAccumulator;
@@ -52,22 +53,30 @@ final class SnapshotExporter {
 
     /** Writes the blocks that changed the membership, from which a reader derives the voters since genesis. */
     private void writeChanges(SnapshotFile.Out out) throws IOException {
-        boolean recovered = store.load().membership().filter(members -> members.number() > 0).isPresent();
-        if (genesis.admission() != AdmissionRule.CLOSED || recovered) {
-            if (store.lowest() > 1) {
-                throw StoreException.noSuchHeight(
-                        directory,
-                        head.height(),
-                        "the membership of this network can change, and the headers below %d, which link those changes to the chain, are pruned"
-                                .formatted(store.lowest()));
-            }
-            for (long height : store.membershipChanges(0, Integer.MAX_VALUE)) {
-                if (height < head.height()) {
-                    write(out, store.existingBlock(height));
-                }
+        if (store.lowest() > 1 && !hasVotersOfGenesis()) {
+            throw StoreException.noSuchHeight(
+                    directory,
+                    head.height(),
+                    "the membership of this network can change, and the headers below %d, which link those changes to the chain, are pruned"
+                            .formatted(store.lowest()));
+        }
+        for (long height : store.membershipChanges(0, Integer.MAX_VALUE)) {
+            if (height < head.height()) {
+                write(out, store.existingBlock(height));
             }
         }
         out.end();
+    }
+
+    /** The blocks that settle a closed chain need no link: the voters of the genesis have signed them, and the head. */
+    private boolean hasVotersOfGenesis() {
+        return genesis.admission() == AdmissionRule.CLOSED
+                && store.membershipChanges(0, Integer.MAX_VALUE).stream()
+                        .allMatch(height ->
+                                store.block(height)
+                                        .flatMap(change -> BlockTerms.of(change.block()))
+                                        .filter(BlockTerms::settles)
+                                        .isPresent());
     }
 
     /** Writes the headers from the one below the head down to the lowest stored block. */

@@ -2,6 +2,7 @@ package io.timecoin.node.store.codec;
 
 import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalTree;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.MerklePath;
 import io.timecoin.node.chain.BincodeReader;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -103,10 +105,27 @@ public final class CertificatePage {
      * @throws IllegalArgumentException if the page is malformed
      */
     public static List<FinalityCertificate> decode(Bytes image) {
+        return decode(image, ApprovalTree::leaf);
+    }
+
+    /** Encodes the claims of up to {@link #CAPACITY} payments, which share their signatures in the same way. */
+    public static Bytes encodeClaims(List<ClaimCertificate> claims) {
+        return encode(
+                claims.stream().map(one -> new FinalityCertificate(one.txid(), one.set(), one.claims())).toList());
+    }
+
+    /** Decodes what {@link #encodeClaims} wrote. */
+    public static List<ClaimCertificate> decodeClaims(Bytes image) {
+        return decode(image, ApprovalTree::claimLeaf).stream()
+                .map(form -> new ClaimCertificate(form.txid(), form.set(), form.approvals()))
+                .toList();
+    }
+
+    private static List<FinalityCertificate> decode(Bytes image, UnaryOperator<Hash> leafOf) {
         BincodeReader in = new BincodeReader(image);
         List<Hash> txids = txids(in);
         List<Long> sets = txids.stream().map(_ -> in.u64()).toList();
-        List<Hash> leaves = txids.stream().map(ApprovalTree::leaf).toList();
+        List<Hash> leaves = txids.stream().map(leafOf).toList();
         List<List<Approval>> approvals = txids.stream().<List<Approval>>map(_ -> new ArrayList<>()).toList();
         for (int voters = in.u32(); voters > 0; voters--) {
             PublicKey voter = in.publicKey();

@@ -1,5 +1,6 @@
 package io.timecoin.node.store.codec;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeReader;
@@ -20,6 +21,10 @@ public final class JournalCodec {
     private static final int CERTIFIED = 2;
     private static final int SEALED = 3;
     private static final int DECIDED = 4;
+    private static final int CLAIMED = 5;
+    private static final int APPROVED = 6;
+    private static final int BACKED = 7;
+    private static final int FORGOTTEN = 8;
 
     private JournalCodec() {}
 
@@ -43,6 +48,13 @@ public final class JournalCodec {
         switch (entry) {
             case JournalEntry.Locked(Transaction transaction, long lockedAt) ->
                     out.u8(LOCKED).bytes(Bincode.encode(transaction)).u64(lockedAt);
+            case JournalEntry.Claimed(Transaction transaction, long set, long at) ->
+                    out.u8(CLAIMED).bytes(Bincode.encode(transaction)).u64(set).u64(at);
+            case JournalEntry.Approved(Hash txid, List<OutPoint> spends, long set, long at) ->
+                    out.u8(APPROVED).raw(txid.bytes()).list(spends, out::outPoint).u64(set).u64(at);
+            case JournalEntry.Backed(List<ClaimCertificate> claims) ->
+                    out.u8(BACKED).bytes(CertificatePage.encodeClaims(claims));
+            case JournalEntry.Forgotten() -> out.u8(FORGOTTEN);
             case JournalEntry.Contested(OutPoint outpoint, long lockedAt) ->
                     out.u8(CONTESTED).outPoint(outpoint).u64(lockedAt);
             case JournalEntry.Certified(List<FinalityCertificate> certificates) ->
@@ -56,7 +68,7 @@ public final class JournalCodec {
 
     /** Decodes a row; throws {@link IllegalArgumentException} if it is malformed. */
     public static List<JournalEntry> decode(Bytes image) {
-        return BincodeReader.readAll(image, in -> in.list(Long.BYTES, () -> read(in)));
+        return BincodeReader.readAll(image, in -> in.list(Byte.BYTES, () -> read(in)));
     }
 
     private static JournalEntry read(BincodeReader in) {
@@ -68,6 +80,11 @@ public final class JournalCodec {
             case SEALED -> new JournalEntry.Sealed(in.u64(), in.list(Hash.LENGTH, in::hash));
             case DECIDED ->
                     new JournalEntry.Decided(in.list(Hash.LENGTH, in::hash), in.list(Hash.LENGTH, in::outPoint));
+            case CLAIMED -> new JournalEntry.Claimed(Bincode.decodeTransaction(in.bytes()), in.u64(), in.u64());
+            case APPROVED ->
+                    new JournalEntry.Approved(in.hash(), in.list(Hash.LENGTH, in::outPoint), in.u64(), in.u64());
+            case BACKED -> new JournalEntry.Backed(CertificatePage.decodeClaims(in.bytes()));
+            case FORGOTTEN -> new JournalEntry.Forgotten();
             default -> throw in.malformed("there is no entry of kind " + kind);
         };
     }

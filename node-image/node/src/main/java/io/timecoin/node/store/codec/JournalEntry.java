@@ -1,5 +1,6 @@
 package io.timecoin.node.store.codec;
 
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -21,6 +22,27 @@ public sealed interface JournalEntry {
      * @param lockedAt Unix time in seconds
      */
     record Contested(OutPoint outpoint, long lockedAt) implements JournalEntry {}
+
+    /**
+     * Every input of the transaction is claimed for it in this voter set.
+     *
+     * @param at Unix time in seconds
+     */
+    record Claimed(Transaction transaction, long set, long at) implements JournalEntry {}
+
+    /**
+     * The transaction of an earlier entry is a debt of this voter set. That entry may be deleted first, so this one
+     * repeats its inputs.
+     *
+     * @param at Unix time in seconds
+     */
+    record Approved(Hash txid, List<OutPoint> spends, long set, long at) implements JournalEntry {}
+
+    /** The claims on which payments were approved, at most one page's worth. */
+    record Backed(List<ClaimCertificate> claims) implements JournalEntry {}
+
+    /** A closing block has ended all earlier payments. Their locks stay. */
+    record Forgotten() implements JournalEntry {}
 
     /** Certificates that are not in a page yet, at most one page's worth. */
     record Certified(List<FinalityCertificate> certificates) implements JournalEntry {}

@@ -112,12 +112,22 @@ public final class LedgerCodec {
         return BincodeReader.readAll(image, in -> new UtxoState.Confirmed(in.hash(), in.u64(), in.u64()));
     }
 
+    /** Only a lock of rule set 4 has a set and a stage, so older releases can read all others. */
     public static Bytes lock(OutputLock lock) {
-        return new BincodeWriter().raw(lock.txid().bytes()).u64(lock.lockedAt()).toBytes();
+        BincodeWriter out = new BincodeWriter().raw(lock.txid().bytes()).u64(lock.lockedAt());
+        return (lock.set() == OutputLock.NO_SET ? out : out.u64(lock.set()).bool(lock.isApproved())).toBytes();
     }
 
     public static OutputLock toLock(Bytes image) {
-        return BincodeReader.readAll(image, in -> new OutputLock(in.hash(), in.u64()));
+        return BincodeReader.readAll(
+                image,
+                in -> {
+                    Hash txid = in.hash();
+                    long lockedAt = in.u64();
+                    return in.hasRemaining()
+                            ? new OutputLock(txid, lockedAt, in.u64(), in.bool())
+                            : new OutputLock(txid, lockedAt);
+                });
     }
 
     public static Bytes undo(List<Utxo> spent) {

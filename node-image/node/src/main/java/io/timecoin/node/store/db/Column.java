@@ -30,12 +30,16 @@ public enum Column {
     /** Height, big-endian, to the block's undo data: the outputs that it spent. */
     UNDO("undo"),
     /**
-     * Outpoint to the only transaction that this node approves for it, unless the journal has a newer lock. Kept until
-     * it is spent.
+     * Outpoint to the transaction that this node has last claimed or approved for it, unless the journal has a newer
+     * lock. Kept until it is spent.
      */
     LOCKS("locks"),
-    /** Txid to a transaction that this node has approved and that is neither in a block nor in the journal. */
+    /**
+     * Txid to a transaction that this node has claimed or approved and that is neither in a block nor in the journal.
+     */
     PENDING("pending"),
+    /** Txid to the claims on which this node has approved a payment that is not final, unless the journal has them. */
+    CLAIMS("claims"),
     /** Payments that lock reports name and that are not locked. Older versions ignore them. */
     REPORTED("reported"),
     /** Txid to a finality certificate that is neither in the journal nor found through {@link #PLACES}. */

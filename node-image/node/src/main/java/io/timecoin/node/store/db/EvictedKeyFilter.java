@@ -16,7 +16,7 @@ final class EvictedKeyFilter {
     /** A column with more rows is not filtered until the next startup: reading them would delay the first payment. */
     static final int MAX_PRELOADED_KEYS = 1_000;
 
-    private static final Set<Column> COLUMNS = Set.of(Column.LOCKS, Column.PENDING, Column.FINALITY);
+    private static final Set<Column> COLUMNS = Set.of(Column.LOCKS, Column.PENDING, Column.CLAIMS, Column.FINALITY);
 
     /** 128 kB. Bits are never cleared, so after many evictions more lookups reach the database. */
     private static final int BITS = 1 << 20;

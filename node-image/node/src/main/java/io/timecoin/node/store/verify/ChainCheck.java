@@ -15,6 +15,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.Closings;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
@@ -111,6 +112,11 @@ final class ChainCheck {
         if (branch.isRewound() && !copy.changesBelow(first).contains(branch.height())) {
             throw copy.corrupt("it does not list its rewind block " + branch.height());
         }
+        Closings closings = claimed.closings();
+        if (closings.firstOpenSet() > claimed.number()
+                || (closings.lastSettle() != 0 && !copy.changesBelow(first).contains(closings.lastSettle()))) {
+            throw copy.corrupt("it names a closing block that it does not list");
+        }
         proof = proof.startingAt(first, verifier.trustsVoters() ? claimed : withoutEarlierSets(claimed));
         noteVoters();
         copy.changesBelow(first).forEach(height -> out.accept(new VerifiedItem.MembershipChanged(height)));
@@ -128,7 +134,8 @@ final class ChainCheck {
                 all.registered(),
                 all.departing(),
                 all.unseated(),
-                all.branch());
+                all.branch(),
+                all.closings());
     }
 
     private Membership claimedMembership() {

@@ -10,7 +10,7 @@ import java.util.Optional;
 final class VoterSets {
     private final Map<Long, MemberSet> byNumber = new HashMap<>();
     private long oldestFinal;
-    private long oldestOfBranch;
+    private long oldestOpen;
 
     /**
      * Notes the membership after a height, which must not be below an earlier one.
@@ -20,7 +20,7 @@ final class VoterSets {
     void add(Membership membership, boolean isRecovery) {
         if (byNumber.putIfAbsent(membership.number(), membership.set()) == null) {
             oldestFinal = isRecovery ? membership.number() : membership.number() - 1;
-            oldestOfBranch = membership.branch().firstSet();
+            oldestOpen = membership.firstOpenSet();
         }
     }
 
@@ -43,8 +43,10 @@ final class VoterSets {
         return number >= oldestFinal && decidesContests(number);
     }
 
-    /** Whether the set's certificate decides between two spends of a coin. A rewind ends that too. */
+    /**
+     * Whether the set's certificate decides between two spends of a coin. A rewind or a closing block ends that too.
+     */
     boolean decidesContests(long number) {
-        return number >= oldestOfBranch;
+        return number >= oldestOpen;
     }
 }

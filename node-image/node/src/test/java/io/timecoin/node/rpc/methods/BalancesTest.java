@@ -7,6 +7,7 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.LittleEndian;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
@@ -16,6 +17,7 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.finality.api.LockHorizon;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
@@ -27,6 +29,7 @@ import io.timecoin.node.store.query.CoinCount;
 import io.timecoin.node.store.query.LedgerIndex;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -163,7 +166,13 @@ class BalancesTest {
     }
 
     private OwnedOutputs outputs(LedgerIndex ledger) {
-        return new OwnedOutputs(ledger, Set.of(FakeMoney.OWNER), mempool, collateral, NetworkType.TESTNET);
+        return new OwnedOutputs(
+                ledger,
+                Set.of(FakeMoney.OWNER),
+                mempool,
+                new LockHorizon(0, RuleSet.FIRST, Duration.ZERO, Instant.EPOCH),
+                collateral,
+                NetworkType.TESTNET);
     }
 
     private static Bytes registration() {

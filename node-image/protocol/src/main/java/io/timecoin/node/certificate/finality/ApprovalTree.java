@@ -5,33 +5,39 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
- * The Merkle tree over the transactions of an approval batch (finality.md). Leaves and inner nodes are
+ * The Merkle tree over the transactions of an approval batch (finality.md). Approvals, claims and inner nodes are
  * domain-separated, and a node without a sibling is promoted unchanged, so no other list has the same root.
  */
 public final class ApprovalTree {
     private static final Bytes LEAF = Bytes.of((byte) 0);
     private static final Bytes NODE = Bytes.of((byte) 1);
 
+    private static final Bytes CLAIM = Bytes.of((byte) 2);
+
     private final List<Hash> txids;
+    private final List<Hash> claims;
 
     /** The levels of the tree, from the leaves to the root. */
     private final List<List<Hash>> levels = new ArrayList<>();
 
-    /**
-     * @param txids 1 to {@link ApprovalBatch#MAX_TRANSACTIONS}
-     */
-    ApprovalTree(List<Hash> txids) {
-        if (txids.isEmpty() || txids.size() > ApprovalBatch.MAX_TRANSACTIONS) {
+    /** The leaves are the approvals and then the claims, together 1 to {@link ApprovalBatch#MAX_TRANSACTIONS}. */
+    ApprovalTree(List<Hash> txids, List<Hash> claims) {
+        int leaves = txids.size() + claims.size();
+        if (leaves == 0 || leaves > ApprovalBatch.MAX_TRANSACTIONS) {
             throw new IllegalArgumentException(
-                    "approvals are of 1 to %d transactions, not %d"
-                            .formatted(ApprovalBatch.MAX_TRANSACTIONS, txids.size()));
+                    "approvals are of 1 to %d transactions, not %d".formatted(ApprovalBatch.MAX_TRANSACTIONS, leaves));
         }
         this.txids = List.copyOf(txids);
-        List<Hash> level = new ArrayList<>(txids.size());
+        this.claims = List.copyOf(claims);
+        List<Hash> level = new ArrayList<>(leaves);
         for (Hash txid : txids) {
             level.add(leaf(txid));
+        }
+        for (Hash txid : claims) {
+            level.add(claimLeaf(txid));
         }
         levels.add(level);
         while (level.size() > 1) {
@@ -40,9 +46,13 @@ public final class ApprovalTree {
         }
     }
 
-    /** Returns the transaction IDs in leaf order. */
+    /** Returns the IDs of the approved transactions in leaf order. */
     List<Hash> txids() {
         return txids;
+    }
+
+    List<Hash> claims() {
+        return claims;
     }
 
     public Hash root() {
@@ -65,21 +75,26 @@ public final class ApprovalTree {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ApprovalTree that && txids.equals(that.txids);
+        return other instanceof ApprovalTree that && txids.equals(that.txids) && claims.equals(that.claims);
     }
 
     @Override
     public int hashCode() {
-        return txids.hashCode();
+        return Objects.hash(txids, claims);
     }
 
     @Override
     public String toString() {
-        return txids.toString();
+        return claims.isEmpty() ? txids.toString() : txids + " and the claims " + claims;
     }
 
     public static Hash leaf(Hash txid) {
         return Sha256.hash(LEAF, txid.bytes());
+    }
+
+    /** A claim has a prefix of its own, or a quorum of claims would verify as a finality certificate. */
+    public static Hash claimLeaf(Hash txid) {
+        return Sha256.hash(CLAIM, txid.bytes());
     }
 
     public static Hash node(Hash left, Hash right) {

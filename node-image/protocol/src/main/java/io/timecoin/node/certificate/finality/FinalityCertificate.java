@@ -23,7 +23,11 @@ public record FinalityCertificate(Hash txid, long set, List<Approval> approvals)
     private static final int MIN_APPROVAL_BYTES = PublicKey.LENGTH + Signature.LENGTH + Long.BYTES;
 
     public FinalityCertificate {
-        approvals = isCanonical(approvals) ? List.copyOf(approvals) : canonical(approvals);
+        approvals = oneOfEachVoter(approvals);
+    }
+
+    static List<Approval> oneOfEachVoter(List<Approval> approvals) {
+        return isCanonical(approvals) ? List.copyOf(approvals) : canonical(approvals);
     }
 
     private static boolean isCanonical(List<Approval> approvals) {

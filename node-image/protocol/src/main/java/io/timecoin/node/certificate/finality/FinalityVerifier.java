@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Verifies the approvals, finality certificates and lock reports of one voter set.
+ * Verifies the claims, approvals, finality certificates and lock reports of one voter set.
  *
  * @param set number of the voter set
  */
@@ -28,7 +28,17 @@ public record FinalityVerifier(Hash chainId, long set, MemberSet members, Signat
         if (certificate.set() != set) {
             return Optional.of("a certificate of the set %d, not %d".formatted(certificate.set(), set));
         }
-        return faultOfForm(certificate.approvals()).or(() -> faultOfSignatures(certificate));
+        return faultOfForm(certificate.approvals())
+                .or(() -> faultOfSignatures(ApprovalTree.leaf(certificate.txid()), certificate.approvals()));
+    }
+
+    /** Returns why the claims are invalid, or empty if a quorum of the set claimed their transaction. */
+    public Optional<String> faultOf(ClaimCertificate certificate) {
+        if (certificate.set() != set) {
+            return Optional.of("claims in the set %d, not %d".formatted(certificate.set(), set));
+        }
+        return faultOfForm(certificate.claims())
+                .or(() -> faultOfSignatures(ApprovalTree.claimLeaf(certificate.txid()), certificate.claims()));
     }
 
     /** The voters of a certificate are distinct, so this also bounds its signature checks by the size of the set. */
@@ -47,10 +57,9 @@ public record FinalityVerifier(Hash chainId, long set, MemberSet members, Signat
                         "%d masternodes approve, and a quorum is %d".formatted(approvals.size(), members.quorum()));
     }
 
-    private Optional<String> faultOfSignatures(FinalityCertificate certificate) {
-        for (Approval approval : certificate.approvals()) {
-            Optional<String> fault =
-                    faultOf(approval.voter(), approval.path().root(certificate.txid()), approval.signature());
+    private Optional<String> faultOfSignatures(Hash leaf, List<Approval> approvals) {
+        for (Approval approval : approvals) {
+            Optional<String> fault = faultOf(approval.voter(), approval.path().rootAbove(leaf), approval.signature());
             if (fault.isPresent()) {
                 return fault;
             }

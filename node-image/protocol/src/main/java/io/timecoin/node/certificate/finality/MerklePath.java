@@ -25,7 +25,11 @@ public record MerklePath(List<Step> steps) {
 
     /** Computes the root that this path yields for a transaction. */
     public Hash root(Hash txid) {
-        Hash at = ApprovalTree.leaf(txid);
+        return rootAbove(ApprovalTree.leaf(txid));
+    }
+
+    Hash rootAbove(Hash leaf) {
+        Hash at = leaf;
         for (Step step : steps) {
             at = step.left() ? ApprovalTree.node(step.sibling(), at) : ApprovalTree.node(at, step.sibling());
         }

@@ -7,7 +7,7 @@ import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -19,8 +19,6 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -33,7 +31,10 @@ import java.util.stream.IntStream;
  * @param membership after the recovery block
  * @param lost the voters that the recovery block deregisters
  * @param shortfalls the sets with too few survivors; if there is one, blocks and final payments may be lost
- * @param locks the payments that any survivor has locked and that are not in {@code blocks}, sorted by txid
+ * @param locks the payments that any survivor has locked and that are not in {@code blocks}: sorted by txid, and under
+ *     rule set 4 by their precedence over rivals
+ * @param contested the txids of conflicting spends of which either may be final. Under rule set 4 the first is carried,
+ *     which may lose the other; before it, their coins stay frozen until a certificate appears
  */
 public record RecoveryPlan(
         Hash chainId,
@@ -43,7 +44,8 @@ public record RecoveryPlan(
         Membership membership,
         List<Member> lost,
         List<Shortfall> shortfalls,
-        List<Statement.Locked> locks) {
+        List<Statement.Locked> locks,
+        List<Hash> contested) {
 
     public RecoveryPlan {
         survivors = List.copyOf(survivors);
@@ -51,6 +53,7 @@ public record RecoveryPlan(
         lost = List.copyOf(lost);
         shortfalls = List.copyOf(shortfalls);
         locks = List.copyOf(locks);
+        contested = List.copyOf(contested);
     }
 
     /**
@@ -80,6 +83,11 @@ public record RecoveryPlan(
                         .toList());
     }
 
+    /** Whether the recovery may drop a final payment in favour of a rival. */
+    public boolean mayDisplacePayment() {
+        return !contested.isEmpty() && RuleSet.of(blocks.getLast().header()).filter(RuleSet::hasClaims).isPresent();
+    }
+
     /** The height of {@link #head}. */
     public long headHeight() {
         return head.height();
@@ -103,23 +111,6 @@ public record RecoveryPlan(
     /** The txids of the locked payments for which a survivor holds a finality certificate. */
     public List<Hash> finalPayments() {
         return locks.stream().filter(Statement.Locked::isFinal).map(lock -> lock.transaction().txid()).toList();
-    }
-
-    /** The txids of conflicting spends without a known certificate. Their coins stay frozen until one appears. */
-    public List<Hash> contested() {
-        Map<OutPoint, List<Statement.Locked>> spenders = new TreeMap<>();
-        for (Statement.Locked lock : locks) {
-            for (OutPoint coin : lock.transaction().spends()) {
-                spenders.computeIfAbsent(coin, _ -> new ArrayList<>()).add(lock);
-            }
-        }
-        return spenders.values().stream()
-                .filter(spends -> spends.size() > 1 && spends.stream().noneMatch(Statement.Locked::isFinal))
-                .flatMap(List::stream)
-                .map(lock -> lock.transaction().txid())
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     /**

@@ -23,6 +23,7 @@ import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Derives the {@link RecoveryPlan} from the survivors' statements: it picks the highest head, adds the {@link
@@ -51,7 +53,11 @@ final class RecoveryPlanner {
     RecoveryPlan plan(SignatureVerifier signatures) {
         requireAllSurvivors();
         Statement highest = highest();
-        List<Block> blocks = new ArrayList<>(new KeptBlocks(genesis, highest, signatures).of(statements));
+        // Records nest, so planning one twice would take exponential time.
+        Map<RecoveryRecord, RecoveryPlan> planned = new LinkedHashMap<>();
+        Function<RecoveryRecord, RecoveryPlan> plans =
+                enclosed -> planned.computeIfAbsent(enclosed, record -> record.plan(genesis, signatures));
+        List<Block> blocks = new ArrayList<>(new KeptBlocks(genesis, highest, plans, signatures).of(statements));
         BlockHeader below = highest.head();
         Membership before = highest.membership();
         for (Block kept : blocks) {
@@ -60,6 +66,13 @@ final class RecoveryPlanner {
             before = after(before, kept);
         }
         blocks.add(recoveryBlock(below, before));
+        Set<OutPoint> spent = new TreeSet<>();
+        blocks.forEach(block -> block.transactions().forEach(payment -> spent.addAll(payment.spends())));
+        Optional<StatedDebts> debts =
+                rulesAfter(below).hasClaims()
+                        ? Optional.of(new StatedDebts(genesis.hash(), before, statements, plans, spent, signatures))
+                        : Optional.empty();
+        List<Statement.Locked> locks = debts.map(StatedDebts::ranked).orElseGet(() -> locks(spent));
         return new RecoveryPlan(
                 genesis.hash(),
                 survivors,
@@ -68,7 +81,13 @@ final class RecoveryPlanner {
                 after(before, blocks.getLast()),
                 before.set().members().stream().filter(voter -> !survivors.contains(voter.publicKey())).toList(),
                 shortfalls(before),
-                locks(blocks));
+                locks,
+                debts.map(StatedDebts::undecided).orElseGet(() -> contested(locks)));
+    }
+
+    /** A recovery needs seats, and ends no locks, so it begins rule set 3 and never rule set 4. */
+    private RuleSet rulesAfter(BlockHeader below) {
+        return genesis.rulesAfter(below).filter(RuleSet::hasSeats).orElse(RuleSet.THIRD);
     }
 
     private Membership after(Membership before, Block block) {
@@ -131,7 +150,7 @@ final class RecoveryPlanner {
                 genesis,
                 tip,
                 before,
-                new BlockTerms(RuleSet.THIRD),
+                new BlockTerms(rulesAfter(below)),
                 List.of(new RecoveryMark(digest.end(), seated).transaction(timestamp)),
                 0);
     }
@@ -165,9 +184,7 @@ final class RecoveryPlanner {
         return shortfalls.reversed();
     }
 
-    private List<Statement.Locked> locks(List<Block> blocks) {
-        Set<OutPoint> spent = new TreeSet<>();
-        blocks.forEach(block -> block.transactions().forEach(payment -> spent.addAll(payment.spends())));
+    private List<Statement.Locked> locks(Set<OutPoint> spent) {
         Map<Hash, Statement.Locked> locks = new TreeMap<>();
         statements.stream()
                 .flatMap(statement -> statement.locks().stream())
@@ -175,5 +192,22 @@ final class RecoveryPlanner {
                 .forEach(lock ->
                         locks.merge(lock.transaction().txid(), lock, (one, other) -> one.isFinal() ? one : other));
         return List.copyOf(locks.values());
+    }
+
+    /** Returns the txids of conflicting spends without a known certificate. */
+    private static List<Hash> contested(List<Statement.Locked> locks) {
+        Map<OutPoint, List<Statement.Locked>> spenders = new TreeMap<>();
+        for (Statement.Locked lock : locks) {
+            for (OutPoint coin : lock.transaction().spends()) {
+                spenders.computeIfAbsent(coin, _ -> new ArrayList<>()).add(lock);
+            }
+        }
+        return spenders.values().stream()
+                .filter(spends -> spends.size() > 1 && spends.stream().noneMatch(Statement.Locked::isFinal))
+                .flatMap(List::stream)
+                .map(lock -> lock.transaction().txid())
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.timecoin.node.certificate.recovery;
 
 import io.timecoin.node.certificate.commit.CommitSignature;
+import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Transaction;
@@ -28,8 +29,9 @@ import java.util.TreeSet;
  * @param membership after that block
  * @param prevoted the block above the head for which the author last saw a quorum of prevotes
  * @param signedRecord the record that the author has signed, while some of its blocks are above the head
- * @param handover number of the newest set for which the author has completed the lock handover
- * @param locks the unconfirmed payments that the author has locked
+ * @param handover number of the newest set for which the author has completed the lock handover; under rule set 4, that
+ *     of its current set
+ * @param locks the unconfirmed payments that the author has locked; under rule set 4, its debts, and no mere claims
  */
 public record Statement(
         PublicKey author,
@@ -60,8 +62,22 @@ public record Statement(
      * A locked payment.
      *
      * @param isFinal whether the author holds its finality certificate
+     * @param proof under rule set 4, its certificate if it is final, and otherwise its claims. A payment that a
+     *     recovery or rewind has carried may have none, and a statement has limited space for them
      */
-    public record Locked(Transaction transaction, boolean isFinal) {}
+    public record Locked(Transaction transaction, boolean isFinal, Optional<Proof> proof) {
+        /** Creates an entry without a proof. */
+        public Locked(Transaction transaction, boolean isFinal) {
+            this(transaction, isFinal, Optional.empty());
+        }
+    }
+
+    /** The approvals or the claims of a quorum of the voter set with this number. */
+    public record Proof(long set, List<Approval> signatures) {
+        public Proof {
+            signatures = List.copyOf(signatures);
+        }
+    }
 
     /** The height of the author's head. */
     public long height() {

@@ -1,6 +1,7 @@
 package io.timecoin.node.certificate.recovery;
 
 import io.timecoin.node.certificate.commit.CommitSignature;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeReader;
 import io.timecoin.node.chain.BincodeWriter;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,6 +30,11 @@ import java.util.function.Supplier;
 final class StatementCodec {
     /** Replaces a back-reference when the value itself follows. */
     private static final int NEW = 0;
+
+    /** The bits of the byte after a locked payment. Without a proof it is a boolean, as before rule set 4. */
+    private static final int FINAL = 1;
+
+    private static final int PROVEN = 2;
 
     private StatementCodec() {}
 
@@ -77,7 +84,12 @@ final class StatementCodec {
 
         private void locked(Statement.Locked lock) {
             writeDeduplicated(lock.transaction(), payment -> out.bytes(Bincode.encode(payment)));
-            out.bool(lock.isFinal());
+            out.u8((lock.isFinal() ? FINAL : 0) | (lock.proof().isPresent() ? PROVEN : 0));
+            lock.proof()
+                    .ifPresent(proof ->
+                            out.bytes(
+                                    new FinalityCertificate(lock.transaction().txid(), proof.set(), proof.signatures())
+                                            .toBytes()));
         }
 
         private <T> void writeDeduplicated(T part, Consumer<T> body) {
@@ -138,8 +150,23 @@ final class StatementCodec {
         }
 
         private Statement.Locked locked() {
+            Transaction payment = readDeduplicated(Transaction.class, () -> Bincode.decodeTransaction(in.bytes()));
+            int flags = in.u8();
+            if (flags > (FINAL | PROVEN)) {
+                throw in.malformed("a locked payment has the flags " + flags);
+            }
             return new Statement.Locked(
-                    readDeduplicated(Transaction.class, () -> Bincode.decodeTransaction(in.bytes())), in.bool());
+                    payment,
+                    (flags & FINAL) != 0,
+                    (flags & PROVEN) == 0 ? Optional.empty() : Optional.of(proofOf(payment)));
+        }
+
+        private Statement.Proof proofOf(Transaction payment) {
+            FinalityCertificate form = FinalityCertificate.fromBytes(in.bytes());
+            if (!form.txid().equals(payment.txid())) {
+                throw in.malformed("the proof of " + payment.txid() + " is of another payment");
+            }
+            return new Statement.Proof(form.set(), form.approvals());
         }
 
         private <T> T readDeduplicated(Class<T> type, Supplier<T> body) {

@@ -109,16 +109,16 @@ class FinalityVerifierTest {
 
     @Test
     void aBatchIsNeitherEmptyNorTooLong() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new ApprovalTree(List.of()));
+        assertThatIllegalArgumentException().isThrownBy(() -> new ApprovalTree(List.of(), List.of()));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ApprovalTree(txids(ApprovalBatch.MAX_TRANSACTIONS + 1)));
+                .isThrownBy(() -> new ApprovalTree(txids(ApprovalBatch.MAX_TRANSACTIONS + 1), List.of()));
     }
 
     @Test
     void batchesAreEqualIfTheyListTheSameTransactions() {
-        assertThat(new ApprovalTree(txids(2)))
-                .isEqualTo(new ApprovalTree(txids(2)))
-                .isNotEqualTo(new ApprovalTree(txids(3)))
+        assertThat(new ApprovalTree(txids(2), List.of()))
+                .isEqualTo(new ApprovalTree(txids(2), List.of()))
+                .isNotEqualTo(new ApprovalTree(txids(3), List.of()))
                 .isNotEqualTo(txids(2));
     }
 

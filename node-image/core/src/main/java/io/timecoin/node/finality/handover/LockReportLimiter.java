@@ -1,4 +1,4 @@
-package io.timecoin.node.core.finality;
+package io.timecoin.node.finality.handover;
 
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.step.BoundedMap;

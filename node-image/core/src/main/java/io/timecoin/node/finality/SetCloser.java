@@ -1,0 +1,91 @@
+package io.timecoin.node.finality;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.finality.admission.DustAllowance;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.closing.KnownRivals;
+import io.timecoin.node.finality.mempool.AbandonedPayments;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.store.BufferedStore;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+
+/** Clears away what a closing block has ended (finality.md, Closing blocks). */
+final class SetCloser {
+    private final FinalityChain chain;
+    private final BufferedStore store;
+    private final Mempool mempool;
+    private final Certifier certifier;
+    private final KnownRivals rivals;
+    private final AbandonedPayments abandoned;
+    private final DustAllowance dust;
+    private final Function<PendingTransaction, Instant> lastPause;
+    private boolean isSweepDue;
+
+    /**
+     * @param lastPause returns when the approval of a transaction was last held back
+     */
+    SetCloser(
+            FinalityChain chain,
+            BufferedStore store,
+            Mempool mempool,
+            Certifier certifier,
+            KnownRivals rivals,
+            AbandonedPayments abandoned,
+            DustAllowance dust,
+            Function<PendingTransaction, Instant> lastPause) {
+        this.chain = chain;
+        this.store = store;
+        this.mempool = mempool;
+        this.certifier = certifier;
+        this.rivals = rivals;
+        this.abandoned = abandoned;
+        this.dust = dust;
+        this.lastPause = lastPause;
+    }
+
+    /**
+     * Forgets the stored payments if a closing block has ended their set. Call it before the new set stores anything.
+     *
+     * @param block the first of the blocks that have been committed since the last event
+     */
+    void setEnded(long set, Block block) {
+        if (chain.rules().hasClaims() && chain.firstOpenSet() > Math.max(set, chain.firstSet())) {
+            if (!store.isReplayed(block)) {
+                store.forgetPayments();
+                dust.clear();
+            }
+            isSweepDue = true;
+        }
+    }
+
+    /** Drops the payments that must not be claimed again, once the mempool has seen the closing block. */
+    void sweep(Block block, Instant now) {
+        if (!isSweepDue || block.height() < chain.height()) {
+            return;
+        }
+        isSweepDue = false;
+        for (PendingTransaction pending : List.copyOf(mempool.uncertified())) {
+            if (pending.isFinal()) {
+                certifier.drop(pending, "its voter set has ended without it; it may be sent again");
+            } else if (isContested(pending) || isStale(pending, now)) {
+                certifier.drop(pending, "no quorum approved it, and its coins are free again");
+            }
+        }
+        rivals.clear();
+        abandoned.clear();
+    }
+
+    /** The rivals would split the voters again. */
+    private boolean isContested(PendingTransaction pending) {
+        return rivals.of(pending.txid()).isPresent();
+    }
+
+    private boolean isStale(PendingTransaction pending, Instant now) {
+        Instant since = Collections.max(List.of(pending.arrivedAt(), lastPause.apply(pending)));
+        return pending.hasVotes() && since.plus(chain.settleTimes().after()).isBefore(now);
+    }
+}

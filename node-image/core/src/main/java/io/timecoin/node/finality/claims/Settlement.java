@@ -1,0 +1,106 @@
+package io.timecoin.node.finality.claims;
+
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.LockHorizon;
+import io.timecoin.node.finality.api.SettleRequest;
+import io.timecoin.node.step.Cooldown;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Decides when this voter asks for, supports and wants a block that settles (finality.md, Frozen coins). */
+public final class Settlement {
+    private static final Duration REPEAT_AFTER = Duration.ofSeconds(10);
+
+    /** A request lapses unless it is repeated, because a block may have spent the frozen coin. */
+    private static final Duration REQUEST_TTL = Duration.ofSeconds(35);
+
+    private final FinalityChain chain;
+    private final Consumer<SettleRequest> send;
+    private final Map<PublicKey, Instant> lostLocks = new TreeMap<>();
+
+    /** When a closing block last answered a voter that had lost its locks. */
+    private final Map<PublicKey, Instant> answered = new TreeMap<>();
+
+    private Instant frozenCoinAt = Instant.MIN;
+    private Instant askedAt = Instant.MIN;
+
+    /**
+     * @param send signs and sends a request of this node, which then arrives in {@link #requested} too
+     */
+    public Settlement(FinalityChain chain, Consumer<SettleRequest> send) {
+        this.chain = chain;
+        this.send = send;
+    }
+
+    /** Handles the request of a voter of the current set. */
+    public void requested(PublicKey voter, SettleRequest request, Instant now) {
+        switch (request) {
+            case FROZEN_COIN -> frozenCoinAt = now;
+            case LOST_LOCKS -> lostLocks.put(voter, now);
+        }
+    }
+
+    /** Returns which locks bind, and when they end. */
+    public LockHorizon horizon() {
+        return new LockHorizon(chain.set(), chain.rules(), chain.settleTimes().after(), notBefore());
+    }
+
+    private Instant notBefore() {
+        return chain.lastSettle().map(last -> last.plus(chain.settleTimes().interval())).orElse(Instant.EPOCH);
+    }
+
+    /** Asks the other voters, if this one has a reason. They must know, because they have to drain. */
+    void askIfDue(boolean holdsFrozenCoin, Instant now) {
+        if (Cooldown.isRunning(askedAt, REPEAT_AFTER, now)) {
+            return;
+        }
+        if (chain.keyState().needsClosing()) {
+            ask(SettleRequest.LOST_LOCKS, now);
+        } else if (holdsFrozenCoin && hasWaited()) {
+            ask(SettleRequest.FROZEN_COIN, now);
+        }
+    }
+
+    private void ask(SettleRequest request, Instant now) {
+        askedAt = now;
+        send.accept(request);
+    }
+
+    boolean isSupported(Instant now) {
+        return hasWaited() || isUrgent(now);
+    }
+
+    boolean isWanted(Instant now) {
+        return (hasWaited() && Cooldown.isRunning(frozenCoinAt, REQUEST_TTL, now)) || isUrgent(now);
+    }
+
+    /** Slots decide this, so that voters with the same settings agree whatever their clocks say. */
+    private boolean hasWaited() {
+        return !chain.nextSlot().isBefore(notBefore());
+    }
+
+    /**
+     * A voter without its locks counts as a missing one, so it need not wait. A liar gains one block in each interval.
+     */
+    private boolean isUrgent(Instant now) {
+        return lostLocks.entrySet().stream()
+                .anyMatch(asked ->
+                        Cooldown.isRunning(asked.getValue(), REQUEST_TTL, now)
+                                && !answered.containsKey(asked.getKey()));
+    }
+
+    void expireAnswers(Instant now) {
+        answered.values().removeIf(at -> !Cooldown.isRunning(at, chain.settleTimes().interval(), now));
+    }
+
+    void setChanged(Instant now) {
+        lostLocks.keySet().forEach(voter -> answered.put(voter, now));
+        lostLocks.clear();
+        frozenCoinAt = Instant.MIN;
+        askedAt = Instant.MIN;
+    }
+}

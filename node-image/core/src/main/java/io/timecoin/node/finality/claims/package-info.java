@@ -1,0 +1,5 @@
+/** The locks of rule set 4: claims, the debts that approvals create, and the wish to settle frozen coins. */
+@NullMarked
+package io.timecoin.node.finality.claims;
+
+import org.jspecify.annotations.NullMarked;

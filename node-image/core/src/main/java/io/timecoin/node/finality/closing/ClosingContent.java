@@ -1,0 +1,111 @@
+package io.timecoin.node.finality.closing;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.approval.LockRules;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.TopologicalSort;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Selects the payments of this node's closing block, and checks another leader's against this node's debts. */
+public final class ClosingContent {
+    /**
+     * What a closing block does about this node's debts.
+     *
+     * @param coversDebts whether it holds them all
+     * @param doubtful the debts that the next leader may not know: those that the block lacks, and the uncertified ones
+     */
+    public record Judgement(boolean coversDebts, List<Hash> doubtful) {
+        public Judgement {
+            doubtful = List.copyOf(doubtful);
+        }
+    }
+
+    private final FinalityChain chain;
+    private final TransactionRules rules;
+    private final Mempool mempool;
+    private final Supplier<LockRules> locks;
+
+    public ClosingContent(FinalityChain chain, TransactionRules rules, Mempool mempool, Supplier<LockRules> locks) {
+        this.chain = chain;
+        this.rules = rules;
+        this.mempool = mempool;
+        this.locks = locks;
+    }
+
+    /** Returns every payment that a voter may owe, as far as this node knows; empty if one block cannot hold them. */
+    public Optional<ValidPayments> select() {
+        Map<Hash, Transaction> candidates = new LinkedHashMap<>();
+        Stream.of(
+                        mempool.certified().stream()
+                                .filter(PendingTransaction::isUnconfirmed)
+                                .map(PendingTransaction::transaction),
+                        locks.get().debts(),
+                        mempool.uncertified().stream()
+                                .filter(locks.get()::mayBeOwed)
+                                .map(PendingTransaction::transaction))
+                .flatMap(Function.identity())
+                .forEach(payment -> candidates.putIfAbsent(payment.txid(), payment));
+        return Optional.of(
+                        ValidPayments.of(List.copyOf(candidates.values()), rules.under(chain.rules()), chain.unspent()))
+                .filter(this::fits);
+    }
+
+    /** As in any block, a single payment always fits. */
+    private boolean fits(ValidPayments content) {
+        return content.payments().size() == 1
+                || content.payments().stream().mapToLong(Bincode::size).sum() <= chain.closingBytes();
+    }
+
+    /** Checks a valid closing block. The voter must have paused, or it could owe more afterwards. */
+    public Judgement judge(Block block) {
+        Set<Hash> held = new LinkedHashSet<>();
+        block.transactions().forEach(payment -> held.add(payment.txid()));
+        List<Transaction> debts = locks.get().debts().toList();
+        Set<Hash> missing = missing(debts.stream().filter(debt -> !held.contains(debt.txid())).toList(), held);
+        Stream<Hash> uncertified =
+                debts.stream().map(Transaction::txid).filter(txid -> held.contains(txid) && !isCertified(txid));
+        return new Judgement(missing.isEmpty(), Stream.concat(missing.stream(), uncertified).toList());
+    }
+
+    /**
+     * Returns the omitted debts that may be final. A rival in the block excuses none, because the block is only a
+     * proposal. A coin that a committed block has spent does, and so does a certified rival.
+     */
+    private Set<Hash> missing(List<Transaction> omitted, Set<Hash> held) {
+        Set<Hash> missing = new LinkedHashSet<>();
+        for (Transaction debt : TopologicalSort.sort(omitted)) {
+            boolean hasCoins =
+                    debt.spends().stream()
+                            .allMatch(spend ->
+                                    held.contains(spend.txid())
+                                            || missing.contains(spend.txid())
+                                            || chain.unspent().find(spend).isPresent());
+            if (hasCoins && !hasCertifiedRival(debt)) {
+                missing.add(debt.txid());
+            }
+        }
+        return missing;
+    }
+
+    private boolean hasCertifiedRival(Transaction debt) {
+        return mempool.conflicts(debt.txid(), debt.spends()).stream().anyMatch(PendingTransaction::isCertified);
+    }
+
+    private boolean isCertified(Hash txid) {
+        return mempool.find(txid).filter(PendingTransaction::isCertified).isPresent();
+    }
+}

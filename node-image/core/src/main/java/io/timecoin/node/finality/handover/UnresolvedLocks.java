@@ -1,0 +1,197 @@
+package io.timecoin.node.finality.handover;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.closing.KnownRivals;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.store.BufferedStore;
+import io.timecoin.node.status.LockStatus;
+import io.timecoin.node.step.Cooldown;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Prepares this voter's old locks for the block that activates rule set 4, which must hold their payments
+ * (rule-sets.md). It sends them again, so that they become final or turn out to have a rival. No block can hold two
+ * rivals, so those keep the activation waiting until the node's owner names them.
+ */
+final class UnresolvedLocks {
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
+
+    /** A scan reads each unresolved payment from the disk, so each one delays the next scan. */
+    private static final Duration PAUSE_PER_PAYMENT = Duration.ofMillis(1);
+
+    /** The limits of one tick, which are those of a rebroadcast. */
+    private static final int RESENT_PER_TICK = 500;
+
+    private static final long RESENT_BYTES_PER_TICK = TransactionRules.MAX_BYTES;
+
+    /**
+     * @param isMarked whether a lock handover has found a rival
+     */
+    private record Entry(Hash txid, Instant since, boolean isMarked) {}
+
+    private final FinalityChain chain;
+    private final Mempool mempool;
+    private final BufferedStore store;
+    private final LockedTransactions locked;
+    private final KnownRivals rivals;
+    private final Consumer<Transaction> admit;
+    private final Step<FinalityEffect> step;
+    private final Deque<Hash> unsent = new ArrayDeque<>();
+    private Set<Hash> named = Set.of();
+    private List<Entry> entries = List.of();
+    private List<LockStatus.Unresolved> waitedFor = List.of();
+    private Instant scannedAt = Instant.MIN;
+    private boolean mayActivate;
+
+    /**
+     * @param admit takes a locked payment into the mempool, which sends and approves it again
+     */
+    UnresolvedLocks(
+            FinalityChain chain,
+            Mempool mempool,
+            BufferedStore store,
+            LockedTransactions locked,
+            KnownRivals rivals,
+            Consumer<Transaction> admit,
+            Step<FinalityEffect> step) {
+        this.chain = chain;
+        this.mempool = mempool;
+        this.store = store;
+        this.locked = locked;
+        this.rivals = rivals;
+        this.admit = admit;
+        this.step = step;
+    }
+
+    void name(Set<Hash> txids) {
+        named = txids;
+        list();
+    }
+
+    void setMayActivate(boolean may) {
+        mayActivate = may;
+    }
+
+    void tick() {
+        if (chain.rules().next().filter(RuleSet::hasClaims).isEmpty()) {
+            return;
+        }
+        if (!Cooldown.isRunning(
+                scannedAt, SCAN_INTERVAL.plus(PAUSE_PER_PAYMENT.multipliedBy(entries.size())), step.now())) {
+            scan();
+        }
+        if (mayActivate) {
+            resend();
+        }
+    }
+
+    private void scan() {
+        scannedAt = step.now();
+        entries = store.pending().filter(this::isUnresolved).map(this::entryOf).toList();
+        list();
+        if (unsent.isEmpty()) {
+            entries.forEach(entry -> unsent.add(entry.txid()));
+        }
+    }
+
+    private boolean isUnresolved(Transaction payment) {
+        return mempool.find(payment.txid()).filter(PendingTransaction::isFinal).isEmpty()
+                && !locked.hasFinalConflict(payment)
+                && !locked.isDecided(payment)
+                && store.pendingCertificate(payment.txid()).isEmpty();
+    }
+
+    private Entry entryOf(Transaction payment) {
+        long newest = 0;
+        boolean isMarked = false;
+        for (OutPoint spend : payment.spends()) {
+            Optional<OutputLock> lock = store.lock(spend);
+            newest = Math.max(newest, lock.map(OutputLock::lockedAt).orElse(0L));
+            isMarked |= lock.filter(held -> held.isContested(spend)).isPresent();
+        }
+        return new Entry(payment.txid(), Instant.ofEpochSecond(newest), isMarked);
+    }
+
+    private void list() {
+        waitedFor =
+                entries.stream()
+                        .filter(entry -> (isOld(entry) || isContested(entry)) && !isForgotten(entry))
+                        .sorted(Comparator.comparing(entry -> !isContested(entry)))
+                        .map(entry ->
+                                new LockStatus.Unresolved(entry.txid().toHex(), isContested(entry), entry.since()))
+                        .toList();
+    }
+
+    private void resend() {
+        long bytes = 0;
+        for (int i = 0; i < RESENT_PER_TICK && bytes < RESENT_BYTES_PER_TICK && !unsent.isEmpty(); i++) {
+            Optional<Transaction> due =
+                    Optional.of(unsent.remove())
+                            .filter(txid -> mempool.find(txid).isEmpty())
+                            .flatMap(locked::findUndecided);
+            due.ifPresent(this::resend);
+            bytes += due.map(Bincode::size).orElse(0L);
+        }
+    }
+
+    /** A contested payment only tells the other side of its rival, and stays out of the mempool. */
+    private void resend(Transaction payment) {
+        if (isContested(entryOf(payment)) || store.lockedAt(payment).isEmpty()) {
+            step.add(new FinalityEffect.Relay(payment));
+        } else {
+            admit.accept(payment);
+        }
+    }
+
+    /**
+     * Whether the activation may leave the payment out. An offline payee may hold its certificate, so that takes
+     * consent.
+     */
+    boolean isForgotten(Transaction payment) {
+        return isNamed(payment.txid()) && isUnresolved(payment) && isForgotten(entryOf(payment));
+    }
+
+    private boolean isForgotten(Entry entry) {
+        return isNamed(entry.txid()) && isOld(entry) && isContested(entry);
+    }
+
+    private boolean isNamed(Hash txid) {
+        return named.contains(txid);
+    }
+
+    private boolean isOld(Entry entry) {
+        return entry.since().plus(chain.settleTimes().after()).isBefore(step.now());
+    }
+
+    private boolean isContested(Entry entry) {
+        return entry.isMarked() || rivals.of(entry.txid()).isPresent();
+    }
+
+    /** Whether a contested payment keeps the activation waiting. */
+    boolean blocksActivation() {
+        return !waitedFor.isEmpty() && waitedFor.getFirst().contested();
+    }
+
+    LockStatus status(boolean isClosing) {
+        return new LockStatus(
+                isClosing, 0, Optional.empty(), waitedFor.size(), waitedFor.stream().limit(LockStatus.LISTED).toList());
+    }
+}

@@ -1,0 +1,52 @@
+package io.timecoin.node.app.config;
+
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.error.FileErrors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Reads the old, contested payments that this node's owner agrees to forget when rule set 4 activates: one txid on each
+ * line, and comments after {@code #}. The file may change at runtime; a missing file names none.
+ */
+public final class ForgetFile {
+    /** A fixed name lets a platform write the file without a setting that older nodes reject. */
+    private static final String NAME = "forget.txt";
+
+    private ForgetFile() {}
+
+    /** Returns the file of a node, which lies beside its endorsements. */
+    public static WatchedFile<Set<Hash>> of(NodeConfig config) {
+        return at(config.endorsementsFile().resolveSibling(NAME));
+    }
+
+    static WatchedFile<Set<Hash>> at(Path path) {
+        return new WatchedFile<>(path, ForgetFile::read, Optional.of(Set.of()));
+    }
+
+    private static Set<Hash> read(Path path) throws ConfigException {
+        List<String> lines;
+        try {
+            lines = Files.readAllLines(path);
+        } catch (IOException e) {
+            throw new ConfigException(path + ": cannot be read: " + FileErrors.describe(e));
+        }
+        ConfigProblems problems = new ConfigProblems();
+        Set<Hash> txids = new TreeSet<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String text = lines.get(i).replaceFirst("#.*", "").strip();
+            if (text.matches("[0-9a-fA-F]{64}")) {
+                txids.add(Hash.fromHex(text));
+            } else if (!text.isEmpty()) {
+                problems.add(path + ": line " + (i + 1), "must be a txid of 64 hex digits");
+            }
+        }
+        problems.throwIfAny();
+        return txids;
+    }
+}
