@@ -12,10 +12,7 @@ import io.timecoin.wallet.PaymentPlan.Draft;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Plans transactions that pay for their size, so that they need not wait while blocks are crowded (finality.md,
- * Admission).
- */
+/** Plans transactions that pay for their size, so that they need not wait while blocks are crowded (mempool.md). */
 final class FeeBySize {
     /** Waiting is better than paying more than a coin's value divided by this. */
     static final int VALUE_DIVISOR = 2;

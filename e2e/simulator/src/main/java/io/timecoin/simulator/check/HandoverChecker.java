@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks each lock report as it is made, and each takeover as it completes (finality.md, Lock handover). */
+/** Checks each lock report as it is made, and each takeover as it completes (old-locks.md, Lock handover). */
 final class HandoverChecker implements Checker {
     private record Report(VirtualNode author, long set, Hash whole, boolean handsOn) {}
 

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Resends, once a quorum approves again, the payments that this voter locked while there was none (finality.md, After
- * an outage). Such a payment has left the mempool through no fault of its own. The returning voters do not know it, so
+ * Resends, once a quorum approves again, the payments that this voter locked while there was none (mempool.md, After an
+ * outage). Such a payment has left the mempool through no fault of its own. The returning voters do not know it, so
  * they would lock the next spend of its coins, and the split would freeze those for good.
  *
  * <p>A payment that had its chance before the outage is not resent, and neither is one that a voter contests:

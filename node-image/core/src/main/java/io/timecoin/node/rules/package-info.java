@@ -1,4 +1,4 @@
-/** Decides when a voter supports the next rule set, or a change of seats (rule-sets.md). */
+/** Decides when a voter supports the next rule set, or a change of seats (membership.md, Rule sets). */
 @NullMarked
 package io.timecoin.node.rules;
 

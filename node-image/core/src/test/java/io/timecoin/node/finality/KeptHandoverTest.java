@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Masternode 0 had completed the handover to set 1 at height 1, and is repaired. Nobody reports again (finality.md,
+ * Masternode 0 had completed the handover to set 1 at height 1, and is repaired. Nobody reports again (old-locks.md,
  * Keeping the lock handover).
  */
 class KeptHandoverTest extends ScriptedVoters {

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A store at height 7, whose record is lower, is replaced by one at height 2 or below (finality.md, Approving after a
+ * A store at height 7, whose record is lower, is replaced by one at height 2 or below (repairs.md, Approving after a
  * repair).
  */
 @ParameterizedClass

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The rule set, and the optional motion, rewind or settlement, that a leader chooses for its block (rule-sets.md).
+ * The rule set, and the optional motion, rewind or settlement, that a leader chooses for its block (membership.md, Rule
+ * sets).
  *
  * @param rules the rule set of this block and later ones
  * @param rewind in a rewind block, the number of the voter set that it begins (rewind.md, How a rewind works)

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
-/** Defines the fee rules (rule-sets.md, protocol.md, Transactions). Amounts are units of 10^-8 TIME. */
+/** Defines the fee rules (membership.md, protocol.md, Transactions). Amounts are units of 10^-8 TIME. */
 public final class Fees {
     /** The minimum fee: 0.001 TIME. The reference node accepts a hundredth of it, contrary to its documentation. */
     public static final long MINIMUM = 100_000;
@@ -25,7 +25,7 @@ public final class Fees {
 
     /**
      * Returns the fee that pays for this many serialized bytes. It is no rule of validity: a payment with less gets the
-     * block space that others leave (finality.md, Admission).
+     * block space that others leave (mempool.md).
      */
     public static long forSize(long bytes) {
         return bytes * PER_BYTE;

@@ -3,7 +3,10 @@ package io.timecoin.node.chain;
 import java.util.List;
 import java.util.Optional;
 
-/** The versions of the consensus rules that this release supports (rule-sets.md). Block headers state theirs. */
+/**
+ * The versions of the consensus rules that this release supports (membership.md, Rule sets). Block headers state
+ * theirs.
+ */
 public enum RuleSet {
     /** The rules of release 1.0.0. */
     FIRST(1),

@@ -15,7 +15,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Stops accepting new payments when they delay a block (finality.md, Blocks come first). Consensus votes wait in the
+ * Stops accepting new payments when they delay a block (mempool.md, Blocks come first). Consensus votes wait in the
  * same queues as payments.
  *
  * <p>The node counts as overloaded only if several payments are slow and a block is late at the same time. A late block

@@ -31,8 +31,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Decides whether a transaction may enter the mempool (finality.md, Admission). The first rule that refuses it gives
- * the answer.
+ * Decides whether a transaction may enter the mempool (mempool.md). The first rule that refuses it gives the answer.
  */
 public final class MempoolAdmission {
     /**

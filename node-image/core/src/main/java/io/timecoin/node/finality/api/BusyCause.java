@@ -3,7 +3,7 @@ package io.timecoin.node.finality.api;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Why a node answers a payment with {@link SubmissionOutcome.Reason#BUSY}, and what helps (finality.md, Admission). */
+/** Why a node answers a payment with {@link SubmissionOutcome.Reason#BUSY}, and what helps (mempool.md). */
 public enum BusyCause {
     BACKLOG("final transactions fill more than two blocks; try again after a block"),
     CLOSING(

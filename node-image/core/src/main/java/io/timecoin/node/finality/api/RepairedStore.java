@@ -7,7 +7,7 @@ import io.timecoin.node.crypto.Hash;
 
 /**
  * How far a node's store had got before a repair ({@code resync}, {@code restore} or {@code snapshot import}) replaced
- * its blocks. The node relies on this only if its new chain has the same block at that height (finality.md, Approving
+ * its blocks. The node relies on this only if its new chain has the same block at that height (repairs.md, Approving
  * after a repair).
  *
  * @param height of its head; 0 if that was unreadable

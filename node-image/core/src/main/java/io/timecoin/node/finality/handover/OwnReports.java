@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Builds and signs this node's lock reports. A report lists the payments that the node had locked when a voter set
- * ended, and that no block has decided (finality.md, Lock handover).
+ * ended, and that no block has decided (old-locks.md, Lock handover).
  */
 final class OwnReports {
     /**

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 
 /**
  * Prepares this voter's old locks for the block that activates rule set 4, which must hold their payments
- * (rule-sets.md). It sends them again, so that they become final or turn out to have a rival. No block can hold two
- * rivals, so those keep the activation waiting until the node's owner names them.
+ * (old-locks.md, Activating rule set 4). It sends them again, so that they become final or turn out to have a rival. No
+ * block can hold two rivals, so those keep the activation waiting until the node's owner names them.
  */
 final class UnresolvedLocks {
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * One part of a voter's list of the unconfirmed transactions that it has locked, sent when a voter set has ended
- * (finality.md, Lock handover). By signing it, the voter promises to approve nothing more in that set. A long list is
+ * (old-locks.md, Lock handover). By signing it, the voter promises to approve nothing more in that set. A long list is
  * split into several parts, each signed separately.
  *
  * @param set number of the voter set that has ended
