@@ -3,6 +3,7 @@ package io.timecoin.wallet;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +160,14 @@ public final class Account {
                 .toList();
     }
 
+    /** Returns the IDs of forgotten transactions that pay this request, or a part of it. */
+    public List<Hash> forgottenLike(Order request) {
+        return file.wallet().forgotten().stream()
+                .filter(spend -> !request.paidBy(spend.transaction()).isEmpty())
+                .map(PendingSpend::txid)
+                .toList();
+    }
+
     /** Like {@link #prepare}, and also reads every coin, as {@link #holdings} does. */
     public Quote quote(Order request) throws WalletException, NodeException, InterruptedException {
         Prepared prepared = prepare(request);
@@ -172,7 +182,7 @@ public final class Account {
      *
      * @throws WalletException if the ID belongs to another payment, an address is on another network, funds are
      *     insufficient, the wallet file has no room for it, the node does not confirm a previously final transaction of
-     *     this ID, or it cannot tell whether another copy has paid it
+     *     this ID, it cannot tell whether another copy has paid it, or a frozen transaction may still pay it
      */
     public Prepared prepare(Order request) throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : request.recipients()) {
@@ -188,9 +198,13 @@ public final class Account {
         }
         requireStillFinal(stored);
         requireRoomForId(stored);
+        if (!stored.isOpen()) {
+            return new Prepared(stored, PaymentPlan.EMPTY, 0, OptionalLong.empty());
+        }
+        Replacement replacement = Replacement.read(outbox, keys.keySet());
         Order order = copies.recognize(stored);
         CoinSearch search = search();
-        PaymentPlan plan = plan(order, search);
+        PaymentPlan plan = plan(order, search, replacement);
         requireRoomForCoins(plan);
         long away = Recipient.total(plan.paid().stream().filter(one -> !keys.containsKey(one.address())).toList());
         return new Prepared(order, plan, away + plan.fee(), search.spendable());
@@ -291,15 +305,27 @@ public final class Account {
         }
     }
 
-    private PaymentPlan plan(Order order, CoinSearch search)
+    private PaymentPlan plan(Order order, CoinSearch search, Replacement replacement)
             throws WalletException, NodeException, InterruptedException {
         if (!order.isOpen()) {
             return PaymentPlan.EMPTY;
         }
         PaymentPlanner planner = new PaymentPlanner(node, notices);
-        return order.sweep()
-                ? planner.sweep(search.all(), order.recipients().getFirst().address())
-                : planner.pay(search, order.unpaid());
+        if (order.sweep()) {
+            return planner.sweep(search.all(), order.recipients().getFirst().address());
+        }
+        List<Coin> required = replacement.requiredCoins(file.wallet(), order);
+        if (required.isEmpty()) {
+            return planner.pay(search, order.unpaid());
+        }
+        boolean isToItself = order.recipients().stream().map(Recipient::address).allMatch(keys::containsKey);
+        return planner.payWith(required, search, order.unpaid())
+                .filter(plan -> isToItself || plan.coins().size() >= required.size())
+                .orElseThrow(() ->
+                        new WalletException(
+                                WalletException.Reason.UNCONFIRMED,
+                                "an earlier transaction that can still become final must lose its coins to this payment, which does not fit one transaction then. Nothing was sent; first run time-cli send %s 0.001"
+                                        .formatted(CoinSelection.largestFirst(required).getFirst().owner())));
     }
 
     /** Like {@link #send(Prepared, Duration)}. */
@@ -382,10 +408,17 @@ public final class Account {
         List<PendingSpend> spends = new ArrayList<>(file.wallet().pending());
         spends.removeIf(spend -> outcomes.containsKey(spend.txid()));
         Set<OutPoint> claimed =
-                spends.stream().flatMap(spend -> spend.transaction().spends().stream()).collect(Collectors.toSet());
+                spends.stream()
+                        .flatMap(spend -> spend.transaction().spends().stream())
+                        .collect(Collectors.toCollection(HashSet::new));
         for (HeldPayments.Held held : HeldPayments.of(node, file.wallet(), keys.keySet(), pace.now(), progress)) {
             // Sending both sides of a conflict could split the voters that have locked neither.
-            if (held.coins().stream().map(Coin::outpoint).noneMatch(claimed::contains)) {
+            List<OutPoint> inputs =
+                    held.transaction()
+                            .map(Transaction::spends)
+                            .orElse(held.coins().stream().map(Coin::outpoint).toList());
+            if (Collections.disjoint(inputs, claimed)) {
+                claimed.addAll(inputs);
                 held.spend().ifPresentOrElse(spends::add, () -> outcomes.put(held.txid(), NOT_RETURNED));
             }
         }

@@ -81,7 +81,7 @@ final class FeeBySize {
         }
     }
 
-    private static long shortfall(Draft draft) {
+    static long shortfall(Draft draft) {
         Bytes proof = Bytes.of(new byte[SpendProof.LENGTH]);
         List<TxInput> inputs = draft.coins().stream().map(coin -> new TxInput(coin.outpoint(), proof, 0)).toList();
         return Fees.forSize(Bincode.size(new Transaction(TransactionRules.VERSION, inputs, draft.outputs(), 0, 0)))

@@ -72,7 +72,7 @@ public final class HeldPayments {
     }
 
     /** A transaction that has lost one coin to another may still hold the rest. */
-    private static boolean hasFailed(Held payment, WalletNode node) throws NodeException, InterruptedException {
+    static boolean hasFailed(Held payment, WalletNode node) throws NodeException, InterruptedException {
         Set<OutPoint> kept = payment.coins().stream().map(Coin::outpoint).collect(Collectors.toSet());
         for (OutPoint input : payment.transaction().map(Transaction::spends).orElse(List.of())) {
             if (!kept.contains(input)

@@ -32,8 +32,15 @@ public record Holdings(List<Entry> entries) {
      * @param cause a human-readable reason why it is not spendable; empty if it is
      * @param spender the transaction that holds a pending or frozen coin
      * @param masternode the masternode whose collateral it is, if any
+     * @param freeAt from when the voters may free a frozen coin; empty under a rule set whose locks never end
      */
-    public record Entry(Coin coin, State state, String cause, Optional<Hash> spender, Optional<Member> masternode) {}
+    public record Entry(
+            Coin coin,
+            State state,
+            String cause,
+            Optional<Hash> spender,
+            Optional<Member> masternode,
+            Optional<Instant> freeAt) {}
 
     public Holdings {
         entries = List.copyOf(entries);
@@ -51,22 +58,25 @@ public record Holdings(List<Entry> entries) {
 
     private static Entry entry(WalletNode.Output output, Optional<Hash> own, Instant now) {
         Coin coin = output.coin();
-        if (output.hold().orElse(null) instanceof WalletNode.Hold.Spend(Hash txid, Instant since)) {
-            if (own.isPresent() && !own.get().equals(txid)) {
-                return held(
+        if (output.hold().orElse(null) instanceof WalletNode.Hold.Spend hold) {
+            if (own.isPresent() && !own.get().equals(hold.txid())) {
+                return frozen(
                         coin,
-                        State.FROZEN,
                         own.get(),
-                        "two transactions spend the same coins and neither is final: " + own.get() + " and " + txid);
+                        hold,
+                        "two transactions spend the same coins and neither is final: "
+                                + own.get()
+                                + " and "
+                                + hold.txid());
             }
-            return since.plus(FROZEN_AFTER).isBefore(now)
-                    ? held(
+            return hold.since().plus(FROZEN_AFTER).isBefore(now)
+                    ? frozen(
                             coin,
-                            State.FROZEN,
-                            txid,
+                            hold.txid(),
+                            hold,
                             "%s has had no quorum since %s: a conflicting transaction spends the same coins, or too few masternodes were running. time-cli wallet resend sends it again"
-                                    .formatted(txid, since))
-                    : pending(coin, txid);
+                                    .formatted(hold.txid(), hold.since()))
+                    : pending(coin, hold.txid());
         }
         if (own.isPresent()) {
             return pending(coin, own.get());
@@ -77,16 +87,33 @@ public record Holdings(List<Entry> entries) {
                         State.LOCKED,
                         "collateral of the masternode " + member.name(),
                         Optional.empty(),
-                        Optional.of(member))
-                : new Entry(coin, State.SPENDABLE, "", Optional.empty(), Optional.empty());
+                        Optional.of(member),
+                        Optional.empty())
+                : new Entry(coin, State.SPENDABLE, "", Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static Entry pending(Coin coin, Hash txid) {
-        return held(coin, State.PENDING, txid, "spent by " + txid + ", which is not final yet");
+        return new Entry(
+                coin,
+                State.PENDING,
+                "spent by " + txid + ", which is not final yet",
+                Optional.of(txid),
+                Optional.empty(),
+                Optional.empty());
     }
 
-    private static Entry held(Coin coin, State state, Hash spender, String cause) {
-        return new Entry(coin, state, cause, Optional.of(spender), Optional.empty());
+    private static Entry frozen(Coin coin, Hash spender, WalletNode.Hold.Spend hold, String cause) {
+        return new Entry(
+                coin,
+                State.FROZEN,
+                cause + hold.freeAt().map(Holdings::whenBack).orElse(""),
+                Optional.of(spender),
+                Optional.empty(),
+                hold.freeAt());
+    }
+
+    private static String whenBack(Instant freeAt) {
+        return ". The coins are back within a few blocks of " + freeAt;
     }
 
     public List<Coin> coins(State state) {

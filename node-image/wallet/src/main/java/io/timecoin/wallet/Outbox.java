@@ -33,7 +33,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     /**
      * Asks the node about the pending transactions, and drops those that are final or have failed. Submits nothing.
      *
-     * @return the transactions that were dropped
+     * @return the transactions that were dropped, and the forgotten ones that have become final
      */
     public Map<Hash, SpendOutcome> settle() throws NodeException, InterruptedException, IOException {
         Map<Hash, SpendOutcome> decided = new LinkedHashMap<>();
@@ -51,8 +51,30 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
                     .filter(outcome -> !(outcome instanceof SpendOutcome.Pending))
                     .ifPresent(outcome -> decided.put(spend.txid(), outcome));
         }
-        file.learn(wallet -> without(decided, wallet));
+        Map<Hash, SpendOutcome> ofForgotten = outcomesOfForgotten();
+        file.learn(wallet -> without(decided, wallet).withoutForgotten(ofForgotten.keySet()));
+        ofForgotten.forEach((txid, outcome) -> {
+            if (outcome instanceof SpendOutcome.Final) {
+                decided.put(txid, outcome);
+            }
+        });
         return decided;
+    }
+
+    /**
+     * Returns the forgotten transactions that have lost a coin, and so cannot pay anything more. A pruned node may not
+     * know which transaction took it.
+     */
+    Map<Hash, SpendOutcome> outcomesOfForgotten() throws NodeException, InterruptedException {
+        Set<OutPoint> unspent = unspent(file.wallet().forgotten());
+        Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>();
+        for (PendingSpend spend : file.wallet().forgotten()) {
+            Optional<SpendOutcome> outcome = outcomeFromInputs(spend, unspent);
+            if (outcome.isPresent() && (!(outcome.get() instanceof SpendOutcome.Pending) || node.isPruned())) {
+                outcomes.put(spend.txid(), outcome.get());
+            }
+        }
+        return outcomes;
     }
 
     /**
@@ -162,7 +184,8 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     }
 
     /**
-     * Drops a pending transaction that the network does not have, so that its coins and its ID can be used again.
+     * Drops a pending transaction that the network does not have, so that its coins and its ID can be used again. The
+     * next payment spends one of its coins, because the payee may have kept it.
      *
      * @throws WalletException if it is or may become final, or the node cannot tell
      */
@@ -174,7 +197,22 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
                     "%s was not forgotten, because %s, and a retry would pay twice. Settle it with time-cli wallet resend"
                             .formatted(spend.txid(), danger.get()));
         }
-        file.update(wallet -> wallet.withoutFailed(spend.txid()));
+        forgetUnchecked(file, spend);
+    }
+
+    /**
+     * Like {@link #forget}, without asking a node.
+     *
+     * @throws WalletException if the wallet has {@link Wallet#MAX_FORGOTTEN} forgotten transactions
+     */
+    public static void forgetUnchecked(WalletFile file, PendingSpend spend) throws WalletException, IOException {
+        if (file.wallet().forgotten().size() >= Wallet.MAX_FORGOTTEN) {
+            throw new WalletException(
+                    WalletException.Reason.BAD_INPUT,
+                    "%s was not forgotten, because the wallet remembers at most %d forgotten transactions that can still become final. Any payment ends those, also one to yourself; then run time-cli wallet pending"
+                            .formatted(spend.txid(), Wallet.MAX_FORGOTTEN));
+        }
+        file.update(wallet -> wallet.withForgotten(spend));
     }
 
     private Optional<String> whyMayBePaid(PendingSpend spend) throws NodeException, InterruptedException {

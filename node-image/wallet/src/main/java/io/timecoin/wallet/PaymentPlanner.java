@@ -3,6 +3,7 @@ package io.timecoin.wallet;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.RuleSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +35,34 @@ record PaymentPlanner(WalletNode node, Consumer<String> notices) {
                                 !priced.mayWait()
                                         && (priced.plan().drafts().size() == 1
                                                 || search.count() >= SEARCH_BEFORE_SPLIT)));
+    }
+
+    /**
+     * Plans a payment that spends the required coins, or as many of them as one transaction takes.
+     *
+     * @return empty if it needs several transactions, of which the later ones could become final without the first
+     */
+    Optional<PaymentPlan> payWith(List<Coin> required, CoinSearch search, List<Recipient> recipients)
+            throws WalletException, NodeException, InterruptedException {
+        for (Recipient recipient : recipients) {
+            CoinSelection.requirePayable(recipient.amount());
+        }
+        RuleSet rules = node.rules();
+        boolean isCrowded = node.needsFeeBySize();
+        List<Coin> first = CoinSelection.largestFirst(required).stream().limit(CoinSelection.MAX_INPUTS).toList();
+        return search.until(
+                Recipient.total(recipients),
+                coins -> {
+                    Optional<PaymentPlan.Draft> draft =
+                            new RequiredCoins(first, recipients, rules, isCrowded)
+                                    .pay(coins)
+                                    .or(() -> new RequiredCoins(first, recipients, rules, false).pay(coins));
+                    if (draft.isEmpty() && coins.size() <= CoinSelection.MAX_INPUTS) {
+                        throw CoinSelection.insufficient(coins, Recipient.total(recipients));
+                    }
+                    return draft.map(one -> new PaymentPlan(List.of(one)));
+                },
+                Optional::isPresent);
     }
 
     private Priced pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules)

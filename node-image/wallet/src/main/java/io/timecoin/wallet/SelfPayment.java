@@ -64,7 +64,7 @@ final class SelfPayment {
         return new Draft(draft.coins(), List.of(new Recipient(to.address(), to.amount() + saved)), 0, fee);
     }
 
-    private static long gains(Draft draft) {
+    static long gains(Draft draft) {
         return gains(
                 draft.coins(),
                 Stream.concat(

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param derived the number of addresses issued; at least 1
  * @param imported seeds of imported keys, which the recovery phrase does not restore
  * @param pending signed transactions that are not yet known to be final, oldest first
+ * @param forgotten transactions that the owner has given up, and that anybody who has them can still make final
  * @param book labels and watch-only addresses
  * @param orders payments that have an ID or a pending transaction, oldest first
  * @param reconciliation how far {@code orders} can be trusted to list every ID that was paid
@@ -35,6 +36,7 @@ public record Wallet(
         int derived,
         List<Bytes> imported,
         List<PendingSpend> pending,
+        List<PendingSpend> forgotten,
         AddressBook book,
         List<Order> orders,
         ReconciliationMark reconciliation) {
@@ -53,12 +55,16 @@ public record Wallet(
      */
     public static final int MAX_PAYMENT_IDS = 100_000;
 
+    /** Maximum number of forgotten transactions. They then take no more room than the pending ones can. */
+    public static final int MAX_FORGOTTEN = MAX_PENDING_COINS / CoinSelection.MAX_INPUTS;
+
     public Wallet {
         if (derived < 1 || derived > MAX_ADDRESSES) {
             throw new IllegalArgumentException("a wallet has 1 to " + MAX_ADDRESSES + " addresses, not " + derived);
         }
         imported = List.copyOf(imported);
         pending = List.copyOf(pending);
+        forgotten = List.copyOf(forgotten);
         orders = List.copyOf(orders);
     }
 
@@ -69,6 +75,7 @@ public record Wallet(
                 chainId,
                 mnemonic,
                 1,
+                List.of(),
                 List.of(),
                 List.of(),
                 AddressBook.EMPTY,
@@ -113,7 +120,8 @@ public record Wallet(
 
     /** Returns a copy with {@code count} derived addresses. */
     public Wallet withDerived(int count) {
-        return new Wallet(network, chainId, mnemonic, count, imported, pending, book, orders, reconciliation);
+        return new Wallet(
+                network, chainId, mnemonic, count, imported, pending, forgotten, book, orders, reconciliation);
     }
 
     /** The order with this id. */
@@ -162,6 +170,7 @@ public record Wallet(
                 derived,
                 more,
                 pending,
+                forgotten,
                 book.withoutWatched(OwnedKey.of(seed).address(network)),
                 orders,
                 reconciliation);
@@ -216,23 +225,44 @@ public record Wallet(
         return with(pending, reopened).withoutPending(txid);
     }
 
+    /**
+     * Returns a copy in which a pending transaction is forgotten. Its coins are free and its order may be paid again,
+     * but only together with one of those coins.
+     */
+    Wallet withForgotten(PendingSpend spend) {
+        return withoutFailed(spend.txid())
+                .withAllForgotten(Stream.concat(forgotten.stream(), Stream.of(spend)).toList());
+    }
+
+    /** Returns a copy without forgotten transactions that are final, or can never become final. */
+    Wallet withoutForgotten(Set<Hash> decided) {
+        return withAllForgotten(forgotten.stream().filter(spend -> !decided.contains(spend.txid())).toList());
+    }
+
+    private Wallet withAllForgotten(List<PendingSpend> spends) {
+        return new Wallet(network, chainId, mnemonic, derived, imported, pending, spends, book, orders, reconciliation);
+    }
+
     private Wallet with(List<PendingSpend> spends, List<Order> known) {
         Set<Hash> open = spends.stream().map(PendingSpend::txid).collect(Collectors.toSet());
         List<Order> kept =
                 known.stream()
                         .filter(order -> order.id().isPresent() || order.txids().stream().anyMatch(open::contains))
                         .toList();
-        return new Wallet(network, chainId, mnemonic, derived, imported, spends, book, kept, reconciliation);
+        List<PendingSpend> stillForgotten = forgotten.stream().filter(spend -> !open.contains(spend.txid())).toList();
+        return new Wallet(
+                network, chainId, mnemonic, derived, imported, spends, stillForgotten, book, kept, reconciliation);
     }
 
     /** Returns a copy with another address book. */
     public Wallet withBook(AddressBook changed) {
-        return new Wallet(network, chainId, mnemonic, derived, imported, pending, changed, orders, reconciliation);
+        return new Wallet(
+                network, chainId, mnemonic, derived, imported, pending, forgotten, changed, orders, reconciliation);
     }
 
     /** Returns a copy with another state of reconciliation. */
     public Wallet withReconciliation(ReconciliationMark changed) {
-        return new Wallet(network, chainId, mnemonic, derived, imported, pending, book, orders, changed);
+        return new Wallet(network, chainId, mnemonic, derived, imported, pending, forgotten, book, orders, changed);
     }
 
     /** Omits the secrets. */

@@ -59,14 +59,8 @@ final class WalletCodec {
                 for (Map.Entry<String, JsonNode> field : root.properties()) {
                     json.writeObjectField(field.getKey(), field.getValue());
                 }
-                json.writeArrayFieldStart("pending");
-                for (PendingSpend spend : wallet.pending()) {
-                    json.writeTree(
-                            JSON.createObjectNode()
-                                    .put("transaction", Bincode.encode(spend.transaction()).toHex())
-                                    .put("signedAt", spend.signedAt()));
-                }
-                json.writeEndArray();
+                write("pending", wallet.pending(), json);
+                write("forgotten", wallet.forgotten(), json);
                 json.writeArrayFieldStart("orders");
                 for (Order order : wallet.orders()) {
                     json.writeTree(toJson(order));
@@ -80,12 +74,24 @@ final class WalletCodec {
         }
     }
 
+    private static void write(String name, List<PendingSpend> spends, JsonGenerator json) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (PendingSpend spend : spends) {
+            json.writeTree(
+                    JSON.createObjectNode()
+                            .put("transaction", Bincode.encode(spend.transaction()).toHex())
+                            .put("signedAt", spend.signedAt()));
+        }
+        json.writeEndArray();
+    }
+
     /**
      * @throws IllegalArgumentException if the JSON is not a valid wallet
      */
     static Wallet read(byte[] json) {
         ObjectNode root = JSON.createObjectNode();
         List<PendingSpend> pending = List.of();
+        List<PendingSpend> forgotten = List.of();
         List<Order> orders = List.of();
         try (JsonParser parser = JSON.createParser(json)) {
             parser.nextToken();
@@ -93,6 +99,7 @@ final class WalletCodec {
                 parser.nextToken();
                 switch (name) {
                     case "pending" -> pending = elements(parser, WalletCodec::spend);
+                    case "forgotten" -> forgotten = elements(parser, WalletCodec::spend);
                     case "orders" -> orders = elements(parser, WalletCodec::order);
                     default -> root.set(name, JSON.readTree(parser));
                 }
@@ -108,6 +115,7 @@ final class WalletCodec {
                 root.path("derived").asInt(),
                 texts(root.path("imported")).stream().map(Bytes::fromHex).toList(),
                 pending,
+                forgotten,
                 book(root),
                 orders,
                 reconciliation(root.path(RECONCILIATION), orders));

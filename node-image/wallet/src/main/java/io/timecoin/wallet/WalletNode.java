@@ -97,8 +97,30 @@ public interface WalletNode {
         /** Spending the output deregisters this masternode. */
         record Collateral(Member masternode) implements Hold {}
 
-        /** A transaction that is not final spends the output. */
-        record Spend(Hash txid, Instant since) implements Hold {}
+        /**
+         * A transaction that is not final spends the output.
+         *
+         * @param freeAt from when the voters may end this hold; empty under a rule set whose locks never end
+         */
+        record Spend(Hash txid, Instant since, Optional<Instant> freeAt) implements Hold {
+            /** A hold that never ends. */
+            public Spend(Hash txid, Instant since) {
+                this(txid, since, Optional.empty());
+            }
+        }
+    }
+
+    /**
+     * An output for which its owner has signed transactions that are not final, on a chain whose locks end. Whoever has
+     * one of them can submit it again until another one spends the output.
+     *
+     * @param output has no hold once the voters have freed it
+     * @param spenders those that the node has seen
+     */
+    record Dispute(Output output, List<Hash> spenders) {
+        public Dispute {
+            spenders = List.copyOf(spenders);
+        }
     }
 
     /** The node did not accept a transaction. */
@@ -143,6 +165,14 @@ public interface WalletNode {
     /** Returns the totals of {@link #outputs}, if the node can give them without listing every output. */
     default Optional<Summary> summary(Collection<Address> owners) throws NodeException, InterruptedException {
         return Optional.empty();
+    }
+
+    /**
+     * Returns the disputed outputs of up to {@link #MAX_OWNERS} addresses. Without them, a wallet file may pay again
+     * what another copy has signed for a frozen coin.
+     */
+    default List<Dispute> disputes(Collection<Address> owners) throws NodeException, InterruptedException {
+        return List.of();
     }
 
     /** Whether any of these addresses has ever been paid. */

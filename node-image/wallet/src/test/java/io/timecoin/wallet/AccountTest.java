@@ -174,6 +174,7 @@ class AccountTest {
                         1,
                         List.of(),
                         old.pending(),
+                        old.forgotten(),
                         old.book(),
                         orders,
                         old.reconciliation()));

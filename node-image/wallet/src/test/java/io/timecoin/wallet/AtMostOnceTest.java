@@ -1,11 +1,13 @@
 package io.timecoin.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -14,6 +16,7 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,17 +34,21 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs random payments, refusals, lost responses, crashes, retries, conflicting spends and restores against a model. A
- * failure reports its seed.
+ * Runs random payments, refusals, lost responses, crashes, retries, conflicting spends, closing blocks and restores
+ * against a model. Payees keep every signed payment, and submit it when they like. A failure reports its seed.
  */
 class AtMostOnceTest {
     private static final int STEPS = 80;
     private static final int GAP = 5;
+    private static final int SEEDS = 25;
+    private static final String PAID_TWICE = "no order is paid twice";
 
     private final Path folder;
 
@@ -49,13 +57,34 @@ class AtMostOnceTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("seeds", 25));
+        return IntStream.range(0, Integer.getInteger("seeds", SEEDS));
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void noPaymentIsMadeTwiceAndTheBalanceAddsUp(int seed) throws Exception {
-        try (Run run = new Run(new Random(seed * 7_919L), seed % 2 == 0 ? RuleSet.FIRST : RuleSet.NEWEST)) {
+        run(seed, Outbox::forgetUnchecked);
+    }
+
+    @Test
+    @Tag("slow")
+    void aWalletThatKeepsNothingOfAForgottenPaymentIsCaught() {
+        assertThatThrownBy(
+                        () -> {
+                            for (int seed = 0; seed < SEEDS; seed++) {
+                                run(seed, (file, spend) -> file.update(wallet -> wallet.withoutFailed(spend.txid())));
+                            }
+                        })
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining(PAID_TWICE);
+    }
+
+    private interface Forgetting {
+        void forget(WalletFile file, PendingSpend spend) throws WalletException, IOException;
+    }
+
+    private void run(int seed, Forgetting forgetting) throws Exception {
+        try (Run run = new Run(new Random(seed * 7_919L), seed % 2 == 0 ? RuleSet.FIRST : RuleSet.NEWEST, forgetting)) {
             for (int step = 0; step < STEPS; step++) {
                 run.step();
                 run.check();
@@ -77,11 +106,15 @@ class AtMostOnceTest {
 
         private final Set<Hash> reportedFailed = new HashSet<>();
         private final Set<OutPoint> frozen = new HashSet<>();
+        private final Set<Transaction> keptByPayees = new LinkedHashSet<>();
+        private final Forgetting forgetting;
+        private final Path home = Files.createTempDirectory(folder, "run");
         private long collateral;
         private int restores;
         private WalletFile file;
 
-        Run(Random random, RuleSet rules) throws WalletException, IOException {
+        Run(Random random, RuleSet rules, Forgetting forgetting) throws WalletException, IOException {
+            this.forgetting = forgetting;
             this.random = random;
             this.node = new MemoryNode(rules);
             this.file = WalletFile.create(path(), MemoryNode.newWallet(), MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
@@ -89,7 +122,7 @@ class AtMostOnceTest {
         }
 
         private Path path() {
-            return folder.resolve("wallet-" + restores);
+            return home.resolve("wallet-" + restores);
         }
 
         private Account account() {
@@ -101,13 +134,16 @@ class AtMostOnceTest {
             node.fail(() -> random.nextInt(4) == 0 ? pick(faults) : MemoryNode.Fault.NONE);
             node.quorum(random.nextInt(4) > 0);
             try {
-                switch (random.nextInt(16)) {
+                switch (random.nextInt(20)) {
                     case 0, 1, 2, 3 -> pay(newOrder());
                     case 4, 5, 6, 7 -> pay(repeatable.isEmpty() ? newOrder() : pick(repeatable));
                     case 8, 9 -> note(account().outbox().deliver(file.wallet().pending(), timeout(), false));
                     case 10, 11 -> receive();
                     case 12, 13 -> spendElsewhere();
                     case 14 -> node.sleep(Duration.ofSeconds(random.nextInt(120)));
+                    case 15 -> forgetAndPayAgain();
+                    case 16, 17 -> keptByPayees.forEach(node::accept);
+                    case 18 -> closeSet();
                     default -> restoreOrRegister();
                 }
             } catch (MemoryNode.Crash _) {
@@ -116,9 +152,40 @@ class AtMostOnceTest {
             } catch (NodeException e) {
                 assertThat(e).hasMessageMatching("the node is unreachable|the answer was lost");
             } catch (WalletException e) {
-                assertThat(e.reason()).isEqualTo(WalletException.Reason.INSUFFICIENT_FUNDS);
+                assertThat(e.reason() == WalletException.Reason.INSUFFICIENT_FUNDS || waitsForCoins(e))
+                        .as(e.getMessage())
+                        .isTrue();
             }
+            file.wallet().pending().forEach(spend -> keptByPayees.add(spend.transaction()));
             node.fail(() -> MemoryNode.Fault.NONE);
+        }
+
+        /** A payment may wait only while another one can still become final. */
+        private boolean waitsForCoins(WalletException refusal) {
+            return refusal.reason() == WalletException.Reason.UNCONFIRMED
+                    && !(node.disputes(handedOut).isEmpty() && file.wallet().forgotten().isEmpty());
+        }
+
+        /** The owner gives up a payment that only the payee has, and gets a coin that suits the order better. */
+        private void forgetAndPayAgain() throws Exception {
+            Order order = newOrder();
+            Account account = account();
+            Account.Prepared payment = account.prepare(order);
+            account.beforeSending(_ -> node.fail(() -> MemoryNode.Fault.UNREACHABLE));
+            Hash txid = account.send(payment, Duration.ZERO).order().txids().getFirst();
+            node.fail(() -> MemoryNode.Fault.NONE);
+            PendingSpend spend = file.wallet().pending(txid).orElseThrow();
+            keptByPayees.add(spend.transaction());
+            forgetting.forget(file, spend);
+            node.mint(handedOut.getFirst(), Recipient.total(order.recipients()) + MemoryNode.TIME / 10);
+            pay(order);
+        }
+
+        private void closeSet() {
+            if (node.rules() == RuleSet.NEWEST) {
+                node.closeSet();
+                frozen.clear();
+            }
         }
 
         private Order newOrder() {
@@ -225,7 +292,7 @@ class AtMostOnceTest {
         }
 
         void check() throws NodeException, InterruptedException {
-            intended.forEach(one -> assertThat(node.received(one.address())).isIn(0L, one.amount()));
+            intended.forEach(one -> assertThat(node.received(one.address())).as(PAID_TWICE).isIn(0L, one.amount()));
             assertThat(node.finals()).noneMatch(reportedFailed::contains);
             Holdings holdings = account().holdings();
             assertThat(Arrays.stream(Holdings.State.values()).mapToLong(holdings::sum).sum())
@@ -244,10 +311,16 @@ class AtMostOnceTest {
         void finish() throws Exception {
             node.quorum(true);
             node.sleep(Holdings.FROZEN_AFTER.multipliedBy(2));
+            closeSet();
+            note(account().outbox().settle());
+            note(account().outbox().deliver(file.wallet().pending(), Duration.ofSeconds(1), false));
             for (Order order : repeatable) {
                 node.mint(handedOut.getFirst(), 100 * MemoryNode.TIME);
                 Account account = account();
                 note(account.outbox().settle());
+                if (isBlockedForEver(order)) {
+                    continue;
+                }
                 note(account.send(account.quote(order), Duration.ofSeconds(1)).outcomes());
                 Set<Hash> stuck =
                         file.wallet().pending().stream()
@@ -258,9 +331,20 @@ class AtMostOnceTest {
                     order.recipients().forEach(one -> assertThat(node.received(one.address())).isEqualTo(one.amount()));
                 }
             }
+            keptByPayees.forEach(node::accept);
+            node.advance();
             check();
             assertThat(account().holdings().coins(Holdings.State.FROZEN).stream().map(Coin::outpoint))
                     .containsExactlyInAnyOrderElementsOf(frozen);
+        }
+
+        /** Whether its forgotten payment has a coin that is frozen under rules whose locks never end. */
+        private boolean isBlockedForEver(Order order) {
+            Set<OutPoint> stuck = new HashSet<>(frozen);
+            stuck.addAll(file.wallet().reserved());
+            return file.wallet().forgotten().stream()
+                    .map(PendingSpend::transaction)
+                    .anyMatch(one -> order.paysAnyRecipient(one) && stuck.containsAll(one.spends()));
         }
 
         private <T> T pick(List<T> list) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * An exchange takes deposits and pays withdrawals despite rewinds, old wallet backups, and lagging or pruned nodes.
- * Either its books match the chain, or a command has failed with the reason. A failure reports its seed.
+ * An exchange takes deposits and pays withdrawals despite rewinds, frozen coins, old wallet backups, and lagging or
+ * pruned nodes. Either its books match the chain, or a command has failed with the reason. A failure reports its seed.
  */
 class BooksMatchChainTest {
     private static final int STEPS = 60;
@@ -68,13 +69,14 @@ class BooksMatchChainTest {
         deposit();
         for (int step = 0; step < STEPS; step++) {
             chain.quorum(random.nextInt(4) > 0);
-            switch (random.nextInt(14)) {
+            switch (random.nextInt(15)) {
                 case 0, 1, 2 -> deposit();
                 case 3, 4, 5 -> credit(anyNode());
                 case 6, 7 -> withdraw(newWithdrawal(), chain);
                 case 8, 9, 10 -> withdraw(repeatable.isEmpty() ? newWithdrawal() : pick(repeatable), anyNode());
                 case 11 -> rewind();
                 case 12 -> copies.add(file.wallet());
+                case 13 -> repeatFrozenWithdrawalFromACopy();
                 default -> putCopyBack();
             }
             chain.advance();
@@ -96,10 +98,14 @@ class BooksMatchChainTest {
     }
 
     private void deposit() throws Exception {
+        deposit(random.nextLong(5, 50) * MemoryNode.TIME);
+    }
+
+    private void deposit(long amount) throws Exception {
         int used = new AddressScan(chain, _ -> {}).count(file.wallet(), GAP);
         Address address = file.update(wallet -> wallet.withDerived(used + 1)).addresses(used, used + 1).getFirst();
         assertThat(chain.received(address)).as("a new address was never paid").isZero();
-        Coin coin = chain.mint(address, random.nextLong(5, 50) * MemoryNode.TIME);
+        Coin coin = chain.mint(address, amount);
         paid.put(chain.height(), coin);
     }
 
@@ -144,6 +150,22 @@ class BooksMatchChainTest {
                 assertThat(chain.received(payee(order))).as("a full node confirms what is paid").isZero();
             }
         }
+    }
+
+    /** After the closing block, only the payee still has the first payment. */
+    private void repeatFrozenWithdrawalFromACopy() throws Exception {
+        Order order = newWithdrawal();
+        chain.quorum(false);
+        withdraw(order, chain);
+        List<Transaction> frozen = file.wallet().pending().stream().map(PendingSpend::transaction).toList();
+        frozen.forEach(chain::holdElsewhere);
+        chain.closeSet();
+        chain.quorum(true);
+        putCopyBack();
+        // The next payment prefers this coin to the freed one.
+        deposit(MemoryNode.TIME + MemoryNode.TIME / 100);
+        withdraw(order, chain);
+        frozen.stream().filter(order::paysAnyRecipient).forEach(chain::accept);
     }
 
     private void rewind() {

@@ -32,6 +32,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -51,6 +52,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     static final NetworkType NETWORK = NetworkType.TESTNET;
     static final Hash CHAIN = Hash.fromHex("5f".repeat(32));
 
+    static final Duration UNTIL_FREED = Duration.ofMinutes(10);
     private static final Duration UNTIL_RESENT = Duration.ofSeconds(4);
 
     /** The fault injected into one call. */
@@ -90,6 +92,13 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     private final Map<Hash, Transaction> unseen = new LinkedHashMap<>();
 
     private final Set<OutPoint> split = new HashSet<>();
+
+    /** The coins on which the voters are split, each with the spend that the other voters hold. */
+    private final Map<OutPoint, Hash> rivals = new HashMap<>();
+
+    /** The coins whose holds a closing block has ended, each with the transaction that held it. */
+    private final Map<OutPoint, Hash> released = new HashMap<>();
+
     private boolean seesOutage;
     private Instant outageEnd = Instant.EPOCH;
     private Supplier<Fault> faults = () -> Fault.NONE;
@@ -177,7 +186,62 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
 
     /** Locks a coin for a conflicting transaction that never reaches a quorum. */
     void freeze(Coin coin) {
-        holds.putIfAbsent(coin.outpoint(), new Hold.Spend(Hash.ZERO, now));
+        holds.putIfAbsent(coin.outpoint(), hold(Hash.ZERO));
+    }
+
+    /**
+     * Half of the voters hold a transaction, whose rival this node holds. Neither reaches a quorum, and this node keeps
+     * only the ID of the one that it has refused.
+     */
+    void holdElsewhere(Transaction transaction) {
+        transaction.spends().stream()
+                .filter(input -> holds.get(input) instanceof Hold.Spend)
+                .forEach(input -> rivals.putIfAbsent(input, transaction.txid()));
+    }
+
+    /** A closing block ends every hold, and drops the transactions that have rivals or have expired. */
+    void closeSet() {
+        resendUnseen();
+        mempool.values().removeIf(this::hasRival);
+        rivals.clear();
+        expired.clear();
+        for (OutPoint coin : List.copyOf(holds.keySet())) {
+            if (holds.get(coin) instanceof Hold.Spend hold && !mempool.containsKey(hold.txid())) {
+                holds.remove(coin);
+                released.put(coin, hold.txid());
+            }
+        }
+    }
+
+    private boolean hasRival(Transaction transaction) {
+        return transaction.spends().stream().anyMatch(rivals::containsKey);
+    }
+
+    private Hold.Spend hold(Hash txid) {
+        return new Hold.Spend(txid, now, Optional.of(now.plus(UNTIL_FREED)).filter(_ -> endsLocks()));
+    }
+
+    private boolean endsLocks() {
+        return rules.inForce() == RuleSet.NEWEST;
+    }
+
+    @Override
+    public List<Dispute> disputes(Collection<Address> owners) {
+        List<Dispute> disputes = new ArrayList<>();
+        for (Coin coin : endsLocks() ? coins(owners).toList() : List.<Coin>of()) {
+            OutPoint outpoint = coin.outpoint();
+            Optional<Hold> hold = Optional.ofNullable(holds.get(outpoint));
+            Hash holder = hold.orElse(null) instanceof Hold.Spend spend ? spend.txid() : null;
+            List<Hash> spenders =
+                    Stream.of(holder, released.get(outpoint), rivals.get(outpoint))
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .toList();
+            if (!spenders.isEmpty()) {
+                disputes.add(new Dispute(new Output(coin, hold), spenders));
+            }
+        }
+        return disputes;
     }
 
     /** Makes a transaction final that the other voters have approved, whatever this node has locked. */
@@ -207,15 +271,16 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
             resendUnseen();
         }
         if (quorum) {
-            mempool.values().forEach(this::makeFinal);
-            mempool.clear();
+            List<Transaction> approved = mempool.values().stream().filter(one -> !hasRival(one)).toList();
+            mempool.values().removeAll(approved);
+            approved.forEach(this::makeFinal);
         }
     }
 
     /** Drops the blocks above a height, and all transactions that are not in a block. */
     void rewind(int height) {
         List<Block> kept = List.copyOf(blocks.subList(0, height + 1));
-        Stream.of(unspent, spentBy, holds, mempool, finals, received).forEach(Map::clear);
+        Stream.of(unspent, spentBy, holds, rivals, released, mempool, finals, received).forEach(Map::clear);
         delayed.clear();
         blocks.clear();
         kept.forEach(this::append);
@@ -225,6 +290,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     MemoryNode replica(int lowest, int height) {
         MemoryNode replica = new MemoryNode(rules.inForce());
         blocks.subList(1, height + 1).forEach(replica::append);
+        replica.released.putAll(released);
         replica.prunedBelow = lowest;
         replica.quorum = false;
         replica.now = now;
@@ -302,7 +368,8 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
                 .filter(transaction.spends()::contains)
                 .forEach(split::add);
         mempool.put(transaction.txid(), transaction);
-        transaction.spends().forEach(input -> holds.put(input, new Hold.Spend(transaction.txid(), now)));
+        transaction.spends().forEach(released::remove);
+        transaction.spends().forEach(input -> holds.put(input, hold(transaction.txid())));
         return Optional.empty();
     }
 

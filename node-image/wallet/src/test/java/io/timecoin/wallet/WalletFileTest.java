@@ -71,6 +71,7 @@ class WalletFileTest {
                         1,
                         seeds,
                         List.of(),
+                        List.of(),
                         AddressBook.EMPTY,
                         List.of(),
                         ReconciliationMark.NONE);

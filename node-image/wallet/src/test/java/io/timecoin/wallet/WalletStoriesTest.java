@@ -9,6 +9,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,8 @@ class WalletStoriesTest {
         IGNORES_BLOCKS(WalletStory.PAID_TWICE),
         IGNORES_PRUNING(WalletStory.PAID_TWICE),
         IGNORES_PARTS(WalletStory.PAID_TWICE),
+        IGNORES_FREED_COINS(WalletStory.PAID_TWICE),
+        IGNORES_RIVALS(WalletStory.PAID_TWICE),
         IGNORES_OUTAGES(WalletStory.COIN_LOST),
         IGNORES_NEWER_ADDRESSES(WalletStory.WRONG_FIGURE);
 
@@ -51,6 +54,8 @@ class WalletStoriesTest {
                                         ((Optional<?>) found)
                                                 .map(Transaction.class::cast)
                                                 .map(Defect::untaggedIfSplit));
+                case IGNORES_FREED_COINS -> keepingDisputes(node, dispute -> dispute.output().hold().isPresent());
+                case IGNORES_RIVALS -> keepingDisputes(node, dispute -> dispute.output().hold().isEmpty());
                 case IGNORES_OUTAGES -> answering(node, "quorum", QuorumStatus.STEADY);
                 case IGNORES_NEWER_ADDRESSES -> answering(node, "anyUsed", false);
             };
@@ -102,6 +107,13 @@ class WalletStoriesTest {
 
     private static WalletNode answering(WalletNode node, String name, Object answer) {
         return changing(node, name, _ -> answer);
+    }
+
+    private static WalletNode keepingDisputes(WalletNode node, Predicate<WalletNode.Dispute> isKept) {
+        return changing(
+                node,
+                "disputes",
+                all -> ((List<?>) all).stream().map(WalletNode.Dispute.class::cast).filter(isKept).toList());
     }
 
     private static WalletNode changing(WalletNode node, String name, UnaryOperator<Object> change) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,8 +28,9 @@ import java.util.stream.Stream;
 
 /**
  * What an owner does with one wallet, drawn from a seed: pays and repeats IDs from several copies of the file, restores
- * it, forgets, resends and merges, while voters fail and commands are killed. One command runs at a time. Every second
- * story has a pruned node, and every third a payment of several transactions.
+ * it, forgets, resends and merges, while voters fail and commands are killed. One command runs at a time, except where
+ * two copies freeze a coin. Payees keep such payments, and submit them again after closing blocks. Every second story
+ * has a pruned node, and every third a payment of several transactions.
  */
 final class WalletStory {
     static final String PAID_TWICE = "no ID is paid twice";
@@ -59,6 +62,9 @@ final class WalletStory {
 
     /** Every transaction that any copy has signed for an order. Orders share recipients and amounts. */
     private final Map<Order, Set<Hash>> signed = new HashMap<>();
+
+    /** The payments that have frozen a coin. */
+    private final List<Transaction> keptByPayees = new ArrayList<>();
 
     private final boolean prunes;
     private final OptionalInt splitStep;
@@ -93,7 +99,7 @@ final class WalletStory {
     }
 
     private void step() throws Exception {
-        switch (random.nextInt(20)) {
+        switch (random.nextInt(25)) {
             case 0, 1, 2, 3 -> pay(newOrder());
             case 4, 5, 6, 7, 8 -> pay(orders.isEmpty() ? newOrder() : recent(orders));
             case 9 -> withFaults(WalletStory::resend);
@@ -104,7 +110,72 @@ final class WalletStory {
             case 14 -> restoreFromPhrase();
             case 15 -> with(pick(copies), this::checkFigures);
             case 16 -> network.sleep(Duration.ofSeconds(random.nextInt(30)));
+            case 17 -> spendTwice();
+            case 18, 19 -> closeSet();
+            case 20 -> keptByPayees.forEach(network::accept);
+            case 21 -> repeatFromTheOldestBackup();
             default -> changeOutage();
+        }
+    }
+
+    /** Two copies pay at the same moment, each through one half of the voters. */
+    private void spendTwice() throws Exception {
+        network.sleep(Duration.ofSeconds(10));
+        if (isOutage || !network.disputes(handedOut).isEmpty()) {
+            return;
+        }
+
+        deposits.add(network.mint(handedOut.getFirst(), 10 * MemoryNode.TIME));
+        MemoryNode otherHalf = network.replica(0, (int) network.height());
+        Order rival = newOrder();
+        restoreFromPhrase();
+        with(
+                copies.getLast(),
+                (file, _) -> send(rival, file, new Account(file, otherHalf, otherHalf, _ -> {}, _ -> {}, GAP)));
+        copies.removeLast();
+        // A backup from before the first payment, which nobody has marked as restored.
+        create(ReconciliationMark.NONE);
+        network.quorum(false);
+        Order own = newOrder();
+        with(copies.getLast(), (file, account) -> send(own, file, account));
+        Transaction there = otherHalf.transaction(signedFor(rival).iterator().next()).orElseThrow();
+        Transaction here = network.transaction(signedFor(own).iterator().next()).orElseThrow();
+        if (Collections.disjoint(here.spends(), there.spends())) {
+            network.accept(there);
+        } else {
+            network.holdElsewhere(there);
+            keptByPayees.addAll(List.of(there, here));
+        }
+        network.quorum(true);
+        // The next payment prefers this coin to the frozen one.
+        deposits.add(network.mint(handedOut.getFirst(), Recipient.total(rival.recipients()) + MemoryNode.TIME / 10));
+        if (random.nextBoolean()) {
+            closeSet();
+        }
+        run(pick(copies), (file, account) -> send(rival, file, account), () -> MemoryNode.Fault.NONE);
+        if (random.nextBoolean()) {
+            closeSet();
+            keptByPayees.forEach(network::accept);
+        }
+    }
+
+    /** A backup from before the first payment repeats an ID, some blocks after another copy has paid it. */
+    private void repeatFromTheOldestBackup() throws Exception {
+        Order order = newOrder();
+        Command send = (file, account) -> send(order, file, account);
+        run(pick(copies), send, () -> MemoryNode.Fault.NONE);
+        for (int i = 0; i <= KEPT_BLOCKS; i++) {
+            network.mint(MemoryNode.outsider(2), MemoryNode.TIME);
+        }
+        create(ReconciliationMark.NONE);
+        network.pruneBelow(prunes ? network.height() - KEPT_BLOCKS : 0);
+        run(copies.getLast(), send, () -> MemoryNode.Fault.NONE);
+        network.pruneBelow(0);
+    }
+
+    private void closeSet() {
+        if (!isOutage) {
+            network.closeSet();
         }
     }
 
@@ -137,6 +208,7 @@ final class WalletStory {
         orders.add(order);
         boolean isKilled = random.nextInt(4) > 0;
         run(
+                pick(copies),
                 (file, account) -> send(order, file, account),
                 () -> isKilled && !finalsOf(order).isEmpty() ? MemoryNode.Fault.UNREACHABLE : MemoryNode.Fault.NONE);
         // With these, another copy can pay the rest without touching the coins of the unsent part.
@@ -242,14 +314,14 @@ final class WalletStory {
         if (prunes && random.nextInt(4) > 0) {
             network.pruneBelow(Math.max(0, network.height() - KEPT_BLOCKS));
         }
-        run(command, () -> random.nextInt(10) == 0 ? pick(faults) : MemoryNode.Fault.NONE);
+        run(pick(copies), command, () -> random.nextInt(10) == 0 ? pick(faults) : MemoryNode.Fault.NONE);
         network.pruneBelow(0);
     }
 
-    private void run(Command command, Supplier<MemoryNode.Fault> faults) throws Exception {
+    private void run(Path copy, Command command, Supplier<MemoryNode.Fault> faults) throws Exception {
         network.fail(faults);
         try {
-            with(pick(copies), command);
+            with(copy, command);
         } catch (MemoryNode.Crash | NodeException _) {
             // The next command finds the file as this one has left it.
         } catch (WalletException refusal) {
@@ -312,6 +384,7 @@ final class WalletStory {
     /** After the faults, the recovery phrase alone frees every coin, and pays exactly what is still owed. */
     private void finish() throws Exception {
         network.endOutage();
+        network.closeSet();
         deposits.add(network.mint(handedOut.getFirst(), 10_000 * MemoryNode.TIME));
         restoreFromPhrase();
         with(
@@ -323,6 +396,8 @@ final class WalletStory {
                         send(order, file, account);
                     }
                 });
+        keptByPayees.forEach(network::accept);
+        network.advance();
         for (Path copy : copies) {
             with(copy, WalletStory::resend);
             with(copy, this::checkFigures);

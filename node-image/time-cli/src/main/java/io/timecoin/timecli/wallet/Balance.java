@@ -69,18 +69,24 @@ final class Balance extends WalletSubcommand {
     }
 
     /** Groups the unspendable coins by cause, one row each. */
-    private static ArrayNode causes(Holdings holdings) {
+    private ArrayNode causes(Holdings holdings) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         holdings.entries().stream()
                 .collect(Collectors.groupingBy(Holdings.Entry::cause, TreeMap::new, Collectors.toList()))
-                .forEach((cause, entries) ->
-                        rows.addObject()
-                                .put("state", name(entries.getFirst().state()))
-                                .put(
-                                        "amount",
-                                        Amounts.decimal(
-                                                entries.stream().mapToLong(entry -> entry.coin().value()).sum()))
-                                .put("cause", cause));
+                .forEach((cause, entries) -> {
+                    ObjectNode row =
+                            rows.addObject()
+                                    .put("state", name(entries.getFirst().state()))
+                                    .put(
+                                            "amount",
+                                            Amounts.decimal(
+                                                    entries.stream().mapToLong(entry -> entry.coin().value()).sum()))
+                                    .put("cause", cause);
+                    entries.getFirst()
+                            .freeAt()
+                            .filter(_ -> !output.isText())
+                            .ifPresent(time -> row.put("free_at", time.toString()));
+                });
         return rows;
     }
 

@@ -10,6 +10,7 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.NodeException;
+import io.timecoin.wallet.Outbox;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
@@ -25,14 +26,14 @@ import picocli.CommandLine.Parameters;
         description =
                 "Forgets a pending transaction, so that its coins and its --id can be used again. A node"
                         + " that sees a quorum must show that it does not have the transaction, and that its coins are"
-                        + " free.")
+                        + " free. The next payment spends one of them, so that the payee cannot collect both.")
 final class Forget extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Option(
             names = "--force",
             description =
-                    "Does not ask a node. If any node has the transaction, its coins may freeze, or it may be paid twice.")
+                    "Does not ask a node. If any node has the transaction, its coins may freeze, or it may still be paid.")
     private boolean force;
 
     @Parameters(paramLabel = "TXID", description = "The transaction ID.")
@@ -52,7 +53,7 @@ final class Forget extends WalletSubcommand {
                             .orElseThrow(() -> CommandException.notFound("the wallet has no pending spend " + txid));
             beforeSaving("time-cli wallet pending lists the transaction if it was not");
             if (force) {
-                file.update(content -> content.withoutFailed(id));
+                Outbox.forgetUnchecked(file, spend);
             } else {
                 forgetIfUnknown(file, spend);
             }
@@ -65,7 +66,9 @@ final class Forget extends WalletSubcommand {
             online.sync().require();
             online.outbox().forget(spend);
         } catch (WalletException e) {
-            throw CommandException.failed(e.getMessage() + "; --force forgets it anyway");
+            throw CommandException.failed(
+                    e.getMessage()
+                            + (e.reason() == WalletException.Reason.IN_USE ? "; --force forgets it anyway" : ""));
         } catch (RpcException | NodeException | CommandException e) {
             throw CommandException.notFound(
                     "%s was not forgotten, because no node can say whether it is paid: %s. --force forgets it unchecked"

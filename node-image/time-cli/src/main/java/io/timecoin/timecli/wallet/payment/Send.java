@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,8 +96,10 @@ public final class Send extends WalletSubcommand {
             if (!repeated && equal.isEmpty() && !spending.isDryRun()) {
                 account.awaitQuorum(spending.timeout());
             }
+            List<Hash> forgotten = account.forgottenLike(request);
             Map<Hash, SpendOutcome> decided = spending.isDryRun() ? Map.of() : online.settle();
-            checkForDuplicate(equal, decided);
+            checkForDuplicate(
+                    Stream.concat(equal.stream(), forgotten.stream().filter(decided::containsKey)).toList(), decided);
             Account.Prepared payment;
             try {
                 payment = account.prepare(request);
