@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Typed calls for wallets. Amounts are units of 10^-8 TIME. */
 public final class WalletCalls {
@@ -45,12 +46,42 @@ public final class WalletCalls {
             return new HeldOutput(
                     Results.Unspent.of(json),
                     field(json, "masternode").map(WalletCalls::member),
-                    field(json, "spender").map(txid -> new OpenSpend(Results.hash(txid), time(json.path("since")))));
+                    field(json, "spender")
+                            .map(txid ->
+                                    new OpenSpend(
+                                            Results.hash(txid),
+                                            time(json.path("since")),
+                                            field(json, "free_at").map(WalletCalls::time))));
         }
     }
 
-    /** A transaction that is not final. */
-    public record OpenSpend(Hash txid, Instant since) {}
+    /**
+     * A transaction that is not final.
+     *
+     * @param freeAt from when a closing block may end its hold on the output; empty before rule set 4
+     */
+    public record OpenSpend(Hash txid, Instant since, Optional<Instant> freeAt) {}
+
+    /**
+     * An output that a transaction holds until the next closing block, or has held until an earlier one.
+     *
+     * @param spenders the transactions that the node has seen for it, none of them final
+     */
+    public record DisputedOutput(HeldOutput output, List<Hash> spenders) {
+        public DisputedOutput {
+            spenders = List.copyOf(spenders);
+        }
+
+        static DisputedOutput of(JsonNode json) {
+            return new DisputedOutput(
+                    HeldOutput.of(json),
+                    Stream.of("spender", "rival", "released")
+                            .flatMap(name -> field(json, name).stream())
+                            .map(Results::hash)
+                            .distinct()
+                            .toList());
+        }
+    }
 
     /** The value and the number of some coins. */
     public record Total(long units, long coins) {
@@ -264,6 +295,11 @@ public final class WalletCalls {
      */
     public static Call<Summary> summary(Collection<Address> owners) {
         return new Call<>("getaddresssummary", List.of(texts(owners)), Summary::of);
+    }
+
+    /** The disputed outputs of up to {@link #MAX_ADDRESSES} addresses. Nodes that know rule set 4 serve it. */
+    public static Call<List<DisputedOutput>> disputed(Collection<Address> owners) {
+        return new Call<>("listdisputed", List.of(texts(owners)), list -> Results.list(list, DisputedOutput::of));
     }
 
     /** A page of transfers that follow a cursor, forwards or backwards. */

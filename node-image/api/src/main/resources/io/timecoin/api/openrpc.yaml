@@ -244,6 +244,23 @@ methods:
             solvable: true, spendable: true, txid: 9ef81c480a00a5289a67f18b7c8beb070ef8fb6cbcbca45ce6ee4c0b4a4ebd67,
             vout: 0}]
 
+  - name: listdisputed
+    x-command: list-disputed
+    summary: >-
+      Under rule set 4, the outputs of addresses that a transaction holds without being final, or has held until a closing
+      block. Whoever has such a transaction can submit it again, so a payment that replaces it must spend one of them. Freed
+      outputs come first, then the oldest holds, at most 10,000. Only a voter knows freed outputs.
+    params:
+      - name: addresses
+        summary: 1 to 1,000 addresses.
+        required: true
+        schema: {type: array, items: {$ref: '#/components/schemas/Address'}, minItems: 1, maxItems: 1000}
+    result: {name: outputs, schema: {type: array, items: {$ref: '#/components/schemas/Unspent'}}}
+    examples:
+      - name: an owner whose payments were all final
+        params: [{name: addresses, value: [TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm]}]
+        result: {name: outputs, value: []}
+
   - name: gettxoutsetinfo
     x-command: get-tx-out-set-info
     summary: >-
@@ -990,6 +1007,15 @@ components:
         masternode: {$ref: '#/components/schemas/Registration'}
         spender: {$ref: '#/components/schemas/Hash'}
         since: {$ref: '#/components/schemas/Seconds'}
+        free_at:
+          $ref: '#/components/schemas/Seconds'
+          description: The earliest time of the closing block that ends the spender's hold. Absent before rule set 4.
+        rival:
+          $ref: '#/components/schemas/Hash'
+          description: Only in listdisputed, a transaction that the owner has signed and that conflicts with the spender.
+        released:
+          $ref: '#/components/schemas/Hash'
+          description: The transaction that held the output until a closing block. The node no longer has it.
     Total:
       type: object
       additionalProperties: false

@@ -200,7 +200,67 @@ class ProvenFinalityTest {
         assertThat(run("--certificate", file)).isZero();
     }
 
+    @Test
+    void aCertificateIsProvenByTheSetThatASettleHasBegun() {
+        settle(List.of());
+        certify(SIGNERS.subList(0, 3));
+
+        assertThat(run()).as(text()).isZero();
+        assertThat(text()).contains("final: certificate 3/3 is valid for genesis");
+    }
+
+    @Test
+    void aPaymentWithoutACertificateIsProvenByItsClosingBlock() {
+        Transaction payment = joining(signer(5));
+        Block closing = settle(List.of(payment));
+        node.answer("gettransaction", "{\"blockheight\":1}");
+
+        assertThat(run(payment.txid())).as(text()).isZero();
+        assertThat(text()).contains("final: certificate 3/3 of its block 1 is valid for genesis");
+
+        assertThat(run()).isEqualTo(1);
+        assertThat(text()).contains("not proven: block 1 does not hold the transaction");
+
+        show(closing, SIGNERS.subList(0, 1));
+        assertThat(run(payment.txid())).isEqualTo(1);
+        assertThat(text()).contains("cannot verify the masternode set: block 1:");
+
+        node.answer("gettransaction", "{\"state\":\"pending\"}");
+        assertThat(run(payment.txid())).isEqualTo(3);
+    }
+
+    @Test
+    void aKeptCertificateOfAClosedSetProvesNothingUnlessTheChainMayHaveItsPayment() throws IOException {
+        String file = Files.writeString(folder.resolve("certificate"), certify(SIGNERS).toBytes().toHex()).toString();
+        node.status("{\"seats\":{\"set\":2},\"rules\":{\"inForce\":4}}");
+        node.refuse("gettransaction", StubNode.NOT_FOUND);
+
+        assertThat(run("--certificate", file)).isEqualTo(1);
+        assertThat(text()).contains("not proven: voter set 1 signed it and has ended");
+
+        node.answer("getblockchaininfo", "{\"pruned\":true}");
+        assertThat(run("--certificate", file)).isZero();
+    }
+
+    /** Replaces the first block by one that closes the set of the genesis. */
+    private Block settle(List<Transaction> payments) {
+        Block closing =
+                BlockBuilder.next(
+                        GENESIS,
+                        ChainState.genesis(GENESIS),
+                        Membership.genesis(GENESIS.memberSet()),
+                        BlockTerms.settling(RuleSet.FOURTH),
+                        payments,
+                        0);
+        show(closing, SIGNERS.subList(0, 3));
+        return closing;
+    }
+
     private int run(String... options) {
+        return run(TXID, options);
+    }
+
+    private int run(Hash txid, String... options) {
         CliContext context =
                 new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
@@ -213,7 +273,7 @@ class ProvenFinalityTest {
                 Stream.concat(
                                 Stream.of(
                                         "finality",
-                                        TXID.toHex(),
+                                        txid.toHex(),
                                         "--genesis",
                                         folder.resolve("genesis.json").toString(),
                                         "--rpc-url",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Poller;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.wallet.Spending;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
@@ -193,6 +194,50 @@ class SendTest {
         assertThat(shell.run("send", RECEIVER, "1", "--id", id, "-o", "json")).isZero();
 
         assertThat(shell.out()).contains(id);
+    }
+
+    @Test
+    void underRuleSetFourAPaymentSpendsACoinThatAClosingBlockHasFreed() {
+        shell.node().answer("getrules", "{\"inForce\":4}");
+        shell.node()
+                .answer(
+                        "listdisputed",
+                        "[{\"txid\":\"%064x\",\"vout\":1,\"amount\":100,\"address\":\"%s\",\"released\":\"%064x\"}]"
+                                .formatted(1, shell.address(), 2));
+
+        assertThat(shell.run("send", RECEIVER, "12.5")).isZero();
+
+        assertThat(shell.node().submitted().getFirst().spends()).extracting(OutPoint::vout).containsExactly(1);
+    }
+
+    @Test
+    void aFrozenCoinIsShownWithTheTimeOfItsReturn() {
+        shell.node()
+                .answer(
+                        "listunspent",
+                        "[{\"txid\":\"%064x\",\"vout\":1,\"amount\":100,\"address\":\"%s\",\"spender\":\"%064x\",\"since\":60,\"free_at\":660}]"
+                                .formatted(1, shell.address(), 2));
+
+        assertThat(shell.run("wallet", "balance", "--gap=20")).isZero();
+        assertThat(shell.out()).contains("The coins are back within a few blocks of 1970-01-01T00:11:00Z");
+        assertThat(shell.run("wallet", "balance", "--gap=20", "-o", "json")).isZero();
+        assertThat(shell.out()).contains("\"free_at\" : \"1970-01-01T00:11:00Z\"");
+    }
+
+    @Test
+    void aForgottenPaymentIsNotMadeAgainOnceThePayeeHasCollectedIt() {
+        refuseWith("BUSY");
+        assertThat(shell.run("send", RECEIVER, "12.5", "--timeout", "0")).isEqualTo(4);
+        String txid = shell.out().strip();
+        assertThat(shell.run("wallet", "forget", txid)).isZero();
+        shell.node()
+                .answer("listunspent", StubNode.coins(shell.address(), 1).replace("\"amount\":1", "\"amount\":100"));
+        shell.node().answer("getutxostate", "{\"state\":\"Confirmed\",\"spender\":\"%s\"}".formatted(txid));
+
+        assertThat(shell.run("send", RECEIVER, "12.5")).isEqualTo(2);
+
+        assertThat(shell.err()).contains("is now final as " + txid);
+        assertThat(shell.node().submitted()).hasSize(1);
     }
 
     @Test

@@ -182,7 +182,7 @@ class AtMostOnceTest {
         }
 
         private void closeSet() {
-            if (node.rules() == RuleSet.NEWEST) {
+            if (node.rules().hasClaims()) {
                 node.closeSet();
                 frozen.clear();
             }

@@ -222,7 +222,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     }
 
     private boolean endsLocks() {
-        return rules.inForce() == RuleSet.NEWEST;
+        return rules.inForce().hasClaims();
     }
 
     @Override

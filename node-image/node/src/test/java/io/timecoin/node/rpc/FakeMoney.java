@@ -75,6 +75,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     private volatile List<Utxo> rewards = List.of();
     private volatile List<TransactionLocation> history = List.of(FIRST);
     private volatile Optional<OutputLock> lock = Optional.empty();
+    private volatile RuleSet rules = RuleSet.FIRST;
     private volatile CountDownLatch finish = new CountDownLatch(0);
     private final MemoryFinalityStore store = new MemoryFinalityStore();
     private final Finality finality =
@@ -257,6 +258,12 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     /** Locks the coin for a transaction that has left the mempool. */
+    /** Activates rule set 4, and stores a claim of this voter set or, with another number, of one that has ended. */
+    public void claimFor(Hash txid, long set) {
+        rules = RuleSet.FOURTH;
+        lock = Optional.of(new OutputLock(txid, NOW.getEpochSecond(), set, false));
+    }
+
     public void lockFor(Hash txid) {
         lock = Optional.of(new OutputLock(txid, NOW.getEpochSecond()));
     }
@@ -314,7 +321,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
 
     @Override
     public RuleSet rules() {
-        return RuleSet.FIRST;
+        return rules;
     }
 
     @Override

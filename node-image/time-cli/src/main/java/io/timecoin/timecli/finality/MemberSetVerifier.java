@@ -23,6 +23,9 @@ final class MemberSetVerifier {
     /** Whether the last block commits to the membership before it, which proves the one after it too. */
     private boolean isCommitted;
 
+    /** A block whose certificate is valid for the voters that the genesis leads to. */
+    record ProvenBlock(CertifiedBlock block, MemberSet voters) {}
+
     /** Blocks of the given {@code recoveries} are accepted although no quorum has signed them. */
     MemberSetVerifier(Genesis genesis, RpcClient node, List<RecoveryId> recoveries) {
         this.node = node;
@@ -54,6 +57,27 @@ final class MemberSetVerifier {
                         () -> unproven("the blocks skip set " + number + ", as they do if a rewind has dropped it"));
     }
 
+    /**
+     * Returns a block above the genesis, after verifying every change of the masternodes below it.
+     *
+     * @throws CommandException if the node's blocks do not prove it
+     */
+    ProvenBlock block(long height) throws RpcException, InterruptedException {
+        for (List<Long> changes = changesBelow(height); !changes.isEmpty(); changes = changesBelow(height)) {
+            for (long change : changes) {
+                verifyBlock(change);
+            }
+        }
+        MemberSet voters = proof.members().afterQuiet(height - last - 1).set();
+        return new ProvenBlock(verifyBlock(height), voters);
+    }
+
+    private List<Long> changesBelow(long height) throws RpcException, InterruptedException {
+        return node.call(Calls.membershipChanges(last)).stream()
+                .filter(change -> change > last && change < height)
+                .toList();
+    }
+
     private void verifyChanges(long number) throws RpcException, InterruptedException {
         List<Long> heights = node.call(Calls.membershipChanges(last));
         if (heights.isEmpty()) {
@@ -66,7 +90,7 @@ final class MemberSetVerifier {
         }
     }
 
-    private void verifyBlock(long height) throws RpcException, InterruptedException {
+    private CertifiedBlock verifyBlock(long height) throws RpcException, InterruptedException {
         CertifiedBlock block =
                 new CertifiedBlock(node.call(Calls.rawBlock(height)), node.call(Calls.blockProof(height)));
         proof.take(block)
@@ -82,6 +106,7 @@ final class MemberSetVerifier {
                 });
         last = height;
         isCommitted = BlockTerms.membershipOf(block.block()).isPresent();
+        return block;
     }
 
     private static CommandException unproven(String why) {

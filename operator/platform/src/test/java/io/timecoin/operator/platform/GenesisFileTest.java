@@ -171,9 +171,9 @@ Collateral | Closed   | CLOSED
     @CsvSource({
         "Endorsed, 'admission: Closed', 'admission is Closed, but the genesis has Endorsed'",
         "Closed, 'admission: Endorsed', 'admission is Endorsed, but the genesis has Closed'",
-        "Closed, 'firstRuleSet: 1', 'set it to 3'",
+        "Closed, 'firstRuleSet: 1', 'set it to 4'",
         "Endorsed, 'admission: Endorsed',",
-        "Endorsed, 'firstRuleSet: 3',",
+        "Endorsed, 'firstRuleSet: 4',",
         "Collateral, 'admission: Closed',"
     })
     void anEditThatContradictsTheGenesisIsNamed(String created, String edit, String message) {

@@ -17,6 +17,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.LockHorizon;
+import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.CallException;
@@ -27,12 +28,17 @@ import io.timecoin.node.store.query.CoinCount;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** Implements the methods for balances, unspent outputs and address history (api.md). */
 record CoinMethods(NodeQuery node, KeptCounts counts) {
@@ -41,6 +47,11 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
 
     /** Maximum outputs per response, about 3 MB of JSON. */
     private static final int MAX_OUTPUTS = 10_000;
+
+    private static final Comparator<OwnedOutputs.Owned> DISPUTED_ORDER =
+            Comparator.comparingLong((OwnedOutputs.Owned output) ->
+                            output.spend().map(OutputLock::lockedAt).orElse(Long.MIN_VALUE))
+                    .thenComparing(output -> output.utxo().outpoint());
 
     private static final int DEFAULT_HISTORY = 50;
     private static final int MAX_HISTORY = 1_000;
@@ -55,6 +66,7 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                         HEAVY,
                         List.of("minconf", "maxconf", "addresses", "limit", "after", "include_unspendable"),
                         this::unspent),
+                new Method("listdisputed", CLIENT, HEAVY, List.of("addresses"), this::disputed),
                 new Method("getaddresshistory", CLIENT, HEAVY, List.of("address", "limit", "before"), this::history));
     }
 
@@ -138,6 +150,46 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
         return Json.array().addAll(page);
     }
 
+    /** Freed outputs come first, because a wallet must spend those, and payments in flight could crowd them out. */
+    private JsonNode disputed(Parameters parameters) throws CallException, InterruptedException {
+        NavigableSet<OwnedOutputs.Owned> first = new TreeSet<>(DISPUTED_ORDER);
+        withOutputs(
+                requiredAddresses(parameters, node),
+                (_, outputs) -> {
+                    outputs.disputed()
+                            .forEach(output -> {
+                                first.add(output);
+                                if (first.size() > MAX_OUTPUTS) {
+                                    first.pollLast();
+                                }
+                            });
+                    return first;
+                });
+        Map<Hash, Hash> rivals =
+                rivalsOf(
+                        first.stream()
+                                .flatMap(output -> output.spend().stream())
+                                .map(OutputLock::txid)
+                                .collect(Collectors.toSet()));
+        long head = node.status().chain().height();
+        PrunedHistory pruned = PrunedHistory.of(node);
+        ArrayNode list = Json.array();
+        for (OwnedOutputs.Owned output : first) {
+            ObjectNode json = confirmed(output, head, pruned).toJson();
+            output.spend().map(spend -> rivals.get(spend.txid())).ifPresent(rival -> json.put("rival", rival.toHex()));
+            list.add(json);
+        }
+        return list;
+    }
+
+    private Map<Hash, Hash> rivalsOf(Set<Hash> txids) throws InterruptedException {
+        return node.finality(finality -> {
+            Map<Hash, Hash> rivals = new HashMap<>();
+            txids.forEach(txid -> finality.rivalOf(txid).ifPresent(rival -> rivals.put(txid, rival)));
+            return Map.copyOf(rivals);
+        });
+    }
+
     /** Runs a query on a consistent snapshot of the chain and of the addresses' outputs. */
     private <T> T withOutputs(Set<String> addresses, BiFunction<LedgerIndex, OwnedOutputs, T> use)
             throws InterruptedException {
@@ -178,6 +230,8 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                             .put("vout", Integer.toUnsignedLong(utxo.outpoint().vout()));
             output.masternode().ifPresent(member -> json.set("masternode", LedgerJson.masternode(member)));
             output.spend().ifPresent(spend -> json.put("spender", spend.txid().toHex()).put("since", spend.lockedAt()));
+            output.freeAt().ifPresent(time -> json.put("free_at", time.getEpochSecond()));
+            output.released().ifPresent(txid -> json.put("released", txid.toHex()));
             return json;
         }
     }

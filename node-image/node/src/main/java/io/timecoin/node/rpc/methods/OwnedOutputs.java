@@ -5,11 +5,13 @@ import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.LockHorizon;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.store.query.LedgerIndex;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,8 +48,16 @@ final class OwnedOutputs {
      * @param inBlock false if a final transaction in the mempool creates it
      * @param masternode the masternode whose collateral it is
      * @param spend the non-final transaction that spends it, or that this node has locked it for
+     * @param freeAt from when a closing block may end that spend's hold; empty before rule set 4
+     * @param released the transaction that held it until a closing block
      */
-    record Owned(Utxo utxo, boolean inBlock, Optional<Member> masternode, Optional<OutputLock> spend) {
+    record Owned(
+            Utxo utxo,
+            boolean inBlock,
+            Optional<Member> masternode,
+            Optional<OutputLock> spend,
+            Optional<Instant> freeAt,
+            Optional<Hash> released) {
         boolean isSpendable() {
             return masternode.isEmpty() && spend.isEmpty();
         }
@@ -115,6 +125,18 @@ final class OwnedOutputs {
                 .filter(this::isOwned);
     }
 
+    /**
+     * Returns the outputs that a transaction has held until a closing block, or holds until the next. Unlike a balance,
+     * that needs no count of the addresses' coins.
+     */
+    Stream<Owned> disputed() {
+        long few = PAGE + (long) spent.size() + spending.size() + collateral.size();
+        long atLeast =
+                SortedMerge.of(inBlocks(Optional.empty()), Comparator.comparing(Found::key)).limit(few + 1).count();
+        return Stream.concat(possiblyHeld(atLeast).flatMap(utxo -> ifUnspent(utxo).stream()), outsideBlocks())
+                .filter(output -> output.freeAt().isPresent() || output.released().isPresent());
+    }
+
     /** Returns an output in a block with its spendability; empty if a final transaction spends it. */
     Optional<Owned> ifUnspent(Utxo inBlock) {
         return Optional.of(new Found(inBlock, true)).filter(this::isUnspent).map(this::owned);
@@ -159,8 +181,14 @@ final class OwnedOutputs {
                         ? LedgerView.registered(found.utxo().scriptPubkey(), network)
                         : Optional.empty();
         // A lock outlives its transaction's mempool entry, and blocks any other spend.
-        Optional<OutputLock> spend =
-                money.lock(outpoint).filter(locks::holds).or(() -> Optional.ofNullable(spending.get(outpoint)));
-        return new Owned(found.utxo(), found.inBlock(), masternode, spend);
+        Optional<OutputLock> stored = money.lock(outpoint);
+        Optional<OutputLock> spend = stored.filter(locks::holds).or(() -> Optional.ofNullable(spending.get(outpoint)));
+        return new Owned(
+                found.utxo(),
+                found.inBlock(),
+                masternode,
+                spend,
+                spend.flatMap(lock -> locks.freeAt(Instant.ofEpochSecond(lock.lockedAt()))),
+                stored.filter(lock -> !locks.holds(lock)).map(OutputLock::txid));
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.rpc.FakeMoney;
 import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CoinMethodsTest {
     private final FakeNode node = new FakeNode();
@@ -30,6 +33,33 @@ class CoinMethodsTest {
         JsonNode held = call("listunspent", "0,null,[],null,null,true").path(0);
         assertThat(held.path("spendable").asText()).isEqualTo("false");
         assertThat(held.path("spender").asText()).isEqualTo(Hash.ZERO.toHex());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2_000})
+    void aClaimedCoinIsDisputedUntilItIsSpentAndSpendableAfterTheClosingBlock(int otherCoins) throws Exception {
+        String owner = "[\"" + FakeMoney.OWNER + "\"]";
+        node.ledger().reward(otherCoins);
+        node.ledger().lockFor(Hash.ZERO);
+        assertThat(call("listdisputed", owner)).as("locks of earlier rule sets never end").isEmpty();
+
+        node.ledger().claimFor(Hash.ZERO, 0);
+        assertThat(call("listdisputed", owner))
+                .singleElement()
+                .satisfies(held -> {
+                    assertThat(held.path("spender").asText()).isEqualTo(Hash.ZERO.toHex());
+                    assertThat(held.path("free_at").asLong()).isEqualTo(held.path("since").asLong() + 600);
+                    assertThat(held.has("released")).isFalse();
+                });
+
+        node.ledger().claimFor(Hash.ZERO, OutputLock.NO_SET);
+        assertThat(call("listdisputed", owner))
+                .singleElement()
+                .satisfies(freed -> {
+                    assertThat(freed.path("spendable").booleanValue()).isTrue();
+                    assertThat(freed.path("released").asText()).isEqualTo(Hash.ZERO.toHex());
+                    assertThat(freed.has("free_at")).isFalse();
+                });
     }
 
     @Test

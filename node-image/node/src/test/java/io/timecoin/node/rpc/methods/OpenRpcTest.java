@@ -116,6 +116,7 @@ class OpenRpcTest {
                         "getrawmempool",
                         "getrawtransaction",
                         "gettransaction",
+                        "listdisputed",
                         "listtransfers",
                         "listunspent",
                         "searchhashes");

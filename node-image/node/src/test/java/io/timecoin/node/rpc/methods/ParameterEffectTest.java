@@ -39,6 +39,9 @@ class ParameterEffectTest {
     /** Has an effect only on a payment that the node lacks. */
     private static final String BEFORE_THE_PAYMENT = "sendrawtransaction.maxfeerate";
 
+    /** Has an effect only under rule set 4. */
+    private static final String ONLY_IN_DISPUTE = "listdisputed.addresses";
+
     private final FakeNode node = new FakeNode();
     private final NoticeFeed feed = new NoticeFeed();
     private final SubscribedClient subscriber =
@@ -78,6 +81,7 @@ class ParameterEffectTest {
                 new Pair("searchhashes.prefix", TXID, UNKNOWN),
                 new Pair("getbalance.address", OWNER, OTHER),
                 new Pair("getaddresssummary.addresses", "[" + OWNER + "]", "[" + OTHER + "]"),
+                new Pair(ONLY_IN_DISPUTE, "[" + OWNER + "]", "[" + OTHER + "]"),
                 new Pair("listunspent.minconf", "0", "1"),
                 new Pair("listunspent.maxconf", "9", "0", "'include_unspendable':true"),
                 new Pair("listunspent.addresses", "[" + OWNER + "]", "[" + OTHER + "]"),
@@ -148,6 +152,9 @@ class ParameterEffectTest {
     /** The response of a fresh node, and the notification for the next final transaction. */
     private String effect(Pair pair, String value) throws Exception {
         node.ledger().reward(2);
+        if (pair.parameter().equals(ONLY_IN_DISPUTE)) {
+            node.ledger().claimFor(Hash.ZERO, 0);
+        }
         node.ledger().addHistory();
         call("subscribe", "['masternodes']");
         call("declarerecovery", "[[]]");

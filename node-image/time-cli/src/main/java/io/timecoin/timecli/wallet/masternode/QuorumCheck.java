@@ -78,7 +78,10 @@ record QuorumCheck(NodeStatus node, boolean isForced, Consumer<String> warnings)
                     "the chain would halt without %s: %s. Start or deregister the voters that are down first"
                             .formatted(name, count(remaining)));
         }
-        if (isLive(id(leaver))) {
+        if (isLive(id(leaver)) && node.rules().inForce() >= RuleSet.FOURTH.number()) {
+            warnings.accept(
+                    "keep %s running until time-cli masternode-list drops it: it votes until then".formatted(name));
+        } else if (isLive(id(leaver))) {
             warnings.accept(
                     "keep %s running until time-cli masternode-list drops it and a later payment is final: it has to hand over its locks"
                             .formatted(name));

@@ -102,12 +102,21 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
         return new Output(
                 coin(held.output()),
                 held.spend()
-                        .<Hold>map(spend -> new Hold.Spend(spend.txid(), spend.since()))
+                        .<Hold>map(spend -> new Hold.Spend(spend.txid(), spend.since(), spend.freeAt()))
                         .or(() -> held.masternode().map(Hold.Collateral::new)));
     }
 
     private static Coin coin(Results.Unspent output) {
         return new Coin(output.outpoint(), output.units(), output.owner());
+    }
+
+    @Override
+    public List<Dispute> disputes(Collection<Address> owners) throws NodeException, InterruptedException {
+        return rules().hasClaims()
+                ? query(() -> client.call(WalletCalls.disputed(owners))).stream()
+                        .map(one -> new Dispute(output(one.output()), one.spenders()))
+                        .toList()
+                : List.of();
     }
 
     @Override
