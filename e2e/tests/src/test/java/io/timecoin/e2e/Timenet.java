@@ -13,6 +13,7 @@ import io.timecoin.release.Release;
 import io.timecoin.timecli.TimeCli;
 import io.timecoin.timenet.local.process.SupervisorProcess;
 import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -99,8 +100,11 @@ public final class Timenet implements Reportable {
 
     /** The address and cookie of each masternode. */
     List<NodeAccess> access() {
-        return new NetworkFolder(stateFolder())
-                .nodes().stream().map(node -> node.access(new PortBlock(portBase()))).toList();
+        return new NetworkFolder(stateFolder()).nodes().stream().map(this::access).toList();
+    }
+
+    NodeAccess access(NodeFolder node) {
+        return node.access(new PortBlock(portBase()));
     }
 
     /** The option that gives a new network this test's ports. */
