@@ -270,12 +270,12 @@ tests:
           - exp_labels: {severity: warning, pod: many}
             exp_annotations:
               summary: Payments that never become final are accumulating on a masternode's disk
-              action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Above 117,964 locked payments on over a third of the voters, the voter set is frozen. A voter with more than 131,072 counts as faulty when the voters change, so change them only while all others are healthy, and replace that voter by rotating its key.
+              action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Under rule set 4 the next closing block deletes them, within a day. Under earlier rule sets they stay, and above 117,964 on over a third of the voters they freeze the voter set.
               runbook: docs/security.md#what-stopping-payments-costs
           - exp_labels: {severity: warning, pod: large}
             exp_annotations:
               summary: Payments that never become final are accumulating on a masternode's disk
-              action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Above 117,964 locked payments on over a third of the voters, the voter set is frozen. A voter with more than 131,072 counts as faulty when the voters change, so change them only while all others are healthy, and replace that voter by rotating its key.
+              action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Under rule set 4 the next closing block deletes them, within a day. Under earlier rule sets they stay, and above 117,964 on over a third of the voters they freeze the voter set.
               runbook: docs/security.md#what-stopping-payments-costs
   - name: a disk is reported with the days left, and again when it is almost full
     interval: 1m
@@ -324,6 +324,9 @@ tests:
     input_series:
       - {series: 'time_node_locked_payments{pod="frozen"}', values: 117965x10}
       - {series: 'time_node_locked_payments{pod="below"}', values: 117964x10}
+      - {series: 'time_node_rules_in_force{pod="frozen"}', values: 3x10}
+      - {series: 'time_node_locked_payments{pod="closing"}', values: 117965x10}
+      - {series: 'time_node_rules_in_force{pod="closing"}', values: 4x10}
     alert_rule_test:
       - eval_time: 6m
         alertname: TimeSeatsFrozen
@@ -331,7 +334,7 @@ tests:
           - exp_labels: {severity: critical, pod: frozen}
             exp_annotations:
               summary: A masternode holds more unresolved locks than a lock handover could safely carry, and supports no change of seats
-              action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to unknown peers.
+              action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to unknown peers. Rule set 4 has no such limit.
               runbook: docs/security.md#what-stopping-payments-costs
   - name: a wrong clock and a chain that is ahead of all clocks are reported
     interval: 1m

@@ -109,16 +109,16 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: Payments that never become final are accumulating on a masternode's disk
-            action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Above 117,964 locked payments on over a third of the voters, the voter set is frozen. A voter with more than 131,072 counts as faulty when the voters change, so change them only while all others are healthy, and replace that voter by rotating its key.
+            action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Under rule set 4 the next closing block deletes them, within a day. Under earlier rule sets they stay, and above 117,964 on over a third of the voters they freeze the voter set.
             runbook: docs/security.md#what-stopping-payments-costs
         - alert: TimeSeatsFrozen
-          # Nine tenths of what a lock report holds.
-          expr: time_node_locked_payments > 117964
+          # Nine tenths of what a lock report holds. Rule set 4 has no lock reports.
+          expr: time_node_locked_payments > 117964 unless time_node_rules_in_force >= 4
           for: 5m
           labels: {severity: critical}
           annotations:
             summary: A masternode holds more unresolved locks than a lock handover could safely carry, and supports no change of seats
-            action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to unknown peers.
+            action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to unknown peers. Rule set 4 has no such limit.
             runbook: docs/security.md#what-stopping-payments-costs
         - alert: TimeClockSkew
           # Peers report their time in whole seconds.

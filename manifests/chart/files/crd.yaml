@@ -449,6 +449,18 @@ spec:
                   type: string
                 maxItems: 256
                 type: array
+              forgetPayments:
+                description: IDs of contested payments that this network's voters
+                  forget, so that rule set 4 can activate; status.chain.rules.contestedPayments
+                  lists them. Their coins then become spendable, and anybody who has
+                  one of them can still make it final. Changing the list restarts
+                  nothing.
+                items:
+                  maxLength: 64
+                  pattern: ^[0-9a-f]{64}$
+                  type: string
+                maxItems: 1000
+                type: array
               hibernate:
                 description: Masternodes to stop for repair, such as gold-0. Each
                   stops once the quorum can tolerate it and keeps its volume. Remove
@@ -2438,6 +2450,13 @@ spec:
                   rules:
                     description: The active rule set and any pending protocol upgrade.
                     properties:
+                      contestedPayments:
+                        description: Up to 100 payments that keep rule set 4 waiting,
+                          because their owners have signed conflicting ones. Name
+                          them in spec.forgetPayments.
+                        items:
+                          type: string
+                        type: array
                       inForce:
                         description: The active rule set.
                         type: integer
@@ -2544,12 +2563,12 @@ spec:
               conditions:
                 description: Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal,
                   VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or
-                  Stalled while true; Seated and FaultTolerant on an open chain under
-                  rule set 3; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable
-                  once nodes report their disks; VolumesMatch and MasternodesSpread
-                  on Kubernetes; BackedUp, KeysBackedUp and ConsoleAvailable where
-                  the spec asks for them; VariablesApplied, RewardsSpendable, Monitored
-                  and FundingKeyAvailable only while false.
+                  Stalled while true; Seated and FaultTolerant on an open chain from
+                  rule set 3 on; Hibernated while spec.hibernate names masternodes;
+                  DiskSpaceAvailable once nodes report their disks; VolumesMatch and
+                  MasternodesSpread on Kubernetes; BackedUp, KeysBackedUp and ConsoleAvailable
+                  where the spec asks for them; ProtocolUpgradable, VariablesApplied,
+                  RewardsSpendable, Monitored and FundingKeyAvailable only while false.
                 items:
                   properties:
                     lastTransitionTime:

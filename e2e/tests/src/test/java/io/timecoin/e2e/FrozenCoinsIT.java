@@ -197,7 +197,7 @@ class FrozenCoinsIT {
                 RpcClient node = client(voter)) {
 
             Results.Unspent largest =
-                    node.call(Calls.unspent(file.keys().keySet(), 0, Optional.empty())).stream()
+                    node.call(Calls.unspent(file.wallet().keys().keySet(), 0, Optional.empty())).stream()
                             .max(Comparator.comparingLong(Results.Unspent::units))
                             .orElseThrow();
             Coin coin = new Coin(largest.outpoint(), largest.units(), largest.owner());
@@ -210,7 +210,7 @@ class FrozenCoinsIT {
                                             List.of(
                                                     Spending.output(amount, SHOP),
                                                     Spending.output(coin.value() - amount - TIME / 10, coin.owner())),
-                                            owner -> requireNonNull(file.keys().get(owner)).signer(),
+                                            owner -> requireNonNull(file.wallet().keys().get(owner)).signer(),
                                             Instant.now()))
                             .toList();
             file.update(content -> content.withPending(spends.getFirst()));

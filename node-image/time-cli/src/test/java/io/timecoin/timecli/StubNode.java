@@ -56,6 +56,7 @@ final class StubNode implements AutoCloseable {
         answer("listtransfers", "{\"transfers\":[],\"complete_from\":0}");
         answer("getrecovery", "{\"completed\":[]}");
         answer("getaddressmempool", "[]");
+        answer("getmempoolinfo", "{\"sizefee\":0}");
         answer("getregistration", "{\"awaits_block\":false}");
         answerWith("getaddresssummary", this::summary);
         refuse("getfinalityproof", NOT_FOUND);

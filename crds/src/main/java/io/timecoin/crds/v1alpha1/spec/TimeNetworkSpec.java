@@ -144,6 +144,10 @@ public record TimeNetworkSpec(
                 @Size(max = 256)
                 List<@Pattern("^[0-9a-f]{64}$") @Size(max = 64) String> endorse,
         @JsonPropertyDescription(
+                        "IDs of contested payments that this network's voters forget, so that rule set 4 can activate; status.chain.rules.contestedPayments lists them. Their coins then become spendable, and anybody who has one of them can still make it final. Changing the list restarts nothing.")
+                @Size(max = 1000)
+                List<@Pattern("^[0-9a-f]{64}$") @Size(max = 64) String> forgetPayments,
+        @JsonPropertyDescription(
                         "Deregisters all masternodes of this network, one at a time, and keeps them running as full nodes. Set it before deleting a network on a shared chain.")
                 @Default("false")
                 boolean deregistered,
@@ -168,6 +172,7 @@ public record TimeNetworkSpec(
         hibernate = hibernate == null ? List.of() : List.copyOf(hibernate);
         console = requireNonNullElse(console, ConsoleSpec.DEFAULT);
         endorse = endorse == null ? List.of() : List.copyOf(endorse);
+        forgetPayments = forgetPayments == null ? List.of() : List.copyOf(forgetPayments);
     }
 
     /** Returns the ordinals of a pool's masternodes, ascending: one per replica, skipping lost masternodes. */

@@ -13,8 +13,12 @@ public record RulesStatus(
                 @Nullable Integer next,
         @JsonPropertyDescription(
                         "Up to 100 masternodes that have not signalled the pending rule set, by name and node ID prefix.")
-                List<String> waitingFor) {
+                List<String> waitingFor,
+        @JsonPropertyDescription(
+                        "Up to 100 payments that keep rule set 4 waiting, because their owners have signed conflicting ones. Name them in spec.forgetPayments.")
+                List<String> contestedPayments) {
     public RulesStatus {
         waitingFor = waitingFor == null ? List.of() : List.copyOf(waitingFor);
+        contestedPayments = contestedPayments == null ? List.of() : List.copyOf(contestedPayments);
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.List;
 
-/** The voting seats of an open chain under rule set 3, and the masternodes that have none. */
+/** The voting seats of an open chain from rule set 3 on, and the masternodes that have none. */
 @ApiBlock
 public record SeatsStatus(
         @JsonPropertyDescription("Number of seats that this network's masternodes hold.") int held,

@@ -257,13 +257,13 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
         history = List.of(history.getFirst(), new TransactionLocation(2, 0));
     }
 
-    /** Locks the coin for a transaction that has left the mempool. */
     /** Activates rule set 4, and stores a claim of this voter set or, with another number, of one that has ended. */
     public void claimFor(Hash txid, long set) {
         rules = RuleSet.FOURTH;
         lock = Optional.of(new OutputLock(txid, NOW.getEpochSecond(), set, false));
     }
 
+    /** Locks the coin for a transaction that has left the mempool. */
     public void lockFor(Hash txid) {
         lock = Optional.of(new OutputLock(txid, NOW.getEpochSecond()));
     }

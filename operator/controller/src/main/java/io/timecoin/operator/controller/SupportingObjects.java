@@ -56,6 +56,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             List<Peer> others,
             List<String> endorsed,
             List<String> recoveries,
+            List<String> forgotten,
             boolean hasHistory,
             List<MasternodeIdentity> masternodes,
             List<PeerList.Entry> advertised) {}
@@ -97,6 +98,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                                 network.getSpec().peers(),
                                 network.getSpec().endorse(),
                                 network.getSpec().acceptedRecoveries(),
+                                network.getSpec().forgetPayments(),
                                 hasHistory,
                                 masternodes,
                                 advertised),

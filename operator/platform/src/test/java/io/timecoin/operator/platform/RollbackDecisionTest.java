@@ -83,7 +83,7 @@ class RollbackDecisionTest {
     void aStableImageThatLacksTheRulesInForceIsRefused(RolloutStep step) {
         ChainStatus chain =
                 ChainStatus.ofHead(1, null, null, null, 4, 3, null, 0)
-                        .withMasternodes(4, 0, List.of(), new RulesStatus(3, null, List.of()));
+                        .withMasternodes(4, 0, List.of(), new RulesStatus(3, null, List.of(), List.of()));
         TimeNetworkStatus status = status(OTHER_IMAGE, step).toBuilder().chain(chain).build();
 
         assertThat(RollbackDecision.of(OTHER_IMAGE, status))

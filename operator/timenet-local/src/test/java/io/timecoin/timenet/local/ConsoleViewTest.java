@@ -112,7 +112,7 @@ class ConsoleViewTest {
     private static TimeNetworkStatus underRuleSet(int inForce) {
         ChainStatus chain = ChainStatus.ofHead(1, null, null, null, 4, 3, null, 0);
         return TimeNetworkStatus.builder()
-                .chain(chain.withMasternodes(4, 0, List.of(), new RulesStatus(inForce, null, List.of())))
+                .chain(chain.withMasternodes(4, 0, List.of(), new RulesStatus(inForce, null, List.of(), List.of())))
                 .history(List.of(new RolloutRecord("a", OLD, RolloutOutcome.COMPLETE, null, null, null, 1, 0, 2)))
                 .build();
     }

@@ -100,6 +100,7 @@ public record NetworkReport(String name, String displayState, TimeNetworkStatus 
         RulesStatus rules = chain.rules();
         if (rules != null) {
             addSection(lines, width == Table.UNLIMITED ? List.of(rules(rules)) : adviceOnRules(rules, chain));
+            addSection(lines, toForget(rules));
         }
     }
 
@@ -115,11 +116,26 @@ public record NetworkReport(String name, String displayState, TimeNetworkStatus 
         if (rules.next() == null) {
             return inForce;
         }
+        if (!rules.contestedPayments().isEmpty()) {
+            return "%s; rule set %d waits for contested payments".formatted(inForce, rules.next());
+        }
         String when =
                 rules.waitingFor().isEmpty()
                         ? "with a coming block"
                         : "after a signal from " + String.join(", ", rules.waitingFor());
         return "%s; rule set %d activates automatically %s".formatted(inForce, rules.next(), when);
+    }
+
+    /** The warning says what forgetting means; this is the whole list, in the form that the manifest takes. */
+    private static List<String> toForget(RulesStatus rules) {
+        return rules.contestedPayments().isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                Stream.of(
+                                        "to forget the contested payments, add to the manifest's spec:",
+                                        "  forgetPayments:"),
+                                rules.contestedPayments().stream().map("    - \"%s\""::formatted))
+                        .toList();
     }
 
     /** A rule set activates without the owner, unless it waits for masternodes that other owners must upgrade. */

@@ -65,7 +65,7 @@ class NetworkReportTest {
     void aPendingRuleSetNeedsNoAction() {
         ChainStatus chain =
                 ChainStatus.ofHead(4, null, null, null, 4, 3, null, 0)
-                        .withMasternodes(4, 0, List.of(), new RulesStatus(1, 2, List.of("gold-0")));
+                        .withMasternodes(4, 0, List.of(), new RulesStatus(1, 2, List.of("gold-0"), List.of()));
 
         assertThat(lines(TimeNetworkStatus.builder().chain(chain).build()))
                 .endsWith("rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0");
@@ -74,11 +74,27 @@ class NetworkReportTest {
     }
 
     @Test
+    void contestedPaymentsAreListedAsTheManifestTakesThem() {
+        String txid = "12".repeat(32);
+        ChainStatus chain =
+                ChainStatus.ofHead(4, null, null, null, 4, 3, null, 0)
+                        .withMasternodes(4, 0, List.of(), new RulesStatus(3, 4, List.of(), List.of(txid)));
+        TimeNetworkStatus status = TimeNetworkStatus.builder().chain(chain).build();
+
+        assertThat(onTerminal(status)).endsWith("  forgetPayments:", "    - \"" + txid + "\"");
+        assertThat(lines(status)).contains("rule set 3 is in force; rule set 4 waits for contested payments");
+    }
+
+    @Test
     void aRuleSetThatWaitsForAnotherOwnersUpgradeIsShownOnATerminal() {
         List<ChainMemberStatus> others = List.of(other("a", true), other("b", false));
         ChainStatus chain =
                 ChainStatus.ofHead(4, null, null, null, 4, 3, null, 0)
-                        .withMasternodes(4, 2, others, new RulesStatus(1, 2, List.of("a (aaaaaaaa)", "b (bbbbbbbb)")));
+                        .withMasternodes(
+                                4,
+                                2,
+                                others,
+                                new RulesStatus(1, 2, List.of("a (aaaaaaaa)", "b (bbbbbbbb)"), List.of()));
 
         assertThat(onTerminal(TimeNetworkStatus.builder().chain(chain).build()))
                 .endsWith("rule set 2 waits for a (aaaaaaaa): ask their owners to upgrade");

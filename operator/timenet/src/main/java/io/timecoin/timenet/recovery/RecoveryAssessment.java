@@ -1,6 +1,7 @@
 package io.timecoin.timenet.recovery;
 
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.text.MessageText;
@@ -68,11 +69,19 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
         lines.add(
                 row(
                         "Afterwards",
-                        "rule set 3 with %s, of which %d may fail; the lost are deregistered"
-                                .formatted(MessageText.count(seats, "voter"), new Quorum(seats).faultTolerance())));
+                        "rule set %d with %s, of which %d may fail; the lost are deregistered"
+                                .formatted(
+                                        ruleSet(),
+                                        MessageText.count(seats, "voter"),
+                                        new Quorum(seats).faultTolerance())));
         lines.add("");
         warnings().forEach(warning -> lines.add("Warning: " + warning));
         return lines;
+    }
+
+    /** A recovery needs seats, so it activates the first rule set that has them. */
+    private int ruleSet() {
+        return Math.max(RuleSet.THIRD.number(), voters.head().rules().inForce());
     }
 
     private String kept() {
@@ -103,8 +112,14 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
         if (!contested.isEmpty()) {
             String named = contested.stream().limit(NAMED).map(Hash::toHex).collect(Collectors.joining(", "));
             risks.add(
-                    "%d payments spend the same coins, which freeze unless a finality certificate is shown: %s%s"
-                            .formatted(contested.size(), named, contested.size() > NAMED ? ", ..." : ""));
+                    "%d payments spend the same coins, %s: %s%s"
+                            .formatted(
+                                    contested.size(),
+                                    ruleSet() == RuleSet.THIRD.number()
+                                            ? "which freeze unless a finality certificate is shown"
+                                            : "and one of each conflict is dropped although it may be final",
+                                    named,
+                                    contested.size() > NAMED ? ", ..." : ""));
         }
         if (risks.isEmpty()) {
             risks.add(plan.isPresent() ? "nothing, if every survivor is honest" : "nothing so far");

@@ -1,6 +1,7 @@
 package io.timecoin.timenet.recovery;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Duration;
@@ -79,7 +80,9 @@ record Voters(NodeStatus head, List<Voter> all) {
 
     /** Whether payments wait for a lock handover. A recovery ends that wait even if no voter is lost. */
     boolean awaitsHandover() {
-        return head.seats().set() > 0 && !head.seats().quorumTookOver();
+        return head.rules().inForce() < RuleSet.FOURTH.number()
+                && head.seats().set() > 0
+                && !head.seats().quorumTookOver();
     }
 
     /** Whether a name or ID matches a voter that can be declared lost. */

@@ -9,6 +9,7 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.settings.HistoryMarker;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.operator.platform.ForgetList;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
@@ -45,7 +46,7 @@ public final class ConfigMaps {
     }
 
     /**
-     * The lists of peers, endorsed masternodes and accepted recoveries; nodes reload them when they change.
+     * The lists of peers, endorsed masternodes, accepted recoveries and forgotten payments; nodes reload them when they change.
      *
      * @param hasHistory whether to add the {@link HistoryMarker}
      */
@@ -69,16 +70,17 @@ public final class ConfigMaps {
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
-                .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
+                .addToData(forgotten(network.getSpec().forgetPayments()))
+.addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
                 .build();
     }
 
     /**
-     * Returns the files of the {@link #peers} ConfigMap that decide how a node votes on seats, recoveries and the first
+     * Returns the files of the {@link #peers} ConfigMap that decide how a node votes on seats, recoveries, rule set 4 and the first
      * block.
      */
     public static List<String> consents(ConfigMap peers) {
-        return Stream.of(EndorsementList.FILE, RecoveryList.FILE, HistoryMarker.FILE)
+        return Stream.of(EndorsementList.FILE, RecoveryList.FILE, HistoryMarker.FILE, ForgetList.FILE)
                 .map(file -> peers.getData().getOrDefault(file, ""))
                 .toList();
     }
@@ -87,7 +89,11 @@ public final class ConfigMaps {
         return accepted.isEmpty() ? Map.of() : Map.of(RecoveryList.FILE, RecoveryList.render(accepted));
     }
 
-    /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */
+    private static Map<String, String> forgotten(List<String> txids) {
+ return txids.isEmpty() ? Map.of() : Map.of(ForgetList.FILE, ForgetList.render(txids));
+ }
+
+ /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */
     public static ConfigMap withAdvertised(ConfigMap peers, List<PeerList.Entry> advertised) {
         return advertised.isEmpty()
                 ? peers

@@ -77,7 +77,7 @@ public final class ObservedSeats {
                 answer.seats().standbys().stream().map(Seats.Standby::nodeId));
     }
 
-    /** Whether motions give and take seats: on an open chain under rule set 3. False while no node answers. */
+    /** Whether motions give and take seats: on an open chain from rule set 3 on. False while no node answers. */
     public boolean isByMotion() {
         return head.filter(Seats::byMotion).isPresent();
     }

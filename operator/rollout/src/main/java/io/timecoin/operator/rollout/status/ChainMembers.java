@@ -97,7 +97,8 @@ final class ChainMembers {
                         .filter(one -> rules.waitingFor().contains(one.nodeId()))
                         .limit(MAX_ENTRIES)
                         .map(one -> "%s (%.8s)".formatted(one.name(), one.nodeId()))
-                        .toList());
+                        .toList(),
+                new UnresolvedPayments(network).contested());
     }
 
     private static boolean isHealthy(ChainMemberStatus line) {

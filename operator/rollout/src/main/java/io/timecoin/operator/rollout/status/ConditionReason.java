@@ -81,8 +81,12 @@ public enum ConditionReason {
     TOO_FEW_SEATS("TooFewSeats"),
     /** One of the last four voters is absent, and keeps its seat until it is replaced. */
     ABSENT_VOTER_SEATED("AbsentVoterSeated"),
-    /** A voter holds so many unresolved locks that it supports no change of seats. */
+    /** Before rule set 4, a voter holds so many unresolved locks that it supports no change of seats. */
     SEATS_FROZEN("SeatsFrozen"),
+    /** Voters have locked conflicting payments, which their owners must name before rule set 4 activates. */
+    CONTESTED_PAYMENTS("ContestedPayments"),
+    /** Old payments without a rival must become final before rule set 4 activates. */
+    UNDECIDED_PAYMENTS("UndecidedPayments"),
     /** No masternode of the network is registered, as {@code spec.deregistered} asks, and the chain has their locks. */
     DEREGISTERED("Deregistered"),
     /** The chain cannot continue without the masternodes that would leave. */

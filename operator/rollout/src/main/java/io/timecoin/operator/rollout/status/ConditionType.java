@@ -21,14 +21,16 @@ public enum ConditionType {
     ROLLOUT_COMPLETE("RolloutComplete"),
     /** There are as many masternodes as the spec asks for. */
     SCALED("Scaled"),
-    /** Every registered masternode of the network has a vote; only on an open chain under rule set 3. */
+    /** Every registered masternode of the network has a vote; only on an open chain from rule set 3 on. */
     SEATED("Seated"),
-    /** The seats tolerate a faulty voter; only on an open chain under rule set 3. */
+    /** The seats tolerate a faulty voter; only on an open chain from rule set 3 on. */
     FAULT_TOLERANT("FaultTolerant"),
     /** The masternodes in {@code spec.hibernate} are hibernated; present only while it lists any. */
     HIBERNATED("Hibernated"),
     /** No masternode's disk is almost full, or will be soon; absent if none reports its disk. */
     DISK_SPACE_AVAILABLE("DiskSpaceAvailable"),
+    /** Present only while payments keep a rule set from activating. */
+    PROTOCOL_UPGRADABLE("ProtocolUpgradable"),
     /** Manual action is needed. */
     DEGRADED("Degraded"),
     /** Every volume holds its masternode's data, and has the size and reclaim policy of the spec. */

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Evaluates the {@code Seated} and {@code FaultTolerant} conditions, which an open chain has under rule set 3. Any
+ * Evaluates the {@code Seated} and {@code FaultTolerant} conditions, which an open chain has from rule set 3 on. Any
  * chain has the second while a lost voter is seated.
  */
 record SeatConditions(Network network, Instant now) {

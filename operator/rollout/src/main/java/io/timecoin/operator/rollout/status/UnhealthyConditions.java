@@ -17,7 +17,7 @@ public final class UnhealthyConditions {
     /**
      * Returns the conditions that name a risk or a passing state rather than a fault. They never make a network
      * unhealthy: {@code MasternodesSpread} is always False on a single-node cluster, and a chain that catches up, fills
-     * its disks or has no backup of its keys still serves its users.
+     * its disks, keeps an old rule set or has no backup of its keys still serves its users.
      */
     public static List<Condition> warnings(TimeNetworkStatus status) {
         return status.conditions().stream().filter(UnhealthyConditions::isWarning).toList();
@@ -32,6 +32,7 @@ public final class UnhealthyConditions {
     private static boolean namesRisk(Condition condition) {
         return ConditionType.MASTERNODES_SPREAD.matches(condition)
                 || ConditionType.DISK_SPACE_AVAILABLE.matches(condition)
+                || ConditionType.PROTOCOL_UPGRADABLE.matches(condition)
                 || ConditionType.KEYS_BACKED_UP.matches(condition);
     }
 

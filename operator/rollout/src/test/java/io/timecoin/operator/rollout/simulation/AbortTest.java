@@ -103,7 +103,7 @@ class AbortTest {
         TimeNetworkStatus later =
                 held.toBuilder()
                         .history(List.of(held.history().getFirst().withRules(2)))
-                        .chain(chain.withMasternodes(4, 0, List.of(), new RulesStatus(3, null, List.of())))
+                        .chain(chain.withMasternodes(4, 0, List.of(), new RulesStatus(3, null, List.of(), List.of())))
                         .build();
 
         assertThat(AbortAnnotation.refusal(held)).isEmpty();

@@ -4,6 +4,7 @@ import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.status.DiskSpace;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Observation;
@@ -390,6 +391,11 @@ public final class FakeNetwork {
     /** Makes the masternode unreachable for the operator, but not for its peers. */
     public void hide(String name, boolean hidden) {
         node(name).hidden = hidden;
+    }
+
+    /** Sets the rule sets and locks in a masternode's status. */
+    public void reportRules(String name, NodeStatus.Rules rules) {
+        node(name).rules = Optional.of(rules);
     }
 
     /** Sets the disk space in a masternode's status. Until then it reports none, like an older release. */

@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.status.DiskSpace;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StartStep;
 import io.timecoin.operator.rollout.network.ContainerState;
 import java.time.Duration;
@@ -49,6 +50,7 @@ final class FakeNode {
     long lastSigned;
     long missedSlots;
     Optional<DiskSpace> disk = Optional.empty();
+    Optional<NodeStatus.Rules> rules = Optional.empty();
 
     /** Whether an unknown peer fails a handshake with it every second. */
     boolean isScanned;

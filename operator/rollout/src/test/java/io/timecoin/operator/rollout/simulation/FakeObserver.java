@@ -68,8 +68,17 @@ record FakeObserver(
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");
         }
-        NodeStatus status = withCommit(status(node), node.commit);
+        NodeStatus status = withRules(withCommit(status(node), node.commit), node.rules);
         return new Health.Answered(node.disk.map(status::withDisk).orElse(status), now, node.instance());
+    }
+
+    private static NodeStatus withRules(NodeStatus status, Optional<NodeStatus.Rules> rules) {
+        return rules.map(known ->
+                        StatusCodec.parse(
+                                ((ObjectNode) StatusCodec.toTree(status))
+                                        .set("rules", StatusCodec.toTree(known))
+                                        .toString()))
+                .orElse(status);
     }
 
     private NodeStatus status(FakeNode node) {

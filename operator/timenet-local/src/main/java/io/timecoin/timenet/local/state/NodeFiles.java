@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.operator.platform.ForgetList;
 import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -19,7 +20,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Writes each node's configuration file, and the shared lists of peers, endorsements and recoveries. */
+/**
+ * Writes each node's configuration file, and the shared lists of peers, endorsements, recoveries and forgotten
+ * payments.
+ */
 public final class NodeFiles {
     private static final int TOKEN_BYTES = 32;
 
@@ -91,6 +95,14 @@ public final class NodeFiles {
         Path file = network.peers().resolveSibling(RecoveryList.FILE);
         if (!accepted.isEmpty() || Files.exists(file)) {
             writeIfChanged(file, RecoveryList.render(accepted));
+        }
+    }
+
+    /** Writes the list of payments to forget where nodes look for it. */
+    public static void writeForgotten(NetworkFolder network, List<String> txids) {
+        Path file = network.peers().resolveSibling(ForgetList.FILE);
+        if (!txids.isEmpty() || Files.exists(file)) {
+            writeIfChanged(file, ForgetList.render(txids));
         }
     }
 

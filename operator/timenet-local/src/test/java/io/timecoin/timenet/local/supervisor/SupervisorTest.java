@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.operator.platform.ForgetList;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.FakeImages;
 import io.timecoin.timenet.local.TestFolders;
@@ -138,6 +139,20 @@ class SupervisorTest {
         supervisor.reconcile();
 
         assertThat(network.status().phase()).isEqualTo(Phase.HIBERNATED);
+    }
+
+    @Test
+    void thePaymentsToForgetReachTheNodesUntilTheyAreWithdrawn() {
+        String txid = "ab".repeat(32);
+        Path list = network.peers().resolveSibling(ForgetList.FILE);
+        want("hibernated: true\n  forgetPayments: [%s]".formatted(txid));
+
+        supervisor.reconcile();
+        assertThat(list).hasContent(txid);
+
+        want("hibernated: true");
+        supervisor.reconcile();
+        assertThat(list).isEmptyFile();
     }
 
     @Test

@@ -1,0 +1,65 @@
+package io.timecoin.operator.rollout.status;
+
+import io.timecoin.node.status.LockStatus;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The payments that keep the network's voters from activating rule set 4 (rule-sets.md). Each voter lists those that it
+ * has locked, so the two sides of a conflict come from different voters.
+ */
+record UnresolvedPayments(Network network) {
+    /** A younger payment may still be in flight. */
+    private static final Duration STALE_AFTER = Duration.ofMinutes(10);
+
+    /** Returns the IDs of those whose owners have signed a rival, sorted so that the status stays the same. */
+    List<String> contested() {
+        return ids(
+                voters().flatMap(status -> status.rules().locks().unresolved().stream())
+                        .filter(LockStatus.Unresolved::contested));
+    }
+
+    /** Evaluates {@code ProtocolUpgradable}, which is present only while it is false. */
+    Optional<ConditionResult> condition() {
+        List<String> contested = contested();
+        if (!contested.isEmpty()) {
+            return no(
+                    ConditionReason.CONTESTED_PAYMENTS,
+                    "rule set 4 waits for payments whose coins were spent twice: %s. Once no payee holds a certificate for one of them, copy status.chain.rules.contestedPayments to spec.forgetPayments; other owners of voters must do the same. A forgotten payment can be paid again"
+                            .formatted(MessageText.abbreviate(contested)));
+        }
+        List<String> stale = ids(voters().flatMap(UnresolvedPayments::stale));
+        return stale.isEmpty()
+                ? Optional.empty()
+                : no(
+                        ConditionReason.UNDECIDED_PAYMENTS,
+                        "rule set 4 waits for payments that no quorum has approved: %s. The voters send them again; start those that are down"
+                                .formatted(MessageText.abbreviate(stale)));
+    }
+
+    /** Voters send them again only once the signals suffice. Ages are measured on the voter's own clock. */
+    private static Stream<LockStatus.Unresolved> stale(NodeStatus voter) {
+        Instant oldest = voter.startedAt().plus(voter.uptime()).minus(STALE_AFTER);
+        return voter.rules().waitingFor().isEmpty()
+                ? voter.rules().locks().unresolved().stream().filter(payment -> payment.since().isBefore(oldest))
+                : Stream.empty();
+    }
+
+    private Stream<NodeStatus> voters() {
+        return network.statuses(network::isVoter);
+    }
+
+    private static List<String> ids(Stream<LockStatus.Unresolved> payments) {
+        return payments.map(LockStatus.Unresolved::txid).distinct().sorted().limit(LockStatus.LISTED).toList();
+    }
+
+    private static Optional<ConditionResult> no(ConditionReason reason, String message) {
+        return Optional.of(ConditionResult.no(ConditionType.PROTOCOL_UPGRADABLE, reason, message));
+    }
+}
