@@ -27,9 +27,6 @@ class StateChangesTest {
 
     private static final Coverage READS = new Excused("it changes nothing in the node");
     private static final Coverage ALWAYS = new Excused("every run has it");
-    private static final Coverage FINALIZES =
-            new Excused(
-                    "it changes only the store's format, and when the node agrees to a rule set, which runs configure");
 
     private static final Map<String, Coverage> COMMANDS =
             Map.ofEntries(
@@ -94,7 +91,8 @@ class StateChangesTest {
                     Map.entry(NodeEvent.RecoveriesAccepted.class, new Generated(Situation.RECOVERY)),
                     Map.entry(NodeEvent.Endorsed.class, new Generated(Situation.ENDORSEMENT)),
                     Map.entry(NodeEvent.HistoryKnown.class, new Generated(Situation.NEW_CHAIN)),
-                    Map.entry(NodeEvent.RolloutKnown.class, FINALIZES));
+                    Map.entry(NodeEvent.RolloutKnown.class, new Generated(Situation.FINALIZED_UPGRADE)),
+                    Map.entry(NodeEvent.PaymentsNamed.class, new Generated(Situation.NAMED_PAYMENTS)));
 
     @Test
     void everyCommandAndSwitchIsGeneratedOrExcused() {

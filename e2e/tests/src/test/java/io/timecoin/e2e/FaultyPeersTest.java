@@ -161,9 +161,10 @@ class FaultyPeersTest {
      */
     private static Duration lifetimeOf(Flood flood) {
         return switch (flood) {
-            case SPARSE_APPROVALS, DISTANT_VOTES -> Duration.ZERO;
+            case SPARSE_APPROVALS, SPARSE_CLAIMS, DISTANT_VOTES -> Duration.ZERO;
             case WIDE_PROPOSALS, FULL_LISTS, COMPACT_PROPOSALS, BLOCK_REQUESTS -> INTERVAL;
-            case COSTLY_ORPHANS, NEXT_SET_APPROVALS, PADDED_CERTIFICATES, KEY_LISTS -> Duration.ofSeconds(10);
+            case COSTLY_ORPHANS, NEXT_SET_APPROVALS, PADDED_CERTIFICATES, PADDED_CLAIMS, KEY_LISTS ->
+                    Duration.ofSeconds(10);
             case COSTLY_FORGERIES, EMPTY_OUTPUTS, WIDE_ANSWERS, STALE_NOTICES, DISTANT_HEIGHTS, UNSIGNED_BLOCKS ->
                     FLOODING;
         };

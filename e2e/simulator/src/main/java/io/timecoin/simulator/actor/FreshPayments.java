@@ -7,24 +7,33 @@ import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Signs ordinary payments of coins that nobody else spends, so that no earlier lock stands in their way. */
 public final class FreshPayments {
     private static final String NAME = "fresh payer";
-    private static final int COINS = 40;
+    private static final int COINS = 120;
+
+    /** The coins that a run keeps for its final checks. */
+    private static final int RESERVE = 40;
+
     private static final long COIN = 1_200_000_000;
 
+    private final VirtualNetwork network;
     private final Spender spender;
     private final StubWallet wallet;
     private final Deque<Utxo> coins;
 
     /** Creates a payer that submits through the spender, which records every transaction. */
     public FreshPayments(VirtualNetwork network, Spender spender) {
+        this.network = network;
         this.spender = spender;
         this.wallet = new StubWallet(network, NAME);
         this.coins = new ArrayDeque<>(wallet.genesisCoins(COIN));
@@ -34,9 +43,31 @@ public final class FreshPayments {
         return StubWallet.allocations(NAME, COINS, COIN);
     }
 
-    /** Returns how many more payments it can sign. */
-    public int left() {
-        return coins.size();
+    /** Whether it has more coins than the final checks of a run need. */
+    public boolean hasSpareCoins() {
+        return coins.size() > RESERVE;
+    }
+
+    /** Signs this many spends of one coin, and submits none. */
+    public List<Transaction> signConflicts(int count) {
+        Utxo coin = coins.remove();
+        return IntStream.range(0, count).mapToObj(sequence -> submit(coin, sequence, List.of())).toList();
+    }
+
+    /** Gives the voters different spends of one coin before any can gossip, so that none has a quorum. */
+    public List<Transaction> freeze() {
+        List<Transaction> conflicts = signConflicts(network.members().size() > Membership.LEAST ? 2 : Membership.LEAST);
+        split(conflicts);
+        return conflicts;
+    }
+
+    /** Deals these payments out to the running voters. */
+    public void split(List<Transaction> conflicts) {
+        MemberSet members = network.members();
+        List<VirtualNode> voters = network.up().stream().filter(node -> members.contains(node.publicKey())).toList();
+        for (int i = 0; i < voters.size(); i++) {
+            voters.get(i).submit(conflicts.get(i % conflicts.size()));
+        }
     }
 
     /** Signs a payment, and submits it to each of these nodes at once. */

@@ -35,17 +35,28 @@ public final class ImpatientSurvivors {
     private final VirtualNetwork network;
     private final Random random;
     private final List<VirtualNode> nodes;
+    private final Optional<FaultySurvivor> liar;
     private final SortedSet<NodeId> ids;
     private final List<RecoveryRecord> records = new ArrayList<>();
     private boolean hasSignature;
     private String lastRefusal = "none";
 
-    public ImpatientSurvivors(Simulation simulation, VirtualNetwork network, Random random, List<VirtualNode> nodes) {
+    /**
+     * @param nodes the honest survivors
+     */
+    public ImpatientSurvivors(
+            Simulation simulation,
+            VirtualNetwork network,
+            Random random,
+            List<VirtualNode> nodes,
+            Optional<FaultySurvivor> liar) {
         this.simulation = simulation;
         this.network = network;
         this.random = random;
         this.nodes = List.copyOf(nodes);
+        this.liar = liar;
         this.ids = new TreeSet<>(nodes.stream().map(VirtualNode::id).toList());
+        liar.ifPresent(faulty -> ids.add(NodeId.of(faulty.signer().publicKey())));
     }
 
     /**
@@ -78,6 +89,7 @@ public final class ImpatientSurvivors {
                 statements.add(statement);
             }
         }
+        liar.filter(_ -> !statements.isEmpty()).ifPresent(faulty -> statements.add(faulty.declare(statements)));
         RecoveryRecord record = new RecoveryRecord(statements);
         records.add(record);
         return plan(record).filter(plan -> signAndComplete(record, plan, isImpatient));
@@ -93,6 +105,7 @@ public final class ImpatientSurvivors {
     }
 
     private boolean signAndComplete(RecoveryRecord record, RecoveryPlan plan, boolean isImpatient) {
+        simulation.checkPrecedence(plan);
         if (isImpatient) {
             sign(any(nodes), any(records));
             sign(any(nodes), withoutLocks(record));
@@ -107,10 +120,12 @@ public final class ImpatientSurvivors {
         if (isImpatient) {
             ask(any(nodes), new RecoveryRequest.Withdraw());
         }
-        return !isImpatient
-                && signatures.size() == nodes.size()
-                && ask(any(nodes), new RecoveryRequest.Complete(record, signatures))
-                        instanceof RecoveryAnswer.Completed;
+        if (isImpatient || signatures.size() < nodes.size()) {
+            return false;
+        }
+        List<RecoverySignature> all = new ArrayList<>(signatures);
+        liar.ifPresent(faulty -> all.add(faulty.sign(plan, signatures.getFirst())));
+        return ask(any(nodes), new RecoveryRequest.Complete(record, all)) instanceof RecoveryAnswer.Completed;
     }
 
     /**

@@ -103,7 +103,7 @@ public final class SimulatedRegistrar {
     }
 
     /** Whether a coin is left for another membership change. */
-    boolean hasCoins() {
+    public boolean hasCoins() {
         return !coins.isEmpty();
     }
 

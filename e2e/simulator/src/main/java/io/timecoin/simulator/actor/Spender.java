@@ -86,7 +86,7 @@ public final class Spender {
     }
 
     /** Resubmits the transaction every second until done, because crashed nodes lose their mempool. */
-    private void resubmitUntil(Transaction transaction, BooleanSupplier done) {
+    void resubmitUntil(Transaction transaction, BooleanSupplier done) {
         if (!done.getAsBoolean()) {
             submit(transaction);
             network.after(RESUBMIT_INTERVAL, () -> resubmitUntil(transaction, done));

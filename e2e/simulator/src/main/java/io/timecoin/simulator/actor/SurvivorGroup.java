@@ -16,6 +16,7 @@ import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -97,17 +98,17 @@ public final class SurvivorGroup {
         node.deliver(new NodeEvent.RecoveriesAccepted(List.of(plan.id())));
     }
 
-    /** Waits until these nodes are three blocks past the recovery, with its voters and under rule set 3. */
+    /** Waits until these nodes are three blocks past the recovery, with its voters, and under rule set 3 at least. */
     public void awaitBlocks(RecoveryPlan plan, List<VirtualNode> followers) {
         long height = plan.id().height() + 3;
+        RuleSet rules = Collections.max(List.of(RuleSet.THIRD, network.genesis().rules()));
         network.await(
                 TIMEOUT,
                 () -> followers.stream().allMatch(node -> node.height() >= height),
                 "blocks after the recovery");
         for (VirtualNode node : followers) {
             simulation.require(
-                    node.disk().membership().set().equals(plan.membership().set())
-                            && node.disk().rules() == RuleSet.THIRD,
+                    node.disk().membership().set().equals(plan.membership().set()) && node.disk().rules() == rules,
                     node + " has other voters or rules than the record");
         }
     }

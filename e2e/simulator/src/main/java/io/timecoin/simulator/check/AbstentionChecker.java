@@ -16,7 +16,8 @@ import java.util.Map;
 
 /**
  * Checks the limit of what a lost disk excuses (consensus.md, Persist before send): a key that finds a signature of its
- * former store in a block approves nothing until that block is no longer recent.
+ * former store in a block approves nothing until that block is no longer recent. Under rule set 4 it also stays silent
+ * in every voter set in which that store has signed.
  */
 final class AbstentionChecker implements Checker {
     private static final int RECENT_BLOCKS = 16;
@@ -32,12 +33,17 @@ final class AbstentionChecker implements Checker {
     /** The height of the consensus record with which each node has started, which may come from a disk snapshot. */
     private final Map<VirtualNode, Long> recorded = new HashMap<>();
 
+    /** The highest voter set in which a lost store of each key had signed. */
+    private final Map<VirtualNode, Long> lostSets = new HashMap<>();
+
     AbstentionChecker(NetworkHistory history) {
         this.history = history;
     }
 
+    /** Call this before the history forgets what the key has signed. */
     void lostDisk(VirtualNode node) {
         signedBefore.put(node, 0L);
+        lostSets.merge(node, history.of(node).highestSet(), Math::max);
     }
 
     /** A repair may replace the block that the key has found. */
@@ -48,6 +54,7 @@ final class AbstentionChecker implements Checker {
     /** A rewind ends every abstention. */
     void rewind() {
         signedBefore.clear();
+        lostSets.clear();
     }
 
     @Override
@@ -65,6 +72,10 @@ final class AbstentionChecker implements Checker {
             committed(node, commit.block().certificate());
         } else if (effect instanceof NodeAction.Send(_, TransactionApprovals approvals)
                 && approvals.voter().equals(node.publicKey())) {
+            if (approvals.txids().isEmpty() && ClaimChecker.claimsIn(approvals).isEmpty()) {
+                return;
+            }
+            requireLocks(node, approvals.set(), "claims or approves");
             long height = history.of(node).height();
             require(
                     found == 0 || height - found >= RECENT_BLOCKS,
@@ -73,6 +84,20 @@ final class AbstentionChecker implements Checker {
                     height,
                     found);
         }
+    }
+
+    /**
+     * @param verb what the node does, for which it needs all that its key has signed in the set
+     */
+    void requireLocks(VirtualNode node, long set, String verb) {
+        require(
+                !history.chain().hasClaims(set)
+                        || signedBefore.getOrDefault(node, 0L) == 0
+                        || lostSets.getOrDefault(node, -1L) < set,
+                "%s %s in set %d, in which its lost store has signed",
+                node,
+                verb,
+                set);
     }
 
     private void committed(VirtualNode node, CommitCertificate certificate) {

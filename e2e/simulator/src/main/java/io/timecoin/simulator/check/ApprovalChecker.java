@@ -12,6 +12,7 @@ import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.masternode.MemberSet;
@@ -66,6 +67,8 @@ final class ApprovalChecker implements Checker {
     public void performed(VirtualNode node, NodeEffect effect) {
         if (effect instanceof Write.Lock(Transaction payment, _)) {
             locked(node, payment);
+        } else if (effect instanceof Write.Approve approval) {
+            locked(node, approval.transaction());
         }
     }
 
@@ -115,6 +118,20 @@ final class ApprovalChecker implements Checker {
                 txid);
         Transaction payment = payments.find(txid).orElseThrow();
         KeyHistory key = history.of(node);
+        require(
+                !chain.hasClaims(set) || payments.mayBeClaimedByQuorum(txid, set),
+                "%s approves %s, which no quorum has claimed in set %d",
+                node,
+                txid,
+                set);
+        // A repeated approval changes nothing, and neither does one of a payment that has its certificate.
+        require(
+                !key.isClosingWithout(txid)
+                        || payments.hasApproved(node.publicKey(), txid, set)
+                        || payments.certifiedIn(txid).contains(set),
+                "%s approves %s after its prevote for a closing block",
+                node,
+                txid);
         Optional<Approved> same = Optional.of(new Approved(txid, set));
         for (OutPoint coin : payment.spends()) {
             if (!key.latestSpend(coin).equals(same)) {
@@ -153,8 +170,8 @@ final class ApprovalChecker implements Checker {
     }
 
     /**
-     * One spend of a coin in a set. In a later set, a conflicting spend needs a certificate, or a block in which the
-     * earlier spend has lost.
+     * One spend of a coin in a set. In a later set, a conflicting spend needs a certificate, a block in which the
+     * earlier spend has lost, or rule set 4.
      */
     private void checkOwnConflict(VirtualNode node, Hash txid, long set, OutPoint coin) {
         KeyHistory key = history.of(node);
@@ -169,7 +186,8 @@ final class ApprovalChecker implements Checker {
                             txid,
                             set);
                     require(
-                            !payments.certifiedIn(txid).isEmpty()
+                            chain.hasClaims(set)
+                                    || !payments.certifiedIn(txid).isEmpty()
                                     || chain.decides(payments.find(earlier.txid()).orElseThrow(), key.height()),
                             "%s approves %s in set %d and the conflicting %s in set %d, without a certificate",
                             node,
@@ -196,12 +214,26 @@ final class ApprovalChecker implements Checker {
                 // It makes nothing final. NoticeChecker sees whether the node says otherwise.
                 return;
             }
+            if (chain.hasClaims(certificate.set()) && !history.mayMissRewind(node)) {
+                approvals.forEach(one -> checkMade(node, certificate, one.voter()));
+            }
             // It may hold approvals that were never sent by themselves.
             payments.find(certificate.txid())
                     .ifPresent(payment ->
                             approvals.forEach(one -> payments.approved(one.voter(), payment, certificate.set())));
         }
         payments.certified(certificate.txid(), certificate.set());
+    }
+
+    /** A signature that verifies may still have been made for something else, such as a claim or another set. */
+    private void checkMade(VirtualNode node, FinalityCertificate certificate, PublicKey voter) {
+        require(
+                voter.equals(node.publicKey())
+                        || history.quorums().isFaulty(voter)
+                        || payments.hasApproved(voter, certificate.txid(), certificate.set()),
+                "%s stores a certificate of %s with an approval that nobody has made",
+                node,
+                certificate.txid());
     }
 
     /** Where nobody forges, the record saves the cost of verifying. */

@@ -2,6 +2,7 @@ package io.timecoin.simulator.check;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -28,10 +29,10 @@ import java.util.function.Supplier;
 
 /**
  * Checks what a voter may prevote: a block of its chain and slot, whose payments the current set has certified, parents
- * first.
+ * first. Those of a closing block need no certificate.
  */
 final class BlockContentChecker implements Checker {
-    private record Content(BlockHeader header, List<Hash> txids) {}
+    private record Content(BlockHeader header, boolean closes, List<Hash> txids) {}
 
     private final Genesis genesis;
     private final NetworkHistory history;
@@ -83,7 +84,9 @@ final class BlockContentChecker implements Checker {
 
     private void note(Block block, Supplier<List<Hash>> txids) {
         if (!sound.contains(block.hash())) {
-            seen.computeIfAbsent(block.hash(), _ -> new HashSet<>()).add(new Content(block.header(), txids.get()));
+            boolean closes = BlockTerms.of(block).filter(DecidedChain::closes).isPresent();
+            seen.computeIfAbsent(block.hash(), _ -> new HashSet<>())
+                    .add(new Content(block.header(), closes, txids.get()));
         }
     }
 
@@ -117,7 +120,7 @@ final class BlockContentChecker implements Checker {
         Set<Hash> before = new HashSet<>();
         Set<OutPoint> spent = new HashSet<>();
         for (Hash txid : content.txids()) {
-            if (!history.payments().certifiedIn(txid).contains(chain.setAfter(height - 1))) {
+            if (!content.closes() && !history.payments().certifiedIn(txid).contains(chain.setAfter(height - 1))) {
                 return Optional.of("holds " + txid + ", which its voter set has not certified");
             }
             for (OutPoint coin : history.payments().find(txid).map(Transaction::spends).orElse(List.of())) {

@@ -12,6 +12,8 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.Rewards;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
@@ -47,6 +49,7 @@ final class ChainChecker implements Checker {
     private final Hash chainId;
     private final boolean paysOnlyVoters;
     private final SignatureVerifier signatures;
+    private final TransactionRules rules;
     private final NetworkHistory history;
     private final DecidedChain chain;
 
@@ -61,6 +64,7 @@ final class ChainChecker implements Checker {
         this.chainId = genesis.hash();
         this.paysOnlyVoters = genesis.admission() == AdmissionRule.ENDORSED;
         this.signatures = signatures;
+        this.rules = new TransactionRules(genesis.type(), chainId, signatures);
         this.history = history;
         this.chain = history.chain();
     }
@@ -138,6 +142,12 @@ final class ChainChecker implements Checker {
         heights.put(node, block.height());
         if (block.height() > chain.height()) {
             checkRewards(block, commit.changes());
+            block.transactions().forEach(payment -> checkSignatures(block, payment));
+            require(
+                    block.header().version() >= chain.rules().number(),
+                    "block %d returns to rule set %d",
+                    block.height(),
+                    block.header().version());
             chain.add(block, utxo);
         }
         DecidedChain.Decided first = chain.at(block.height());
@@ -157,6 +167,17 @@ final class ChainChecker implements Checker {
                 block.height());
         check(commit.block().certificate());
         checkBranch(node, commit.block().certificate());
+    }
+
+    /** Only a closing block holds payments that no quorum has checked before. */
+    private void checkSignatures(Block block, Transaction payment) {
+        require(
+                !history.payments().certifiedIn(payment.txid()).isEmpty()
+                        || payment.spends().isEmpty()
+                        || rules.faultOfSignatures(payment).isEmpty(),
+                "block %d holds %s, which its owner has not signed",
+                block.height(),
+                payment.txid());
     }
 
     /** A node can count its own precommit before it has stored or sent it. */

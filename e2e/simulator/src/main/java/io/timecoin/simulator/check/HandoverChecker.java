@@ -62,7 +62,9 @@ final class HandoverChecker implements Checker {
     public void started(VirtualNode node) {
         FinalityStore store = node.disk().load().finality();
         locked.put(node, store.pending().map(Transaction::txid).collect(Collectors.toCollection(HashSet::new)));
-        if (history.isChecked(node) && store.adopted() == node.disk().membership().number()) {
+        if (history.isChecked(node)
+                && !node.disk().rules().hasClaims()
+                && store.adopted() == node.disk().membership().number()) {
             checkLocks(node, store.adopted());
         }
     }
@@ -87,7 +89,7 @@ final class HandoverChecker implements Checker {
         }
         switch (effect) {
             case Write.Lock(Transaction payment, _) -> lockedBy(node).add(payment.txid());
-            case Write.Adopted(long set) -> {
+            case Write.Adopted(long set) when !chain.hasClaims(set) -> {
                 checkLocks(node, set);
                 checkReporters(node, set);
                 checkWaiting(node, set);
@@ -112,6 +114,7 @@ final class HandoverChecker implements Checker {
                 part.set(),
                 key.height(),
                 key.highestCommitted());
+        require(!chain.hasClaims(part.set()), "%s reports its locks under rule set 4", node);
         key.reported(part.set());
         Report report = new Report(node, part.set(), part.whole(), part.takenOver().isPresent());
         Map<Integer, List<Hash>> known = parts.computeIfAbsent(report, _ -> new HashMap<>());

@@ -1,5 +1,6 @@
 package io.timecoin.simulator.check;
 
+import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.simulator.history.NetworkHistory;
@@ -14,6 +15,7 @@ import java.util.Set;
 final class NetworkChecks {
     private final NetworkHistory history;
     private final ChainChecker chain;
+    private final StatementChecker statements;
     private final VoteChecker votes;
     private final NoticeChecker notices;
     private final Set<VirtualNode> excluded = new HashSet<>();
@@ -24,24 +26,30 @@ final class NetworkChecks {
     NetworkChecks(Genesis genesis, SignatureVerifier signatures) {
         history = new NetworkHistory(genesis);
         chain = new ChainChecker(genesis, signatures, history);
-        StatementChecker statements = new StatementChecker(genesis, signatures, history);
+        statements = new StatementChecker(genesis, signatures, history);
         BlockContentChecker contents = new BlockContentChecker(genesis, history);
-        votes = new VoteChecker(history, statements, contents);
-        notices = new NoticeChecker(history);
         abstentions = new AbstentionChecker(history);
+        ScheduleChecker schedule = new ScheduleChecker(genesis, history);
+        OldLocks oldLocks = new OldLocks(history, schedule);
+        ClosingChecker closings = new ClosingChecker(genesis, history, schedule, abstentions, oldLocks);
+        votes = new VoteChecker(history, statements, contents, closings);
+        notices = new NoticeChecker(history);
         endorsements = new EndorsementChecker(genesis);
         all =
                 List.of(
                         chain,
                         statements,
                         contents,
+                        oldLocks,
+                        closings,
                         votes,
+                        new ClaimChecker(history),
                         new ApprovalChecker(genesis, signatures, history, statements),
                         new HandoverChecker(history, statements),
                         notices,
                         abstentions,
                         new ShutdownChecker(genesis, history),
-                        new ScheduleChecker(genesis, history),
+                        schedule,
                         new ConnectionChecker(),
                         endorsements);
     }
@@ -78,8 +86,8 @@ final class NetworkChecks {
 
     void lostDisk(VirtualNode node) {
         chain.allowHeightReset(node);
-        history.forgetPayments(node);
         abstentions.lostDisk(node);
+        history.forgetPayments(node);
         notices.repaired(node);
     }
 
@@ -89,6 +97,10 @@ final class NetworkChecks {
 
     NetworkHistory history() {
         return history;
+    }
+
+    void checkPrecedence(RecoveryPlan plan) {
+        statements.checkPrecedence(plan);
     }
 
     void checkFinalPaymentsOf(VirtualNode node) {

@@ -142,14 +142,20 @@ final class NoticeChecker implements Checker {
     private void checkFinal(VirtualNode node, Transaction payment) {
         Hash txid = payment.txid();
         boolean isCertified =
-                !history.payments().certifiedIn(txid).isEmpty()
+                history.chain().heightOf(txid).filter(history.chain()::closesAt).isPresent()
+                        || !history.payments().certifiedIn(txid).isEmpty()
                         || (finalSpendsOfLeft.containsKey(node)
                                 && history.payments().wasCertifiedOnDroppedBranch(txid));
         // The mark of a recovery block has no inputs, and needs no certificate.
         require(payment.spends().isEmpty() || isCertified, "%s announces %s, which is not final", node, txid);
         for (OutPoint coin : payment.spends()) {
-            Hash first = finalSpendsOfLeft.getOrDefault(node, finalSpends).computeIfAbsent(coin, _ -> txid);
-            require(first.equals(txid), "%s and the conflicting %s are both final", first, txid);
+            Map<OutPoint, Hash> spends = finalSpendsOfLeft.getOrDefault(node, finalSpends);
+            Hash first = spends.merge(coin, txid, (old, _) -> history.payments().isForgotten(old) ? txid : old);
+            require(
+                    first.equals(txid) || history.payments().isForgotten(txid),
+                    "%s and the conflicting %s are both final",
+                    first,
+                    txid);
         }
     }
 }

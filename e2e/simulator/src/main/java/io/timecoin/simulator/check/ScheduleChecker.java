@@ -45,6 +45,16 @@ final class ScheduleChecker implements Checker {
         this.lead = Duration.ofSeconds(interval < SHORTEST_INTERVAL_SECONDS ? 0 : (long) SLOTS_AHEAD * interval);
     }
 
+    /** Returns the latest time that any node's clock may have shown. */
+    Instant latest() {
+        return latest;
+    }
+
+    /** Whether the slot of this height may have begun by some node's clock. */
+    boolean hasBegun(long height) {
+        return !genesis.slotTime(height).isAfter(latest);
+    }
+
     @Override
     public void stepped(VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
         Instant clock = node.clock().plus(LONGEST_TICK);
@@ -63,7 +73,7 @@ final class ScheduleChecker implements Checker {
         if (effect instanceof NodeAction.Send(_, BlockVote vote)) {
             Instant slot = genesis.slotTime(vote.height());
             require(
-                    !slot.isAfter(latest)
+                    hasBegun(vote.height())
                             || requested.contains(vote.height())
                             || history.of(node).highestVoted() < vote.height(),
                     "%s votes on block %d before its slot at %s, and no owner may have asked for that",

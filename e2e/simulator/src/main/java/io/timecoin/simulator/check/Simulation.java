@@ -1,5 +1,6 @@
 package io.timecoin.simulator.check;
 
+import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
@@ -105,6 +106,11 @@ public final class Simulation {
     /** Checks each payment that a running node would call final if it were asked now. */
     public void checkFinalPaymentsOf(VirtualNode node) {
         checks.getLast().checkFinalPaymentsOf(node);
+    }
+
+    /** Checks that a recovery under rule set 4 carries what a quorum has claimed, whatever a faulty survivor states. */
+    public void checkPrecedence(RecoveryPlan plan) {
+        checks.getLast().checkPrecedence(plan);
     }
 
     /** Stops checking what this node signs, because it shares its key or runs on a disk snapshot. */

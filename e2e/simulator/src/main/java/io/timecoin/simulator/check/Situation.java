@@ -67,6 +67,7 @@ public enum Situation {
     LATE_REWIND,
     /** A full node that kept running has noticed a rewind. */
     FORGOTTEN_NODE,
+
     /** The same, although it was connected to a third of the voters at most. */
     FORGOTTEN_NODE_WITH_FEW_VOTERS,
     REHEARSAL,
@@ -80,14 +81,31 @@ public enum Situation {
     QUIET_TEN_MINUTES,
     QUIET_HOUR,
     QUIET_DAY,
-    /** The genesis names the newest rule set and endorsed admission, and the voters know that the chain has begun. */
+    /** The genesis names endorsed admission, and the voters know that the chain has begun. */
     NEW_CHAIN,
     /** Requests have run the chain as far ahead of the clock as they can. */
     TWO_EARLY_BLOCKS,
     RESTART_AHEAD_OF_CLOCK,
     LOST_DISK_AHEAD_OF_CLOCK,
     REPAIR_AHEAD_OF_CLOCK,
-    REWIND_AHEAD_OF_CLOCK;
+    REWIND_AHEAD_OF_CLOCK,
+    /** A faulty voter has let all but one voter of a quorum approve a payment, and kept its own approval. */
+    WITHHELD_APPROVAL,
+    /** A fault strikes while voters are paused for a closing block. */
+    FAULT_WHILE_CLOSING,
+    FAULTY_LEADER_OF_CLOSING_BLOCK,
+    FAULTY_SURVIVOR,
+    FROZEN_COIN_FREED,
+    /** A newcomer gets its seat among dead locks, while payments arrive at every slot. */
+    SEAT_UNDER_LOAD,
+    /** The same, while those payments fill every block. */
+    SEAT_WITH_FULL_BLOCKS,
+    /** The owners let their nodes agree to the newer rule sets. */
+    FINALIZED_UPGRADE,
+    /** The owners name payments that the activation of rule set 4 may forget. */
+    NAMED_PAYMENTS,
+    /** A chain that began under an earlier rule set has reached rule set 4. */
+    ACTIVATION;
 
     /** Returns the name in reports. */
     public String label() {

@@ -103,6 +103,7 @@ public final class SituationCounter implements NetworkObserver {
                 count(Situation.DEFERRED_PROPOSAL);
             }
             case Write.Abstain(long through) when through > 0 -> count(Situation.ABSTENTION);
+            case Write.LocksLost(long through) when through > 0 -> count(Situation.ABSTENTION);
             case Write.Contest _ -> count(Situation.TAKEOVER_WITH_RIVAL);
             case Write.SaveReported(var payment) -> progress.unwritten.add(payment.txid());
             case Write.DeleteReported(Hash txid, _)

@@ -7,7 +7,10 @@ import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.certificate.recovery.SignedStatement;
 import io.timecoin.node.certificate.recovery.Statement;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RecoveryMark;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
@@ -21,6 +24,7 @@ import io.timecoin.simulator.history.KeyHistory;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNode;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -117,10 +121,12 @@ final class StatementChecker implements Checker {
                                 "%s omits its %s from its statement",
                                 node,
                                 lock));
+        long set = history.chain().setAfter(head);
+        Stream<Hash> approved = history.chain().hasClaims(set) ? key.approvedIn(set) : key.approvedThrough(set);
         Set<Hash> stated =
                 statement.locks().stream().map(lock -> lock.transaction().txid()).collect(Collectors.toSet());
         Stream.concat(
-                        key.approvedThrough(Long.MAX_VALUE).flatMap(txid -> history.payments().find(txid).stream()),
+                        approved.flatMap(txid -> history.payments().find(txid).stream()),
                         history.payments().owedTo(statement.handover(), head))
                 .forEach(payment ->
                         require(
@@ -128,6 +134,28 @@ final class StatementChecker implements Checker {
                                 "%s omits %s from its statement",
                                 node,
                                 payment.txid()));
+    }
+
+    /** A payment that an honest survivor has approved comes before any conflicting one, and beyond doubt. */
+    void checkPrecedence(RecoveryPlan plan) {
+        long set = history.chain().setAfter(plan.headHeight());
+        if (!history.chain().hasClaims(set)) {
+            return;
+        }
+        require(plan.blocks().getLast().header().version() >= RuleSet.FOURTH.number(), "a recovery leaves rule set 4");
+        Set<OutPoint> taken = new HashSet<>();
+        for (Transaction payment : plan.payments()) {
+            Hash txid = payment.txid();
+            boolean isApproved =
+                    plan.survivors().stream()
+                            .anyMatch(key ->
+                                    !history.quorums().isFaulty(key) && history.payments().hasApproved(key, txid, set));
+            require(
+                    !isApproved || (Collections.disjoint(taken, payment.spends()) && !plan.contested().contains(txid)),
+                    "a recovery may displace %s, which a survivor has approved",
+                    txid);
+            taken.addAll(payment.spends());
+        }
     }
 
     /** A lost voter may have committed the block with the newest prevote quorum that any survivor has seen. */
@@ -156,7 +184,9 @@ final class StatementChecker implements Checker {
             throw new Violation(node + " signs a record without its newest statement");
         }
         require(
-                declared.containsAll(record.statements()),
+                record.statements().stream()
+                        .allMatch(signed ->
+                                declared.contains(signed) || history.quorums().isFaulty(signed.statement().author())),
                 "%s signs a record with a statement that nobody has made",
                 node);
         RecoveryPlan plan = record.plan(genesis, signatures);

@@ -36,6 +36,7 @@ final class VoteChecker implements Checker {
     private final DecidedChain chain;
     private final StatementChecker statements;
     private final BlockContentChecker contents;
+    private final ClosingChecker closings;
     private final Set<Choice> proposed = new HashSet<>();
     private final Map<Choice, Set<PublicKey>> prevoters = new HashMap<>();
     private final Map<Hash, Hash> digests = new HashMap<>();
@@ -51,11 +52,16 @@ final class VoteChecker implements Checker {
         int round;
     }
 
-    VoteChecker(NetworkHistory history, StatementChecker statements, BlockContentChecker contents) {
+    VoteChecker(
+            NetworkHistory history,
+            StatementChecker statements,
+            BlockContentChecker contents,
+            ClosingChecker closings) {
         this.history = history;
         this.chain = history.chain();
         this.statements = statements;
         this.contents = contents;
+        this.closings = closings;
     }
 
     /** Whether the node has signed a proposal. */
@@ -86,6 +92,7 @@ final class VoteChecker implements Checker {
         }
         Stored disk = stored.computeIfAbsent(node, _ -> new Stored());
         disk.unchecked.put(bytes, record);
+        record.proposals().forEach(proposal -> closings.note(proposal.block()));
         disk.height = record.height();
         disk.round = record.round();
         Signed.in(record).forEach(signed -> disk.signatures.add(signed.signature().bytes()));
@@ -178,6 +185,15 @@ final class VoteChecker implements Checker {
                 choice);
         checkLock(node, choice, "prevotes");
         contents.check(node, choice.height(), choice.block());
+        if (!hadPrevoteQuorumSince(0, choice)) {
+            closings.supports(node, choice.height(), choice.block());
+        }
+    }
+
+    /** Whether a quorum may have prevoted the block in an earlier round, from this one on. */
+    private boolean hadPrevoteQuorumSince(int first, Choice choice) {
+        return IntStream.range(first, choice.round())
+                .anyMatch(round -> hasPrevoteQuorum(new Choice(choice.height(), round, choice.block())));
     }
 
     /** A key that has precommitted a block supports another only after a quorum has prevoted that one since. */
@@ -187,9 +203,7 @@ final class VoteChecker implements Checker {
                 .filter(lock -> !lock.block().equals(choice.block()))
                 .ifPresent(lock ->
                         require(
-                                IntStream.range(lock.round(), choice.round())
-                                        .anyMatch(round ->
-                                                hasPrevoteQuorum(new Choice(choice.height(), round, choice.block()))),
+                                hadPrevoteQuorumSince(lock.round(), choice),
                                 "%s %s %s against its %s",
                                 node,
                                 verb,

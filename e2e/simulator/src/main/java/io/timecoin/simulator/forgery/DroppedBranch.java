@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Simulates a peer that keeps what the other voters sign. After a rewind it shows each node, whenever that connects or
@@ -125,7 +126,7 @@ public final class DroppedBranch implements NetworkObserver {
             case BlockCommit commit -> keep(Kind.COMMITS, commit.height(), message);
             case LockReports report -> keep(Kind.LOCK_REPORTS, report.set(), message);
             case TransactionApprovals approvals ->
-                    approvals.txids().stream()
+                    Stream.concat(approvals.txids().stream(), approvals.claims().stream())
                             .filter(payments.txids()::contains)
                             .forEach(txid -> {
                                 Topic topic = new Topic(Kind.APPROVALS, approvals.set(), Optional.of(txid));

@@ -121,16 +121,20 @@ public final class FieldForger {
                 : Optional.empty();
     }
 
-    /** Signs its own votes, approvals and notices again. {@link Forger} signs wrong proposals and lock reports. */
+    /**
+     * Signs its own votes, claims, approvals and notices again. {@link Forger} signs wrong proposals and lock reports.
+     */
     private Message signed(Message forged) {
         Signer signer = node.signer();
         return switch (forged) {
             case MemberNotice notice when notice.author().equals(signer.publicKey()) ->
                     MemberNotice.sign(network.chainId(), notice.number(), notice.address(), notice.rules(), signer);
             case TransactionApprovals approvals
-                    when approvals.voter().equals(signer.publicKey()) && !approvals.txids().isEmpty() ->
+                    when approvals.voter().equals(signer.publicKey())
+                            && !(approvals.txids().isEmpty() && approvals.claims().isEmpty()) ->
                     FinalityWire.toWire(
-                            ApprovalBatch.sign(network.chainId(), approvals.set(), approvals.txids(), signer));
+                            ApprovalBatch.sign(
+                                    network.chainId(), approvals.set(), approvals.txids(), approvals.claims(), signer));
             case BlockVote wire
                     when ConsensusWire.parse(wire) instanceof Verification.Ok<Vote>(Vote vote)
                             && vote.voter().equals(signer.publicKey()) ->

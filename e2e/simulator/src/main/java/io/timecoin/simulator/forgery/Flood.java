@@ -5,6 +5,10 @@ public enum Flood {
     /** Full batches that differ in one txid, so that each keeps its whole tree alive. */
     SPARSE_APPROVALS,
 
+    /** The same with claims, and with both requests for a closing block. */
+    SPARSE_CLAIMS,
+    /** Quorums of claims that repeat one voter. */
+    PADDED_CLAIMS,
     /** Full batches for the next voter set, which cannot be verified yet. */
     NEXT_SET_APPROVALS,
 

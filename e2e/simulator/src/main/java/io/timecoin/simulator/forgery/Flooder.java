@@ -100,9 +100,10 @@ public final class Flooder implements NetworkObserver {
     /** Enough to exceed the bounds if nothing limits them. */
     private static int messagesOf(Flood flood) {
         return switch (flood) {
-            case SPARSE_APPROVALS, NEXT_SET_APPROVALS, DISTANT_VOTES, BLOCK_REQUESTS, STALE_NOTICES -> 300;
+            case SPARSE_APPROVALS, SPARSE_CLAIMS, NEXT_SET_APPROVALS, DISTANT_VOTES, BLOCK_REQUESTS, STALE_NOTICES ->
+                    300;
             case WIDE_PROPOSALS, FULL_LISTS, COSTLY_ORPHANS, COSTLY_FORGERIES, DISTANT_HEIGHTS, UNSIGNED_BLOCKS -> 20;
-            case COMPACT_PROPOSALS, PADDED_CERTIFICATES, EMPTY_OUTPUTS, KEY_LISTS -> 5;
+            case COMPACT_PROPOSALS, PADDED_CERTIFICATES, PADDED_CLAIMS, EMPTY_OUTPUTS, KEY_LISTS -> 5;
             case WIDE_ANSWERS -> 1;
         };
     }

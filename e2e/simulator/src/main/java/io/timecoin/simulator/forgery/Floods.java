@@ -25,6 +25,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.finality.api.SettleRequest;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.ConsensusMessage;
@@ -102,6 +103,8 @@ public final class Floods {
     public Message next(Flood flood, Head head) {
         return switch (flood) {
             case SPARSE_APPROVALS -> approvals(head.set());
+            case SPARSE_CLAIMS -> claims(head.set());
+            case PADDED_CLAIMS -> paddedClaims(head.set());
             case NEXT_SET_APPROVALS -> approvals(head.set() + 1);
             case DISTANT_VOTES -> prevote(head.height() + 1, FAR_ROUND + random.nextInt(ROUNDS));
             case WIDE_PROPOSALS ->
@@ -157,6 +160,14 @@ public final class Floods {
         List<Hash> txids = new ArrayList<>(filler);
         txids.set(0, hash());
         return FinalityWire.toWire(ApprovalBatch.sign(chainId, set, txids, sender));
+    }
+
+    private Message claims(long set) {
+        List<Hash> txids = new ArrayList<>(filler);
+        txids.set(0, hash());
+        txids.set(1, SettleRequest.FROZEN_COIN.txid());
+        txids.set(2, SettleRequest.LOST_LOCKS.txid());
+        return FinalityWire.toWire(ApprovalBatch.sign(chainId, set, List.of(), txids, sender));
     }
 
     private BlockVote prevote(long height, int round) {
@@ -221,10 +232,18 @@ public final class Floods {
     private Message paddedCertificate(long set) {
         Transaction payment = payment(unknownInputs(1), List.of(new TxOutput(0, script)));
         ApprovalBatch batch = ApprovalBatch.sign(chainId, set, List.of(payment.txid()), sender);
-        var approval = new FinalityMessage.ApprovalData(sender.publicKey(), batch.signature(), List.of());
-        var certificate =
-                new FinalityMessage.CertificateData(set, Collections.nCopies(WireLimits.MASTERNODES, approval));
-        return new FinalityProofs(List.of(new FinalityProof(payment, Optional.of(certificate))));
+        return new FinalityProofs(List.of(new FinalityProof(payment, Optional.of(padded(batch)))));
+    }
+
+    private Message paddedClaims(long set) {
+        Transaction payment = payment(unknownInputs(1), List.of(new TxOutput(0, script)));
+        ApprovalBatch batch = ApprovalBatch.sign(chainId, set, List.of(), List.of(payment.txid()), sender);
+        return new FinalityProofs(List.of(new FinalityProof(payment, Optional.empty(), Optional.of(padded(batch)))));
+    }
+
+    private static FinalityMessage.CertificateData padded(ApprovalBatch batch) {
+        var signature = new FinalityMessage.ApprovalData(batch.voter(), batch.signature(), List.of());
+        return new FinalityMessage.CertificateData(batch.set(), Collections.nCopies(WireLimits.MASTERNODES, signature));
     }
 
     private Transaction costlyOrphan() {

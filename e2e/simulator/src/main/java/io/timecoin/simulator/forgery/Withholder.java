@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Simulates a faulty voter that keeps a block to itself. It withholds its precommits, so that it alone may get a
+ * Simulates a faulty voter that keeps a block to itself. It withholds its precommits for it, so that it alone may get a
  * certificate. It then shows that certificate in its status, and sends no block.
  */
 public final class Withholder {
@@ -75,7 +75,8 @@ public final class Withholder {
     }
 
     private boolean isKeptPrecommit(BlockVote vote) {
-        return vote.height() == kept.getAsLong()
+        return vote.approve()
+                && vote.height() == kept.getAsLong()
                 && vote.extension().filter(of -> of.phase() == VotePhase.PRECOMMIT).isPresent();
     }
 

@@ -49,7 +49,8 @@ public final class Boundaries {
         this.copies = new Copies(roles.archive());
         this.expectsChanges =
                 !Collections.disjoint(
-                        features, Set.of(Feature.MEMBERSHIP_CHANGES, Feature.TURNOVER, Feature.RULE_SET_3));
+                        features,
+                        Set.of(Feature.MEMBERSHIP_CHANGES, Feature.TURNOVER, Feature.ACTIVATION, Feature.CLOSINGS));
         simulation.observe(copies);
     }
 

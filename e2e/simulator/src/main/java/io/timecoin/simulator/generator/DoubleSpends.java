@@ -1,5 +1,6 @@
 package io.timecoin.simulator.generator;
 
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.simulator.actor.FreshPayments;
@@ -12,14 +13,26 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Splits the nodes between two spends of a coin. A faulty voter approves whatever it likes, and only to some nodes. */
+/**
+ * Splits the nodes between two spends of a coin. A faulty voter claims and approves whatever it likes, and only to some
+ * nodes.
+ */
 public final class DoubleSpends {
     /** Time for approvals to arrive, and for a node to fetch their payment. */
     private static final Duration CERTIFIED_WITHIN = Duration.ofSeconds(1);
+
+    /** A payer keeps sending a conflicting transaction for longer than a recovery takes. */
+    private static final int CONTESTS = 20;
+
+    private static final Duration CONTEST_INTERVAL = Duration.ofMillis(500);
+
+    /** Time for claims and approvals on fast links, and too little for the payment to enter a block. */
+    private static final Duration APPROVAL_TIME = Duration.ofMillis(100);
 
     private final Simulation simulation;
     private final VirtualNetwork network;
@@ -43,14 +56,80 @@ public final class DoubleSpends {
         this.liar = roles.liar();
     }
 
-    /** Gives these nodes the second spend. A faulty voter approves both to about half of all nodes. */
+    /**
+     * Gives these nodes the second spend. A faulty voter approves both to about half of all nodes, and claims both to
+     * another half.
+     */
     public void split(Set<VirtualNode> misled) {
         List<Hash> conflicts = spender.split(misled);
         if (liar.isByzantine() && !conflicts.isEmpty()) {
-            network.nodes().stream()
-                    .filter(_ -> random.nextBoolean())
-                    .forEach(node -> network.sendApproval(liar, node, conflicts));
+            some().forEach(node -> network.sendApproval(liar, node, conflicts));
+            some().forEach(node -> claim(node, conflicts));
         }
+    }
+
+    private List<VirtualNode> some() {
+        return network.nodes().stream().filter(_ -> random.nextBoolean()).toList();
+    }
+
+    private void claim(VirtualNode to, List<Hash> txids) {
+        if (liar.disk().rules().hasClaims()) {
+            network.sendClaim(liar, to, txids);
+        }
+    }
+
+    /** Freezes a coin, if one is left. */
+    void freeze() {
+        if (fresh.hasSpareCoins()) {
+            fresh.freeze();
+        }
+    }
+
+    /**
+     * Makes a payment that may be final and is in no block, and then keeps offering a conflicting transaction. A faulty
+     * voter may keep the last approval to itself, so that only it can assemble the certificate.
+     */
+    void payAndContest() {
+        if (!fresh.hasSpareCoins()) {
+            return;
+        }
+        List<Transaction> conflicts = fresh.signConflicts(2);
+        if (liar.isByzantine() && random.nextBoolean()) {
+            List<VirtualNode> payers = honestVoters().stream().limit(network.members().quorum() - 1).toList();
+            network.nodes().forEach(node -> node.submit(conflicts.get(payers.contains(node) ? 0 : 1)));
+            // Sometimes a single voter gets the quorum of claims, and so nobody could have a certificate.
+            payers.stream()
+                    .limit(random.nextBoolean() ? 1 : payers.size())
+                    .forEach(node -> claim(node, List.of(conflicts.getFirst().txid())));
+            simulation.reached(Situation.WITHHELD_APPROVAL);
+        } else {
+            network.nodes().forEach(node -> node.submit(conflicts.getFirst()));
+        }
+        network.run(APPROVAL_TIME);
+        for (int i = 0; i < CONTESTS; i++) {
+            network.after(
+                    CONTEST_INTERVAL.multipliedBy(i),
+                    () -> network.nodes().forEach(node -> node.submit(conflicts.getLast())));
+        }
+    }
+
+    /** Returns a transaction of the run that conflicts with this one. */
+    Optional<Transaction> conflictOf(Transaction payment) {
+        return spender.txids().stream()
+                .map(spender::transaction)
+                .filter(other -> !other.equals(payment) && !Collections.disjoint(other.spends(), payment.spends()))
+                .findFirst();
+    }
+
+    /** Returns the running ones, in any order. */
+    private List<VirtualNode> honestVoters() {
+        MemberSet voters = network.members();
+        List<VirtualNode> honest =
+                network.up().stream()
+                        .filter(node -> node != liar && voters.contains(node.publicKey()))
+                        .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(honest, random);
+        return honest;
     }
 
     /**
@@ -59,11 +138,7 @@ public final class DoubleSpends {
      */
     public boolean certifyOnlyAt(VirtualNode witness) {
         MemberSet voters = network.members();
-        List<VirtualNode> honest =
-                network.up().stream()
-                        .filter(node -> node != liar && voters.contains(node.publicKey()))
-                        .collect(Collectors.toCollection(ArrayList::new));
-        Collections.shuffle(honest, random);
+        List<VirtualNode> honest = honestVoters();
         List<VirtualNode> misled = new ArrayList<>(network.nodes());
         // Mostly the witness has locked the conflicting spend, and so cannot lock what it learns to
         // be final.
@@ -77,6 +152,7 @@ public final class DoubleSpends {
         honest.stream().limit(voters.quorum() - 1).forEach(misled::remove);
         List<VirtualNode> others = network.nodes().stream().filter(node -> !misled.contains(node)).toList();
         Hash paid = fresh.submitTo(others, misled).txid();
+        others.forEach(node -> claim(node, List.of(paid)));
         network.sendApproval(liar, witness, List.of(paid));
         boolean isFinal = network.runUntil(() -> witness.disk().certified().contains(paid), CERTIFIED_WITHIN);
         if (isFinal) {

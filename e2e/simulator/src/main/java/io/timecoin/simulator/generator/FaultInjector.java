@@ -5,6 +5,8 @@ import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.sync.SyncTimer;
+import io.timecoin.node.wire.ConsensusMessage.BlockVote;
+import io.timecoin.node.wire.VotePhase;
 import io.timecoin.simulator.network.CrashPoint;
 import io.timecoin.simulator.network.LinkConditions;
 import io.timecoin.simulator.network.MessageLoss;
@@ -108,6 +110,15 @@ public final class FaultInjector {
         lose(new MessageLoss(MessageLoss.Kind.BLOCKS, nodes), duration);
     }
 
+    /** Keeps a height undecided for a while. The nodes still learn of each other's heads. */
+    void losePrecommits(Duration duration) {
+        lose(
+                (_, _, message) ->
+                        message instanceof BlockVote vote
+                                && vote.extension().filter(cast -> cast.phase() == VotePhase.PRECOMMIT).isPresent(),
+                duration);
+    }
+
     /** Lasts for a block and some of its rounds. Meanwhile nodes restart, with the locks that they have by then. */
     public void splitVotes(VirtualNode restarted) {
         if (losses.stream().noneMatch(SplitVotes.class::isInstance)) {
@@ -136,7 +147,7 @@ public final class FaultInjector {
                 .count();
     }
 
-    private void lose(LinkConditions.Loss loss, Duration duration) {
+    void lose(LinkConditions.Loss loss, Duration duration) {
         losses.add(loss);
         network.conditions()
                 .drop((from, to, message) -> losses.stream().anyMatch(one -> one.affects(from, to, message)));

@@ -58,7 +58,18 @@ public enum Feature {
     TURNOVER(25),
     /** Somebody signs with the keys of those founders. */
     FORMER_KEYS(60),
-    RULE_SET_3(50),
+    /** The chain begins under rule set 1 or 3. */
+    OLD_RULES(50),
+    /** It begins under rule set 4, as every chain without the former does. */
+    NEW_RULES(0),
+    /** Such a chain activates the later rule sets; see {@link Activation}. */
+    ACTIVATION(50),
+    /** Faults strike while voters are paused for a closing block; see {@link Closings}. */
+    CLOSINGS(50),
+    /** The faulty voter proposes closing blocks with one flaw each. */
+    CLOSING_LEADER(20),
+    /** At the end, a newcomer must get a seat under load; see {@code SeatUnderLoad}. */
+    SEAT_UNDER_LOAD(30),
     GRACEFUL_STOPS(35),
     /** Resync, restore and snapshot import, of one node or of several at once. */
     REPAIRS(40),
@@ -87,7 +98,7 @@ public enum Feature {
 
     /** The features in which one voter is faulty. */
     private static final Set<Feature> FAULTY_VOTER =
-            Set.of(LIAR, FORGER, WRONG_FIELDS, WITHHELD_BLOCK, LONE_CERTIFICATES, FLOODS);
+            Set.of(LIAR, FORGER, WRONG_FIELDS, WITHHELD_BLOCK, LONE_CERTIFICATES, FLOODS, CLOSING_LEADER);
 
     /** From this size, the four voters of a full node are no more than a third. */
     private static final int MANY_VOTERS = 12;
@@ -109,6 +120,12 @@ public enum Feature {
         if (voters >= MANY_VOTERS) {
             // Such runs are slow and rare, and this is what they are for.
             features.add(FORGOTTEN_NODE);
+        }
+        if (!features.contains(OLD_RULES)) {
+            features.add(NEW_RULES);
+            features.removeAll(Set.of(ACTIVATION, FROZEN_SEATS));
+        } else if (!features.contains(ACTIVATION)) {
+            features.removeAll(Set.of(CLOSINGS, CLOSING_LEADER, SEAT_UNDER_LOAD));
         }
         if (features.contains(FORGOTTEN_NODE)) {
             features.add(REWIND);

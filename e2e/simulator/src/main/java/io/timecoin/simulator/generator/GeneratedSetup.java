@@ -1,12 +1,14 @@
 package io.timecoin.simulator.generator;
 
 import io.timecoin.node.finality.api.Capacity;
+import io.timecoin.node.finality.api.SettleTimes;
 import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.simulator.network.Timescale;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -17,6 +19,14 @@ public final class GeneratedSetup {
 
     /** Uptimes after which a node agrees to the next rule set. With the longer ones, it activates amid the faults. */
     private static final List<Integer> AGREE_AFTER_SECONDS = List.of(0, 0, 0, 8, 20);
+
+    /** The seconds after which a claim counts as frozen, and the blocks between two settlements. */
+    private static final List<Integer> SETTLE_AFTER_SECONDS = List.of(4, 4, 20);
+
+    private static final List<Integer> SETTLE_INTERVAL_BLOCKS = List.of(1, 2, 4, 60);
+
+    /** The block interval at which a run may have the real waiting times. */
+    private static final Duration REAL_INTERVAL = Duration.ofMinutes(10);
 
     /** The range of the lowest shrunk budget: three to ten payments. */
     private static final int MIN_BUDGET_BYTES = 1_000;
@@ -30,7 +40,9 @@ public final class GeneratedSetup {
     private final Random random;
     private final double speed;
     private final Capacity capacity;
-    private final Optional<RuleSettings> rules;
+    private final Duration agreeAfter;
+    private final SettleTimes settleTimes;
+    private boolean postponesActivation;
 
     public GeneratedSetup(VirtualNetwork network, Random random, Set<Feature> features) {
         this.network = network;
@@ -38,10 +50,34 @@ public final class GeneratedSetup {
         network.conditions().useCodec();
         this.speed = any(SPEEDS);
         this.capacity = features.contains(Feature.OVERLOAD) ? shrunkCapacity() : Capacity.DEFAULT;
-        this.rules =
-                features.contains(Feature.RULE_SET_3)
-                        ? Optional.of(RuleSettings.agreeingAfter(Duration.ofSeconds(any(AGREE_AFTER_SECONDS))))
-                        : Optional.empty();
+        this.postponesActivation = !features.contains(Feature.ACTIVATION) || random.nextInt(4) > 0;
+        this.agreeAfter = Duration.ofSeconds(postponesActivation ? 0 : any(AGREE_AFTER_SECONDS));
+        this.settleTimes =
+                network.blockInterval().equals(REAL_INTERVAL) && random.nextInt(3) == 0
+                        ? SettleTimes.DEFAULT
+                        : new SettleTimes(
+                                Duration.ofSeconds(any(SETTLE_AFTER_SECONDS)),
+                                network.blockInterval().multipliedBy(any(SETTLE_INTERVAL_BLOCKS)));
+    }
+
+    /** Returns the longest waiting times of any node. */
+    public SettleTimes settleTimes() {
+        return settleTimes;
+    }
+
+    /** Lets the nodes agree to the newer rule sets, also those that are added later. */
+    void finalizeUpgrade() {
+        postponesActivation = false;
+        network.nodes().forEach(VirtualNode::finalizeUpgrade);
+    }
+
+    /** Some owners have halved the waiting times. None waits for the signal of a faulty voter. */
+    private RuleSettings rules() {
+        int divisor = random.nextInt(4) == 0 ? 2 : 1;
+        return new RuleSettings(agreeAfter, Timescale.DEFAULT.hour(), Timescale.DEFAULT.week(), Instant.MIN)
+                .withSettleTimes(
+                        new SettleTimes(
+                                settleTimes.after().dividedBy(divisor), settleTimes.interval().dividedBy(divisor)));
     }
 
     /** The mempool holds as many of the largest blocks as a real one. */
@@ -63,7 +99,10 @@ public final class GeneratedSetup {
     public void configure(VirtualNode node) {
         node.config().varyScheduling(random);
         node.config().configure(capacity);
-        rules.ifPresent(node.config()::configure);
+        node.config().configure(rules());
+        if (postponesActivation) {
+            node.config().postponeActivation();
+        }
         node.cpu().runAt(speed);
     }
 

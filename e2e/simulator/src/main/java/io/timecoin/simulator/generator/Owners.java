@@ -2,6 +2,8 @@ package io.timecoin.simulator.generator;
 
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.simulator.actor.FaultySurvivor;
 import io.timecoin.simulator.actor.ImpatientSurvivors;
 import io.timecoin.simulator.actor.StoreOwners;
 import io.timecoin.simulator.actor.SurvivorGroup;
@@ -21,20 +23,33 @@ import java.util.stream.Collectors;
 
 /** Does to the nodes of a generated run what their owners can do, within what the manual allows. */
 public final class Owners {
+    /** More blocks than those in which a node looks for its own signature. */
+    private static final int LONG_ABSENCE_BLOCKS = 20;
+
+    private static final Duration CATCH_UP = Duration.ofSeconds(12);
+
     private final Simulation simulation;
     private final VirtualNetwork network;
     private final Random random;
     private final FaultInjector faults;
+    private final DoubleSpends doubleSpends;
     private final Roles roles;
     private final StoreOwners stores;
     private Optional<VirtualDisk> diskSnapshot = Optional.empty();
     private boolean hasLostDisk;
 
-    public Owners(Simulation simulation, VirtualNetwork network, Random random, FaultInjector faults, Roles roles) {
+    public Owners(
+            Simulation simulation,
+            VirtualNetwork network,
+            Random random,
+            FaultInjector faults,
+            DoubleSpends doubleSpends,
+            Roles roles) {
         this.simulation = simulation;
         this.network = network;
         this.random = random;
         this.faults = faults;
+        this.doubleSpends = doubleSpends;
         this.roles = roles;
         this.stores = new StoreOwners(simulation, network, random);
     }
@@ -116,6 +131,10 @@ public final class Owners {
         }
         hasLostDisk = true;
         node.crash();
+        if (node.disk().rules().hasClaims() && random.nextInt(4) == 0) {
+            network.time().sleep(network.blockInterval().multipliedBy(LONG_ABSENCE_BLOCKS));
+            network.runUntil(() -> network.reached(network.due()), CATCH_UP);
+        }
         Optional<VirtualDisk> old = diskSnapshot.filter(_ -> random.nextBoolean());
         diskSnapshot = Optional.of(node.disk().snapshot());
         simulation.loseDisk(node);
@@ -128,9 +147,17 @@ public final class Owners {
         return true;
     }
 
+    /** Rewinds all nodes, often to a new backup with a final payment that is in no block. */
     public void rewind(List<VirtualNode> fullNodes) {
         diskSnapshot = Optional.empty();
-        stores.rewind(fullNodes);
+        if (random.nextInt(3) == 0) {
+            doubleSpends.payAndContest();
+            backUp();
+            stores.repeatRewind(fullNodes);
+            network.startAll();
+        } else {
+            stores.rewind(fullNodes);
+        }
     }
 
     /** Rewinds only these nodes, to a backup that {@link #backUp} has taken, and leaves them stopped. */
@@ -153,6 +180,7 @@ public final class Owners {
         if (random.nextBoolean()) {
             faults.splitVotesUntilLocksDiffer();
         }
+        doubleSpends.payAndContest();
         MemberSet voters = network.members();
         List<VirtualNode> honest =
                 network.nodes().stream()
@@ -163,8 +191,14 @@ public final class Owners {
             return;
         }
         Collections.shuffle(honest, random);
-        List<VirtualNode> survivors =
-                honest.subList(0, Math.min(honest.size(), voters.honestWitness() + random.nextInt(2)));
+        int intact = Math.min(honest.size(), voters.honestWitness() + random.nextInt(2));
+        // The recovered set must tolerate a faulty survivor.
+        Optional<VirtualNode> liar =
+                Optional.of(roles.liar())
+                        .filter(node -> node.isByzantine() && voters.contains(node.publicKey()))
+                        .filter(_ -> simulation.history().chain().rules().hasClaims() && !hasLostDisk)
+                        .filter(_ -> honest.size() >= Membership.LEAST && random.nextBoolean());
+        List<VirtualNode> survivors = honest.subList(0, liar.isPresent() ? Math.max(intact, Membership.LEAST) : intact);
         network.nodes().stream().filter(node -> !survivors.contains(node)).forEach(VirtualNode::crash);
         faults.end();
         for (VirtualNode node : survivors) {
@@ -173,7 +207,16 @@ public final class Owners {
                 network.restart(node);
             }
         }
-        Optional<RecoveryPlan> plan = new ImpatientSurvivors(simulation, network, random, survivors).recover();
+        Optional<RecoveryPlan> plan =
+                new ImpatientSurvivors(
+                                simulation,
+                                network,
+                                random,
+                                survivors,
+                                liar.map(node ->
+                                        new FaultySurvivor(
+                                                simulation, network, random, node.signer(), doubleSpends::conflictOf)))
+                        .recover();
         plan.ifPresent(completed -> {
             network.nodes().forEach(node -> SurvivorGroup.accept(node, completed));
             diskSnapshot = Optional.empty();

@@ -3,6 +3,7 @@ package io.timecoin.simulator.generator;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.check.Situation;
 import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,11 @@ import java.util.Random;
 public final class TimeLapse {
     /** Time that is lived before each slot of a long interval. A node reads its clock every 10 s. */
     private static final Duration BEFORE_SLOT = Duration.ofSeconds(11);
+
+    /**
+     * A voter takes a sleep for an outage, and asks to settle only half a minute after the next probes have ended it.
+     */
+    private static final Duration BEFORE_SETTLING = Duration.ofSeconds(110);
 
     private static final Duration AFTER_SLOT = Duration.ofSeconds(4);
 
@@ -40,6 +46,7 @@ public final class TimeLapse {
     private final VirtualNetwork network;
     private final Random random;
     private boolean isAwake;
+    private Duration beforeSlot = BEFORE_SLOT;
 
     public TimeLapse(Simulation simulation, VirtualNetwork network, Random random) {
         this.simulation = simulation;
@@ -54,13 +61,23 @@ public final class TimeLapse {
             network.after(
                     lived,
                     () -> {
-                        Instant wake = network.genesis().slotTime(network.due() + 1).minus(BEFORE_SLOT);
-                        if (!isAwake && network.height() >= network.due() && wake.isAfter(network.now())) {
+                        Instant wake = network.genesis().slotTime(network.due() + 1).minus(beforeSlot);
+                        // The timeouts of a shutdown run on the clock that stands still during a sleep.
+                        boolean isStopping = network.up().stream().anyMatch(VirtualNode::isStopping);
+                        if (!isAwake
+                                && !isStopping
+                                && network.height() >= network.due()
+                                && wake.isAfter(network.now())) {
                             network.time().sleep(Duration.between(network.now(), wake));
                         }
                         skipBetweenSlots();
                     });
         }
+    }
+
+    /** From now on, hosts wake early enough for voters to notice their frozen coins. */
+    public void wakeInTimeToSettle() {
+        beforeSlot = BEFORE_SETTLING;
     }
 
     /** Lets a quiet stretch pass, of those that the block interval allows. */

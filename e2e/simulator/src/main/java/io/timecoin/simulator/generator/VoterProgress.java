@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class VoterProgress {
     /** The payments that {@link #requireApprovals} may need. */
-    public static final int ATTEMPTS = 12;
+    private static final int ATTEMPTS = 12;
 
     /** Allows for a sync, a lock handover and the longest rounds. */
     private static final Duration READY_WITHIN = Duration.ofSeconds(60);
@@ -133,7 +133,8 @@ public final class VoterProgress {
                                 .map(voter -> "%s has not voted above height %d".formatted(voter, height)));
     }
 
-    Stream<VirtualNode> honestVoters() {
+    /** Returns the current voters that are not faulty, whether or not they run. */
+    public Stream<VirtualNode> honestVoters() {
         MemberSet voters = network.members();
         return network.nodes().stream().filter(node -> !node.isByzantine() && voters.contains(node.publicKey()));
     }

@@ -1,14 +1,17 @@
 package io.timecoin.simulator.history;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RecoveryMark;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.masternode.Motion;
 import io.timecoin.simulator.network.Violation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,14 +20,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The one chain of a run: for each height, the first block that any node committed. */
 public final class DecidedChain {
-    /** A block, with the UTXO digest and the membership after it. */
-    public record Decided(Hash block, Hash utxo, Membership membership) {}
+    /** A block, with the UTXO digest, the membership and the rule set after it. */
+    public record Decided(Hash block, Hash utxo, Membership membership, RuleSet rules) {}
 
     private record Spend(Hash txid, long height) {}
 
@@ -34,6 +39,14 @@ public final class DecidedChain {
     private final Map<OutPoint, Spend> spends = new HashMap<>();
     private final NavigableMap<Long, MemberSet> sets = new TreeMap<>();
     private final Set<Long> recoveredSets = new HashSet<>();
+
+    /** The height of the block that began each voter set. */
+    private final Map<Long, Long> beginnings = new HashMap<>();
+
+    /** The heights of the closing blocks, and of those among them that settle. */
+    private final NavigableSet<Long> closings = new TreeSet<>();
+
+    private final NavigableSet<Long> settlements = new TreeSet<>();
 
     DecidedChain(Genesis genesis) {
         this.genesis = genesis;
@@ -46,7 +59,15 @@ public final class DecidedChain {
     }
 
     private void record(Block block, Hash utxo, Membership after) {
-        blocks.add(new Decided(block.hash(), utxo, after));
+        blocks.add(new Decided(block.hash(), utxo, after, genesis.rulesAfter(block.header()).orElseThrow()));
+        beginnings.putIfAbsent(after.number(), block.height());
+        BlockTerms terms = BlockTerms.of(block).orElseThrow();
+        if (closes(terms)) {
+            closings.add(block.height());
+        }
+        if (terms.settles()) {
+            settlements.add(block.height());
+        }
         sets.put(after.number(), after.set());
         RecoveryMark.of(block).ifPresent(_ -> recoveredSets.add(after.number()));
         for (Transaction payment : block.transactions()) {
@@ -55,12 +76,22 @@ public final class DecidedChain {
         }
     }
 
+    /** Whether these are the terms of a closing block, by finality.md and not by the code under test. */
+    public static boolean closes(BlockTerms terms) {
+        return terms.rules().hasClaims()
+                && (terms.settles()
+                        || terms.motion().filter(motion -> motion.kind() != Motion.Kind.ABSENT).isPresent());
+    }
+
     void rewindTo(long height) {
         blocks.subList((int) height + 1, blocks.size()).clear();
         heights.values().removeIf(at -> at > height);
         spends.values().removeIf(spend -> spend.height() > height);
         sets.keySet().removeIf(set -> set > setAfter(height));
         recoveredSets.retainAll(sets.keySet());
+        beginnings.keySet().retainAll(sets.keySet());
+        closings.tailSet(height, false).clear();
+        settlements.tailSet(height, false).clear();
     }
 
     public long height() {
@@ -98,6 +129,32 @@ public final class DecidedChain {
     /** Whether a recovery began the set, whose statements then take the place of lock reports. */
     public boolean isRecovered(long set) {
         return recoveredSets.contains(set);
+    }
+
+    /** Returns the rule set in force after the head. */
+    public RuleSet rules() {
+        return blocks.getLast().rules();
+    }
+
+    /** Whether a set has begun under rule set 4 or later. */
+    public boolean hasClaims(long set) {
+        Long began = beginnings.get(set);
+        return began != null && at(began).rules().hasClaims();
+    }
+
+    /** Whether the block of this height is a closing block. */
+    public boolean closesAt(long height) {
+        return closings.contains(height);
+    }
+
+    /** Whether a closing block has ended this set or a later one. */
+    public boolean isClosed(long set) {
+        return !closings.isEmpty() && set <= setAfter(closings.getLast() - 1);
+    }
+
+    /** Returns the height of the latest block below this one that settles. */
+    public Optional<Long> settledBelow(long height) {
+        return Optional.ofNullable(settlements.lower(height));
     }
 
     /** Returns the height of the block that holds a transaction. */

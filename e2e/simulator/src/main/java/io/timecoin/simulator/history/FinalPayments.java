@@ -12,12 +12,14 @@ import java.util.Set;
 /** The payments that honest nodes have called final, which must all enter a block. */
 public final class FinalPayments {
     private final DecidedChain chain;
+    private final PaymentHistory payments;
 
     /** The nodes that have called each payment final, and still have the disk on which they did. */
     private final Map<Hash, Set<VirtualNode>> witnesses = new LinkedHashMap<>();
 
-    FinalPayments(DecidedChain chain) {
+    FinalPayments(DecidedChain chain, PaymentHistory payments) {
         this.chain = chain;
+        this.payments = payments;
     }
 
     public void calledFinal(VirtualNode node, Hash txid) {
@@ -37,7 +39,7 @@ public final class FinalPayments {
     /** Describes a payment that one of these nodes has called final, and that no block holds. */
     public Optional<String> outsideBlocks(List<VirtualNode> nodes) {
         return witnesses.entrySet().stream()
-                .filter(called -> chain.heightOf(called.getKey()).isEmpty())
+                .filter(called -> chain.heightOf(called.getKey()).isEmpty() && !payments.isForgotten(called.getKey()))
                 .flatMap(called ->
                         nodes.stream()
                                 .filter(called.getValue()::contains)

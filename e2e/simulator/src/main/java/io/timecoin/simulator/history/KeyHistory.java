@@ -6,11 +6,15 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signature;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -19,12 +23,19 @@ import java.util.stream.Stream;
  * has signed before.
  */
 public final class KeyHistory {
-    /** An approval of a payment in a voter set. */
+    /** An approval or a claim of a payment in a voter set. */
     public record Approved(Hash txid, long set) {}
 
     /** Where a key may sign once: a proposal, prevote or precommit of one round. */
     public record Position(long height, int round, ConsensusStep step) {}
 
+    /** The closing blocks of one height that the key has prevoted, and the payments that all of them hold. */
+    private record Pause(long height, Set<Hash> payments) {}
+
+    private final Map<OutPoint, Approved> latestClaims = new HashMap<>();
+    private final Map<Long, Set<Hash>> approvedBySet = new HashMap<>();
+    private Pause pause = new Pause(0, Set.of());
+    private long highestSet = -1;
     private final Map<OutPoint, Approved> latestSpends = new HashMap<>();
     private final Map<Hash, Long> firstApprovedIn = new LinkedHashMap<>();
     private final Map<Position, Signature> consensus = new HashMap<>();
@@ -67,6 +78,49 @@ public final class KeyHistory {
         Approved approval = new Approved(payment.txid(), set);
         payment.spends().forEach(coin -> latestSpends.put(coin, approval));
         firstApprovedIn.putIfAbsent(payment.txid(), set);
+        approvedBySet.computeIfAbsent(set, _ -> new LinkedHashSet<>()).add(payment.txid());
+        highestSet = Math.max(highestSet, set);
+    }
+
+    /** Returns the payments that it has approved in this set. */
+    public Stream<Hash> approvedIn(long set) {
+        return approvedBySet.getOrDefault(set, Set.of()).stream();
+    }
+
+    /** Returns its latest claim of the coin. */
+    public Optional<Approved> latestClaim(OutPoint coin) {
+        return Optional.ofNullable(latestClaims.get(coin));
+    }
+
+    public void claimed(Transaction payment, long set) {
+        Approved claim = new Approved(payment.txid(), set);
+        payment.spends().forEach(coin -> latestClaims.put(coin, claim));
+        highestSet = Math.max(highestSet, set);
+    }
+
+    /** Records that the key has prevoted a closing block of this set, before any quorum had. */
+    public void supportedClosing(long at, long set, Collection<Hash> payments) {
+        Set<Hash> inAll = new HashSet<>(payments);
+        if (pause.height() == at) {
+            inAll.retainAll(pause.payments());
+        }
+        pause = new Pause(at, inAll);
+        highestSet = Math.max(highestSet, set);
+    }
+
+    /** Whether the key supports a closing block above its head. */
+    public boolean isClosing() {
+        return pause.height() > height;
+    }
+
+    /** Whether the key supports a closing block above its head that lacks the payment. */
+    public boolean isClosingWithout(Hash txid) {
+        return isClosing() && !pause.payments().contains(txid);
+    }
+
+    /** The highest set in which it has claimed, approved or supported a closing block, or -1. */
+    public long highestSet() {
+        return highestSet;
     }
 
     /** Whether it has sent a lock report for this set or a later one. */
@@ -110,6 +164,10 @@ public final class KeyHistory {
     /** Forgets the blocks and payments of a lost disk. */
     void forgetPayments() {
         latestSpends.clear();
+        latestClaims.clear();
+        approvedBySet.clear();
+        pause = new Pause(0, Set.of());
+        highestSet = -1;
         firstApprovedIn.clear();
         height = 0;
         highestCommitted = 0;

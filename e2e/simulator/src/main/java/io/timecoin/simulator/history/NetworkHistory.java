@@ -24,7 +24,7 @@ public final class NetworkHistory {
     public NetworkHistory(Genesis genesis) {
         this.chain = new DecidedChain(genesis);
         this.payments = new PaymentHistory(chain, quorums, voided);
-        this.finals = new FinalPayments(chain);
+        this.finals = new FinalPayments(chain, payments);
     }
 
     public DecidedChain chain() {

@@ -1,5 +1,7 @@
 package io.timecoin.simulator.history;
 
+import static io.timecoin.simulator.network.Violation.require;
+
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
@@ -20,7 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The payments of a run, with all their approvals and certificates, whether or not any node still has them. */
+/** The payments of a run, with all their claims, approvals and certificates, whether or not any node still has them. */
 public final class PaymentHistory {
     /** A payment that a quorum of this set may have made final. */
     public record Binding(Transaction payment, long set) {}
@@ -32,6 +34,8 @@ public final class PaymentHistory {
     private final VoidSignatures voided;
     private final Map<Hash, Transaction> payments = new HashMap<>();
     private final Map<InSet, Set<PublicKey>> approvers = new HashMap<>();
+    private final Map<InSet, Set<PublicKey>> claimers = new HashMap<>();
+    private final Set<Hash> forgotten = new HashSet<>();
     private final Map<Hash, NavigableSet<Long>> certifiedIn = new HashMap<>();
     private final Set<Hash> certifiedOnDroppedBranch = new HashSet<>();
     private final Map<Hash, Binding> binding = new LinkedHashMap<>();
@@ -56,11 +60,25 @@ public final class PaymentHistory {
         return approvers.getOrDefault(new InSet(txid, set), Set.of()).contains(voter);
     }
 
+    public void claimed(PublicKey voter, Hash txid, long set) {
+        claimers.computeIfAbsent(new InSet(txid, set), _ -> new HashSet<>()).add(voter);
+    }
+
+    public boolean hasClaimed(PublicKey voter, Hash txid, long set) {
+        return claimers.getOrDefault(new InSet(txid, set), Set.of()).contains(voter);
+    }
+
+    /** Whether the claims of a payment in this set, with those of the faulty voters, are a quorum. */
+    public boolean mayBeClaimedByQuorum(Hash txid, long set) {
+        Set<PublicKey> voters = claimers.getOrDefault(new InSet(txid, set), Set.of());
+        return chain.votersOf(set).filter(members -> quorums.mayHave(voters, members)).isPresent();
+    }
+
     /**
      * Records an approval. A payment is binding once the faulty voters could complete its certificate, since they may
      * show it at any time.
      *
-     * @throws Violation if a conflicting spend is binding too
+     * @throws Violation if a conflicting spend is binding too, or the set has closed without the payment
      */
     public void approved(PublicKey voter, Transaction payment, long set) {
         voided.approvedAgain(voter, payment.txid(), set);
@@ -73,6 +91,13 @@ public final class PaymentHistory {
     }
 
     private void bind(Binding bound) {
+        if (chain.isClosed(bound.set())) {
+            if (isForgotten(bound.payment().txid())) {
+                return;
+            }
+            requireInBlock(bound);
+        }
+        forgotten.remove(bound.payment().txid());
         binding.put(bound.payment().txid(), bound);
         for (OutPoint coin : bound.payment().spends()) {
             Binding conflicting = bindingSpends.put(coin, bound);
@@ -82,6 +107,32 @@ public final class PaymentHistory {
                                 .formatted(conflicting.payment().txid(), bound.payment().txid()));
             }
         }
+    }
+
+    /**
+     * Records the closing block at the head. Nothing protects a coin afterwards but the blocks, so they must hold every
+     * payment whose certificate anybody could assemble.
+     *
+     * @param dropped the payments that the owners have had the activation of rule set 4 forget
+     */
+    public void closed(Set<Hash> dropped) {
+        dropped.stream().filter(txid -> chain.heightOf(txid).isEmpty()).forEach(forgotten::add);
+        binding.keySet().removeAll(forgotten);
+        bindingSpends.values().removeIf(bound -> isForgotten(bound.payment().txid()));
+        binding.values().forEach(this::requireInBlock);
+    }
+
+    private void requireInBlock(Binding bound) {
+        require(
+                chain.heightOf(bound.payment().txid()).isPresent(),
+                "set %d may have made %s final, and has closed without it",
+                bound.set(),
+                bound.payment().txid());
+    }
+
+    /** Whether the activation of rule set 4 has forgotten the payment, which ends even its certificate. */
+    public boolean isForgotten(Hash txid) {
+        return forgotten.contains(txid);
     }
 
     /** Records a valid certificate that a node has stored. */
@@ -145,6 +196,7 @@ public final class PaymentHistory {
         certifiedIn.keySet().stream().filter(isDropped).forEach(certifiedOnDroppedBranch::add);
         certifiedIn.keySet().removeIf(isDropped);
         approvers.clear();
+        forgotten.clear();
         binding.clear();
         bindingSpends.clear();
     }

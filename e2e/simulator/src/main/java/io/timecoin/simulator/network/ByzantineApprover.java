@@ -22,8 +22,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Falsifies a voter's approvals, lock reports, heartbeats, attestations and notices. {@link ByzantineVoter} covers
- * proposals and votes.
+ * Falsifies a voter's claims, approvals, lock reports, heartbeats, attestations and notices. {@link ByzantineVoter}
+ * covers proposals and votes.
  *
  * @param bait invalid payments that it approves and reports as locked
  */
@@ -37,7 +37,7 @@ public record ByzantineApprover(Signer signer, Hash chainId, List<Transaction> b
             case LockReports honest -> report(honest.set());
             case TransactionApprovals honest when random.nextInt(EARLY_REPORTS) == 0 -> report(honest.set());
             case Message honest when random.nextBoolean() -> List.of(honest);
-            case TransactionApprovals honest -> List.of(approvals(honest.set()));
+            case TransactionApprovals honest -> List.of(approvals(honest));
             case HeartbeatBroadcast honest -> List.of(heartbeat(honest));
             case HeartbeatAttestation honest -> List.of(attestation(honest));
             case MemberNotice honest ->
@@ -61,8 +61,12 @@ public record ByzantineApprover(Signer signer, Hash chainId, List<Transaction> b
                 .toList();
     }
 
-    private Message approvals(long set) {
-        return FinalityWire.toWire(ApprovalBatch.sign(chainId, set, txids(), signer));
+    /** In place of claims, it claims the bait and approves the payments that it should only have claimed. */
+    private Message approvals(TransactionApprovals honest) {
+        return FinalityWire.toWire(
+                honest.claims().isEmpty()
+                        ? ApprovalBatch.sign(chainId, honest.set(), txids(), signer)
+                        : ApprovalBatch.sign(chainId, honest.set(), honest.claims(), txids(), signer));
     }
 
     private Message heartbeat(HeartbeatBroadcast honest) {

@@ -27,7 +27,7 @@ public record MessageLoss(Kind kind, Set<VirtualNode> to) implements LinkConditi
         /** The blocks that a sync has asked for. */
         BLOCKS,
         PAYMENTS,
-        /** Approvals and finality certificates. */
+        /** Claims, approvals, and the certificates of both. */
         APPROVALS,
         LOCK_REPORTS
     }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -301,6 +302,15 @@ public final class VirtualNetwork {
         time.run(duration);
     }
 
+    /** Runs until this long before the next slot that is at least so far away. The hosts may sleep meanwhile. */
+    public void runUntilBeforeSlot(Duration lead) {
+        Instant next = genesis.slotTime(due() + 1).minus(lead);
+        Instant end = next.isBefore(now()) ? next.plus(blockInterval()) : next;
+        while (now().isBefore(end)) {
+            run(Collections.min(List.of(Duration.between(now(), end), Duration.ofSeconds(1))));
+        }
+    }
+
     /** Partitions these nodes from the others; messages are held until the partition heals. */
     public void partition(Set<VirtualNode> island) {
         conditions.partition(List.of(island));
@@ -327,6 +337,12 @@ public final class VirtualNetwork {
     public void sendApproval(VirtualNode liar, VirtualNode to, List<Hash> txids) {
         long set = liar.disk().membership().number();
         send(liar, to, FinalityWire.toWire(ApprovalBatch.sign(chainId, set, txids, liar.signer())));
+    }
+
+    /** Sends a voter's claim of these payments to one node, whatever the voter has claimed before. */
+    public void sendClaim(VirtualNode liar, VirtualNode to, List<Hash> txids) {
+        long set = liar.disk().membership().number();
+        send(liar, to, FinalityWire.toWire(ApprovalBatch.sign(chainId, set, List.of(), txids, liar.signer())));
     }
 
     /** Like {@link #send}, from any other node that is connected to the receiver. */

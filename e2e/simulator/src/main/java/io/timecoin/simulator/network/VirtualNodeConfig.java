@@ -4,6 +4,7 @@ import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
@@ -60,6 +61,7 @@ public final class VirtualNodeConfig {
     }
 
     private final Set<NodeId> endorsed = new TreeSet<>();
+    private Set<Hash> forgotten = Set.of();
     private boolean hasHistory;
     private boolean postponesActivation;
     private Optional<Runnable> signatureCounter = Optional.empty();
@@ -121,6 +123,10 @@ public final class VirtualNodeConfig {
         rules = settings;
     }
 
+    public RuleSettings rules() {
+        return rules;
+    }
+
     public void configure(Capacity limits) {
         capacity = limits;
     }
@@ -161,6 +167,19 @@ public final class VirtualNodeConfig {
     /** Keeps the chain's rule set, as an owner does who never finalizes an upgrade. */
     public void postponeActivation() {
         postponesActivation = true;
+    }
+
+    void finalizeUpgrade() {
+        postponesActivation = false;
+    }
+
+    /** The payments that its owner lets the activation of rule set 4 forget. */
+    public Set<Hash> forgotten() {
+        return forgotten;
+    }
+
+    void forget(Set<Hash> payments) {
+        forgotten = Set.copyOf(payments);
     }
 
     public boolean postponesActivation() {

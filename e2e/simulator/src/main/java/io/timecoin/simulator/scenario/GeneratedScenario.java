@@ -1,16 +1,16 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TransactionRules;
-import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.simulator.actor.Churn;
 import io.timecoin.simulator.actor.ConflictingPayer;
 import io.timecoin.simulator.actor.FreshPayments;
+import io.timecoin.simulator.actor.FrozenCoins;
 import io.timecoin.simulator.actor.HonestOwner;
 import io.timecoin.simulator.actor.HostilePayer;
+import io.timecoin.simulator.actor.SeatUnderLoad;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.actor.Treasury;
@@ -18,18 +18,22 @@ import io.timecoin.simulator.actor.Turnover;
 import io.timecoin.simulator.actor.Victim;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.check.Situation;
+import io.timecoin.simulator.forgery.ClosingLeader;
 import io.timecoin.simulator.forgery.DroppedBranch;
 import io.timecoin.simulator.forgery.FieldForger;
 import io.timecoin.simulator.forgery.Flooder;
 import io.timecoin.simulator.forgery.Forger;
 import io.timecoin.simulator.forgery.FormerKeys;
 import io.timecoin.simulator.forgery.Withholder;
+import io.timecoin.simulator.generator.Activation;
 import io.timecoin.simulator.generator.Boundaries;
+import io.timecoin.simulator.generator.Closings;
 import io.timecoin.simulator.generator.DoubleSpends;
 import io.timecoin.simulator.generator.EarlyRequests;
 import io.timecoin.simulator.generator.Episodes;
 import io.timecoin.simulator.generator.FaultInjector;
 import io.timecoin.simulator.generator.Feature;
+import io.timecoin.simulator.generator.GeneratedChain;
 import io.timecoin.simulator.generator.GeneratedSetup;
 import io.timecoin.simulator.generator.Mishaps;
 import io.timecoin.simulator.generator.Owners;
@@ -105,29 +109,21 @@ final class GeneratedScenario {
 
     private static final Duration REPLACED_WITHIN = Duration.ofSeconds(90);
 
-    /** One in this many runs with rule set 3 begins as the platforms create a chain; the others activate it. */
-    private static final int NEW_CHAIN_ODDS = 3;
-
     /** The first choices of a seed, and the source of the others. */
-    private record Draw(Random random, int size, Set<Feature> features, boolean isNewChain) {
+    private record Draw(Random random, int size, Set<Feature> features) {
         static Draw of(Simulation simulation) {
             // Some draws of Random hardly differ between neighbouring seeds.
             SplittableRandom mixed = new SplittableRandom(simulation.random().nextLong());
             Random random = new Random(mixed.nextLong());
             int size = random.nextInt(MANY_VOTERS_ODDS) == 0 ? MANY_VOTERS : SIZES.get(random.nextInt(SIZES.size()));
-            Set<Feature> features = Feature.pick(random, size);
-            return new Draw(
-                    random,
-                    size,
-                    features,
-                    features.contains(Feature.RULE_SET_3) && mixed.nextInt(NEW_CHAIN_ODDS) == 0);
+            return new Draw(random, size, Feature.pick(random, size));
         }
     }
 
     private final Simulation simulation;
     private final Random random;
     private final Set<Feature> features;
-    private final boolean isNewChain;
+    private final GeneratedChain chain;
     private final VirtualNetwork network;
     private final List<VirtualNode> founders;
     private final Roles roles;
@@ -149,6 +145,8 @@ final class GeneratedScenario {
     private final VoterProgress progress;
     private final Episodes episodes;
     private final EarlyRequests early;
+    private final Closings closings;
+    private final Activation activation;
     private final List<VirtualNode> fullNodes = new ArrayList<>();
 
     /** Each stops an actor that keeps lying after the other faults have ended. */
@@ -164,14 +162,8 @@ final class GeneratedScenario {
         int size = draw.size();
         this.random = draw.random();
         this.features = draw.features();
-        this.isNewChain = draw.isNewChain();
-        this.network =
-                simulation.network(
-                        size,
-                        anyInterval(),
-                        isNewChain ? AdmissionRule.ENDORSED : AdmissionRule.FREE,
-                        isNewChain ? RuleSet.THIRD : RuleSet.FIRST,
-                        coins());
+        this.chain = GeneratedChain.pick(random, features);
+        this.network = simulation.network(size, anyInterval(), chain.admission(), chain.rules(), coins());
         this.founders = network.nodes();
         this.roles = Roles.of(network);
         this.setup = new GeneratedSetup(network, random, features);
@@ -191,12 +183,14 @@ final class GeneratedScenario {
         this.registrar = new SimulatedRegistrar(network, random, spender);
         this.formerKeys = new FormerKeys(simulation, network, random);
         this.faults = new FaultInjector(network, random);
-        this.owners = new Owners(simulation, network, random, faults, roles);
+        this.owners = new Owners(simulation, network, random, faults, doubleSpends, roles);
         this.time = new TimeLapse(simulation, network, random);
         this.mishaps = new Mishaps(network, random, faults, owners, time);
         this.progress = new VoterProgress(simulation, network, fresh);
         this.episodes = new Episodes(simulation, network, random, setup, faults, owners, roles, progress);
         this.early = new EarlyRequests(simulation, network, random, faults, owners, features);
+        this.closings = new Closings(simulation, network, random, faults, owners, doubleSpends, fresh, roles);
+        this.activation = new Activation(simulation, network, random, setup, faults, fresh);
         this.boundaries = new Boundaries(simulation, network, random, faults, owners, mishaps, roles, features);
         this.turnover =
                 new Turnover(network, registrar, leavingOrder(), roles.archive(), setup::add, this::founderGone);
@@ -223,6 +217,9 @@ final class GeneratedScenario {
         coins.addAll(FreshPayments.allocations());
         if (has(Feature.HOSTILE_PAYER)) {
             coins.addAll(HostilePayer.allocations());
+        }
+        if (has(Feature.SEAT_UNDER_LOAD)) {
+            coins.addAll(SeatUnderLoad.allocations());
         }
         return coins;
     }
@@ -308,7 +305,7 @@ final class GeneratedScenario {
         }
         network.startAll();
         network.run(Duration.ofSeconds(4));
-        if (isNewChain && network.height() > 0) {
+        if (chain.isNew() && network.height() > 0) {
             // As a platform does. From now on, a voter that has lost its blocks waits for its peers.
             founders.forEach(node -> node.markHistory(true));
             simulation.reached(Situation.NEW_CHAIN);
@@ -392,7 +389,18 @@ final class GeneratedScenario {
             case RECOVERY -> owners.recover();
             case QUIET_STRETCHES -> keepQuiet();
             case EARLY_BLOCKS -> early.runAhead(node, fullNodes);
-            case LIAR, FORGER, MEMBERSHIP_CHANGES, TURNOVER, FULL_NODE, FROZEN_SEATS, RULE_SET_3 -> {}
+            case ACTIVATION -> activate();
+            case CLOSINGS -> closings.strike(node, has(Feature.LOST_DISK));
+            case CLOSING_LEADER -> new ClosingLeader(simulation, network, random, roles.liar(), fresh).propose();
+            case LIAR,
+                    FORGER,
+                    MEMBERSHIP_CHANGES,
+                    TURNOVER,
+                    FULL_NODE,
+                    FROZEN_SEATS,
+                    OLD_RULES,
+                    NEW_RULES,
+                    SEAT_UNDER_LOAD -> {}
         }
     }
 
@@ -401,6 +409,16 @@ final class GeneratedScenario {
         for (VirtualNode node : network.up()) {
             Readiness readiness = node.status().readiness();
             simulation.require(!readiness.conflicts(), node + " believes a liar: it " + readiness.reason());
+        }
+    }
+
+    /** Every new double spend keeps the activation waiting, so their payer rests until it is complete. */
+    private void activate() {
+        payer.stop();
+        activation.attempt();
+        if (activation.isComplete() && has(Feature.LATE_CONFLICTS)) {
+            network.run(Duration.ofMillis(LONGEST_PAUSE_MILLIS));
+            payer.start();
         }
     }
 
@@ -421,7 +439,7 @@ final class GeneratedScenario {
     }
 
     private void certifyAtSingleNodes() {
-        for (int i = 0; i < LONE_CERTIFICATES && fresh.left() > VoterProgress.ATTEMPTS; i++) {
+        for (int i = 0; i < LONE_CERTIFICATES && fresh.hasSpareCoins(); i++) {
             VirtualNode witness = any(network.nodes());
             if (witness != roles.liar() && doubleSpends.certifyOnlyAt(witness)) {
                 mishaps.strike(witness);
@@ -430,7 +448,7 @@ final class GeneratedScenario {
     }
 
     private void showFormerKeys() {
-        if (fresh.left() > VoterProgress.ATTEMPTS) {
+        if (fresh.hasSpareCoins()) {
             formerKeys.showCertificate(() -> fresh.submitTo(List.of()));
         }
     }
@@ -444,6 +462,9 @@ final class GeneratedScenario {
             progress.requireRelief(setup.capacity());
         }
         progress.requireApprovals();
+        if (has(Feature.ACTIVATION)) {
+            activation.requireCompletion();
+        }
         owner.pay();
         if (has(Feature.HOSTILE_PAYER)) {
             hostile.attack();
@@ -458,12 +479,37 @@ final class GeneratedScenario {
         // never a
         // moment when all are in blocks.
         stopLying.forEach(Runnable::run);
+        if (activation.isComplete()) {
+            requireClosings();
+        }
         PaymentScenarios.settle(simulation, network, spender);
         progress.requireVotesAbove(next - 1);
         payer.requireForgeriesRefused();
         requireNoFalseAlarm();
         if (has(Feature.FROZEN_SEATS)) {
             episodes.repairWithoutReports();
+        }
+    }
+
+    /**
+     * Requires all that only a closing block can bring: freed coins, a voter back after a lost disk, and a new seat.
+     */
+    private void requireClosings() {
+        if (!roles.liar().isByzantine() && random.nextBoolean()) {
+            progress.honestVoters().toList().reversed().stream()
+                    .limit(network.members().faulty())
+                    .forEach(VirtualNode::crash);
+        }
+        time.wakeInTimeToSettle();
+        fresh.freeze();
+        new FrozenCoins(simulation, network, spender).requireFreed(setup.settleTimes());
+        network.startAll();
+        if (has(Feature.LOST_DISK) && random.nextBoolean() && owners.loseDisk()) {
+            progress.requireApprovals();
+        }
+        if (has(Feature.SEAT_UNDER_LOAD) && registrar.hasCoins()) {
+            new SeatUnderLoad(simulation, network, spender, registrar)
+                    .requireSeat(setup.add("under load"), setup.capacity());
         }
     }
 
@@ -477,7 +523,7 @@ final class GeneratedScenario {
 
     @Override
     public String toString() {
-        return "%d founders%s, blocks every %s, %s"
-                .formatted(founders.size(), isNewChain ? " of a new chain" : "", network.blockInterval(), features);
+        return "%d founders, %s, blocks every %s, %s"
+                .formatted(founders.size(), chain, network.blockInterval(), features);
     }
 }

@@ -65,7 +65,7 @@ final class HandoverScenarios {
                 liar.disk().certified().contains(child.txid()) && !liar.disk().transactions().contains(parent.txid()),
                 "the payments are not final and outside blocks, as planned");
         network.conditions().stopDropping();
-        network.await(STEP_TIMEOUT, () -> PaymentScenarios.isSettled(network), "both are in a block");
+        network.await(STEP_TIMEOUT, () -> PaymentScenarios.isSettled(simulation, network), "both are in a block");
     }
 
     /**
@@ -99,7 +99,7 @@ final class HandoverScenarios {
         simulation.require(
                 !misled.disk().transactions().contains(payment.txid()),
                 "the payment is in a block earlier than planned");
-        network.await(STEP_TIMEOUT, () -> PaymentScenarios.isSettled(network), "the payment is in a block");
+        network.await(STEP_TIMEOUT, () -> PaymentScenarios.isSettled(simulation, network), "the payment is in a block");
     }
 
     private static boolean isLockedFor(VirtualNode node, Transaction payment) {

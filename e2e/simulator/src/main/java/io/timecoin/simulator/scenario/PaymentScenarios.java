@@ -78,7 +78,7 @@ final class PaymentScenarios {
     }
 
     /**
-     * A voter that has approved one spend completes the quorum of a conflicting one for a shop's full node, and for
+     * A voter that has claimed one spend completes the quorums of a conflicting one for a shop's full node, and for
      * nobody else.
      */
     static void finalAtOneNode(Simulation simulation) {
@@ -89,6 +89,7 @@ final class PaymentScenarios {
         network.startAll();
         network.run(Duration.ofSeconds(4));
         Hash paid = spender.split(Set.of(network.node(2), liar)).getFirst();
+        network.nodes().subList(0, 2).forEach(voter -> network.sendClaim(liar, voter, List.of(paid)));
         network.sendApproval(liar, shop, List.of(paid));
         network.await(SETTLE_TIMEOUT, () -> shop.disk().certified().contains(paid), "the payment is final at the shop");
         settle(simulation, network, spender);
@@ -99,7 +100,7 @@ final class PaymentScenarios {
         Duration limit = SETTLE_TIMEOUT.multipliedBy(network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL));
         network.up().forEach(simulation::checkFinalPaymentsOf);
         network.pollUntilNone(limit, () -> simulation.history().finals().outsideBlocks(network.nodes()));
-        network.poll(limit, () -> isSettled(network), "all that is certified is in a block at every node");
+        network.poll(limit, () -> isSettled(simulation, network), "all that is certified is in a block at every node");
         checkCertificates(simulation, network, spender);
     }
 
@@ -107,9 +108,10 @@ final class PaymentScenarios {
      * A full node can hold certificates from before its rewind block. Those of the backup bind as {@code
      * FinalPayments}, and the others are void.
      */
-    static boolean isSettled(VirtualNetwork network) {
+    static boolean isSettled(Simulation simulation, VirtualNetwork network) {
         Set<Hash> certified = new TreeSet<>();
         network.nodes().forEach(other -> certified.addAll(other.disk().finalInBackup()));
+        certified.removeIf(simulation.history().payments()::isForgotten);
         return network.allHaveInBlocks(certified);
     }
 
@@ -117,7 +119,9 @@ final class PaymentScenarios {
         Map<OutPoint, Hash> spentBy = new TreeMap<>();
         for (VirtualNode node : network.nodes()) {
             // A certificate that a rewind has voided stays on disk, and the node ignores it.
-            for (Hash txid : node.disk().finalInBackup()) {
+            Set<Hash> certified = node.disk().finalInBackup();
+            certified.removeIf(simulation.history().payments()::isForgotten);
+            for (Hash txid : certified) {
                 Transaction transaction = spender.transaction(txid);
                 for (OutPoint spend : transaction.spends()) {
                     Hash first = spentBy.putIfAbsent(spend, txid);

@@ -2,6 +2,7 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.finality.api.SettleTimes;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.simulator.actor.OpenChain;
@@ -20,19 +21,25 @@ final class ProtocolUpgradeScenarios {
     private static final Duration ABSENT = Duration.ofSeconds(80);
     private static final Duration NEVER = Duration.ofDays(1);
 
+    private static final SettleTimes SETTLE = new SettleTimes(Duration.ofSeconds(10), NEVER);
+
     /** Allows for every leader to be rejected and back off. */
     private static final Duration ACTIVATION_TIMEOUT = Duration.ofMinutes(5);
 
     private ProtocolUpgradeScenarios() {}
 
-    /** Activation waits for the last owner despite one impatient leader; then all agree amid random faults. */
+    /**
+     * Activation waits for the last owner despite one impatient leader; then all agree amid random faults. Rule set 4
+     * also waits until the owners have named the double spends.
+     */
     static void activation(Simulation simulation) {
         VirtualNetwork network =
                 simulation.network(
                         simulation.random().nextInt(4, 7), AdmissionRule.CLOSED, RuleSet.FIRST, Spender.allocations());
         network.nodes()
-                .forEach(node -> node.config().configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MAX)));
-        network.node(1).config().configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MIN));
+                .forEach(node ->
+                        node.config().configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MAX, SETTLE)));
+        network.node(1).config().configure(new RuleSettings(Duration.ZERO, NEVER, NEVER, Instant.MIN, SETTLE));
         VirtualNode last = network.node(0);
         network.startAll();
         last.deliver(new NodeEvent.RolloutKnown(false));
@@ -50,6 +57,7 @@ final class ProtocolUpgradeScenarios {
                 () -> last.deliver(new NodeEvent.RolloutKnown(true)));
         RandomFaultScenarios.run(simulation, network);
         spender.stop();
+        network.nodes().forEach(node -> node.forget(spender.txids()));
         network.await(ACTIVATION_TIMEOUT, () -> haveStored(network, RuleSet.NEWEST), "all follow the newest rules");
         PaymentScenarios.settle(simulation, network, spender);
     }

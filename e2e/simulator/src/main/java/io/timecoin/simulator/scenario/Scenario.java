@@ -54,6 +54,8 @@ public enum Scenario {
     REPORTED_BEFORE_ITS_PARENT(HandoverScenarios::reportedBeforeItsParent),
     RESTORED_DURING_HANDOVER(HandoverScenarios::restoredDuringHandover),
     FINAL_AT_ONE_NODE(PaymentScenarios::finalAtOneNode),
+    FROZEN_COIN(ClosingScenarios::frozenCoin),
+    SEAT_WITH_FULL_BLOCKS(ClosingScenarios::seatWithFullBlocks),
     PAID_DURING_OUTAGE(PaymentOutageScenarios::paidDuringOutage),
     PAYMENTS_OF_ALL_SIZES(CapacityScenarios::allSizes),
     FULL_BLOCK(simulation -> CapacityScenarios.fullBlock(simulation, 1)),

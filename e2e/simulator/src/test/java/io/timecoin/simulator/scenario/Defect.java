@@ -7,7 +7,7 @@ package io.timecoin.simulator.scenario;
  * @param type binary name of the class, after {@code io.timecoin.}
  * @param methods a regular expression for the names of the methods to change
  * @param violation a part of the sentence with which the scenario fails
- * @param firstSeed where the search starts, for a defect that few seeds find
+ * @param firstSeed where the search starts: a seed that has found the defect, if few do
  */
 public record Defect(
         String name,
@@ -22,7 +22,10 @@ public record Defect(
         this(name, type, methods, mutation, scenario, violation, 1);
     }
 
-    /** What the methods do instead. A result is a Boolean, an Integer, a Long or an empty Optional. */
+    /**
+     * What the methods do instead. A result is a Boolean, an Integer, a Long, an empty Optional, or an empty List,
+     * which stands for an empty Stream.
+     */
     sealed interface Mutation {}
 
     /** They return this result at once. */
@@ -36,6 +39,12 @@ public record Defect(
 
     /** These instance methods get null as their first argument, so they cannot tell one object from another. */
     record IgnoresArgument() implements Mutation {}
+
+    /**
+     * They call the public static method of this class that has their name, with their object and their arguments. If
+     * it returns a result, that is theirs; otherwise they continue.
+     */
+    record Calls(Class<?> substitutes) implements Mutation {}
 
     @Override
     public String toString() {

@@ -18,6 +18,8 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Loads a second copy of the project's classes with defects planted in their bytecode, so that production code needs no
@@ -129,7 +132,27 @@ public final class DefectiveBuild extends ClassLoader {
             case Defect.DoesNothing() -> startingWith(defect, CodeBuilder::return_);
             case Defect.IgnoresArgument() -> startingWith(defect, code -> code.aconst_null().astore(1));
             case Defect.CallReturns(String callee, Object result) -> replacingCalls(defect, callee, result);
+            case Defect.Calls(Class<?> substitutes) ->
+                    startingWith(defect, code -> call(code, substitutes, defect.methods()));
         };
+    }
+
+    private static void call(CodeBuilder code, Class<?> owner, String name) {
+        Method method =
+                Stream.of(owner.getMethods()).filter(one -> one.getName().equals(name)).findFirst().orElseThrow();
+        MethodTypeDesc type =
+                MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                        .describeConstable()
+                        .orElseThrow();
+        int slot = 0;
+        for (ClassDesc parameter : type.parameterList()) {
+            code.loadLocal(TypeKind.from(parameter), slot);
+            slot += TypeKind.from(parameter).slotSize();
+        }
+        code.invokestatic(ClassDesc.of(owner.getName()), name, type);
+        if (method.getReturnType() != void.class) {
+            code.return_(TypeKind.from(type.returnType()));
+        }
     }
 
     private CodeTransform startingWith(Defect defect, Consumer<CodeBuilder> prefix) {
@@ -168,9 +191,10 @@ public final class DefectiveBuild extends ClassLoader {
     }
 
     private static TypeKind pushResult(CodeBuilder code, Object result) {
-        if (result.equals(Optional.empty())) {
-            ClassDesc optional = ClassDesc.of(Optional.class.getName());
-            code.invokestatic(optional, "empty", MethodTypeDesc.of(optional));
+        if (result.equals(Optional.empty()) || result.equals(List.of())) {
+            boolean isStream = result instanceof List;
+            ClassDesc type = ClassDesc.of((isStream ? Stream.class : Optional.class).getName());
+            code.invokestatic(type, "empty", MethodTypeDesc.of(type), isStream);
             return TypeKind.REFERENCE;
         }
         ConstantDesc constant =

@@ -10,7 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,28 +22,9 @@ import org.junit.jupiter.params.provider.FieldSource;
  */
 @Tag("nightly")
 class GeneratedScenarioTest {
-    /** Several times what the rarest situation and the best hidden defect need. */
-    private static final int SEEDS = 500;
-
-    /** A defect, and the features without which a run hardly finds it. Skipping the other seeds only saves time. */
-    record Planted(Defect defect, Set<Feature> needs) {
-        Planted(Defect defect, Feature... needs) {
-            this(defect, Set.of(needs));
-        }
-
-        LongStream seeds() {
-            return LongStream.rangeClosed(1, SEEDS)
-                    .filter(seed -> GeneratedScenario.featuresOf(seed).containsAll(needs));
-        }
-
-        @Override
-        public String toString() {
-            return defect.name();
-        }
-    }
 
     /** Several checkers may see a defect first, so each violation is a regular expression here. */
-    static final List<Planted> DEFECTS =
+    private static final List<Planted> GENERAL =
             List.of(
                     new Planted(
                             new Defect(
@@ -53,6 +34,7 @@ class GeneratedScenarioTest {
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
                                     "completes the lock handover|reports on set"),
+                            Feature.OLD_RULES,
                             Feature.MEMBERSHIP_CHANGES),
                     new Planted(
                             new Defect(
@@ -71,6 +53,7 @@ class GeneratedScenarioTest {
                                     new Defect.CallReturns("take", false),
                                     Scenario.GENERATED,
                                     "completes the lock handover"),
+                            Feature.OLD_RULES,
                             Feature.FORGER,
                             Feature.LATE_CONFLICTS,
                             Feature.MEMBERSHIP_CHANGES),
@@ -85,11 +68,12 @@ class GeneratedScenarioTest {
                     new Planted(
                             new Defect(
                                     "locks are ignored",
-                                    "node.finality.approval.Approvals",
+                                    "node.finality.handover.HandoverRules",
                                     "mayLock",
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "and the conflicting|which conflicts with"),
+                            Feature.OLD_RULES,
                             Feature.LATE_CONFLICTS),
                     new Planted(
                             new Defect(
@@ -99,6 +83,7 @@ class GeneratedScenarioTest {
                                     new Defect.CallReturns("anyMatch", true),
                                     Scenario.GENERATED,
                                     "reports on set|from its statement"),
+                            Feature.OLD_RULES,
                             Feature.MEMBERSHIP_CHANGES),
                     new Planted(
                             new Defect(
@@ -153,6 +138,7 @@ class GeneratedScenarioTest {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "although its lost store"),
+                            Feature.OLD_RULES,
                             Feature.LOST_DISK),
                     new Planted(
                             new Defect(
@@ -188,6 +174,7 @@ class GeneratedScenarioTest {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "too few voters have reported|completes the lock handover"),
+                            Feature.OLD_RULES,
                             Feature.MEMBERSHIP_CHANGES),
                     new Planted(
                             new Defect(
@@ -206,6 +193,7 @@ class GeneratedScenarioTest {
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
                                     "has called .* final"),
+                            Feature.OLD_RULES,
                             Feature.LONE_CERTIFICATES),
                     new Planted(
                             new Defect(
@@ -225,6 +213,7 @@ class GeneratedScenarioTest {
                                     new Defect.Returns(Optional.empty()),
                                     Scenario.GENERATED,
                                     "still approves no payment: HANDOVER"),
+                            Feature.OLD_RULES,
                             Feature.FROZEN_SEATS,
                             Feature.MEMBERSHIP_CHANGES),
                     new Planted(
@@ -271,6 +260,7 @@ class GeneratedScenarioTest {
                                     new Defect.CallReturns("awaitsCertificate", true),
                                     Scenario.GENERATED,
                                     "former voters' keys"),
+                            Feature.OLD_RULES,
                             Feature.FORMER_KEYS),
                     new Planted(
                             new Defect(
@@ -336,13 +326,15 @@ class GeneratedScenarioTest {
                                     "the repair of a lost store would assume"),
                             Feature.EARLY_BLOCKS));
 
+    static final List<Planted> DEFECTS = Stream.concat(GENERAL.stream(), ClosingDefects.ALL.stream()).toList();
+
     private static final DefectiveBuild BUILD = new DefectiveBuild(DEFECTS.stream().map(Planted::defect).toList());
 
     @Test
     void everyRareSituationIsReached() {
         Set<Situation> missing = EnumSet.allOf(Situation.class);
 
-        for (long seed = 1; seed <= SEEDS && !missing.isEmpty(); seed++) {
+        for (long seed = 1; seed <= Planted.SEEDS && !missing.isEmpty(); seed++) {
             SituationCounter counter = new SituationCounter();
             Scenario.GENERATED.run(new Simulation(seed, List.of(counter)));
             missing.removeAll(counter.counts().keySet());

@@ -1,0 +1,34 @@
+package io.timecoin.simulator.generator;
+
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.masternode.AdmissionRule;
+import java.util.Collections;
+import java.util.Random;
+import java.util.Set;
+
+/** The admission and the first rule set of a generated run's chain. */
+public record GeneratedChain(AdmissionRule admission, RuleSet rules) {
+    private static final Set<Feature> NEWCOMERS =
+            Set.of(Feature.MEMBERSHIP_CHANGES, Feature.TURNOVER, Feature.SEAT_UNDER_LOAD);
+
+    /** Picks a chain on which a run can have these features. */
+    public static GeneratedChain pick(Random random, Set<Feature> features) {
+        RuleSet old = random.nextInt(3) == 0 ? RuleSet.FIRST : RuleSet.THIRD;
+        RuleSet rules = features.contains(Feature.OLD_RULES) ? old : RuleSet.FOURTH;
+        if (Collections.disjoint(features, NEWCOMERS) && random.nextBoolean()) {
+            return new GeneratedChain(AdmissionRule.CLOSED, rules);
+        }
+        return new GeneratedChain(
+                rules.hasSeats() && random.nextBoolean() ? AdmissionRule.ENDORSED : AdmissionRule.FREE, rules);
+    }
+
+    /** Whether the chain begins as the platforms create one. */
+    public boolean isNew() {
+        return admission == AdmissionRule.ENDORSED;
+    }
+
+    @Override
+    public String toString() {
+        return "admission %s, from rule set %d".formatted(admission.wireName(), rules.number());
+    }
+}

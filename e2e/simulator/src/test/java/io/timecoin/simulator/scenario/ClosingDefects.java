@@ -1,0 +1,407 @@
+package io.timecoin.simulator.scenario;
+
+import io.timecoin.simulator.generator.Feature;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A defect for each rule of claims and closing blocks (finality.md), with a seed of the generator that finds it.
+ * Several checkers may see a defect first, so each violation is a regular expression.
+ */
+final class ClosingDefects {
+    static final List<Planted> ALL =
+            List.of(
+                    new Planted(
+                            new Defect(
+                                    "voters approve without a quorum of claims",
+                                    "node.finality.claims.ClaimRules",
+                                    "hasQuorumOfClaims",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "which no quorum has claimed",
+                                    1),
+                            Feature.NEW_RULES),
+                    new Planted(
+                            new Defect(
+                                    "a claim is not stored",
+                                    "node.finality.store.BufferedStore",
+                                    "claim",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "before that is on disk",
+                                    1),
+                            Feature.NEW_RULES),
+                    new Planted(
+                            new Defect(
+                                    "a claim verifies as an approval",
+                                    "node.certificate.finality.ApprovalTree",
+                                    "claimLeaf",
+                                    new Defect.Calls(Substitutes.class),
+                                    Scenario.GENERATED,
+                                    "approval that nobody has made",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.FORGER),
+                    new Planted(
+                            new Defect(
+                                    "a batch does not sign its voter set",
+                                    "node.certificate.finality.ApprovalBatch",
+                                    "signedBytes",
+                                    new Defect.Calls(Substitutes.class),
+                                    Scenario.GENERATED,
+                                    "that nobody has made",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.FORGER,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "a closing block overrides locks",
+                                    "node.core.rules.RulesDriver",
+                                    "judge",
+                                    new Defect.CallReturns("coversDebts", true),
+                                    Scenario.GENERATED,
+                                    "closing block without|closed without",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "a conflicting transaction in a closing block discharges a debt",
+                                    "node.core.finality.FinalityDriver",
+                                    "coversDebts",
+                                    new Defect.Calls(Substitutes.class),
+                                    Scenario.GENERATED,
+                                    "closing block without|closed without",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSING_LEADER),
+                    new Planted(
+                            new Defect(
+                                    "the signatures in a closing block are not checked",
+                                    "node.finality.MempoolView",
+                                    "isChecked",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "which its owner has not signed",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSING_LEADER),
+                    new Planted(
+                            new Defect(
+                                    "a start does not load the debts",
+                                    "node.finality.claims.ClaimRules",
+                                    "start",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "closing block without|closed without|from its statement|still frozen",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "voters do not pause",
+                                    "node.finality.gate.ApprovalGate",
+                                    "isPaused",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "after its prevote for a closing block",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "a restart forgets the pause",
+                                    "node.finality.store.BufferedStore",
+                                    "<init>",
+                                    new Defect.CallReturns("pause", Optional.empty()),
+                                    Scenario.GENERATED,
+                                    "after its prevote for a closing block",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "a repair forgets the pause",
+                                    "node.simulated.MemoryFinalityStore",
+                                    "keepOnlySigningState",
+                                    new Defect.Calls(Substitutes.WithoutPause.class),
+                                    Scenario.GENERATED,
+                                    "after its prevote for a closing block",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "a repair forgets the claims",
+                                    "node.simulated.MemoryFinalityStore",
+                                    "keepOnlySigningState",
+                                    new Defect.Calls(Substitutes.WithoutClaims.class),
+                                    Scenario.GENERATED,
+                                    "claims .* and the conflicting",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "a voter pauses on sight of a closing block",
+                                    "node.consensus.HeightConsensus",
+                                    "open",
+                                    new Defect.CallReturns("honestWitness", 1),
+                                    Scenario.GENERATED,
+                                    "pauses its payments before the slot",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSING_LEADER),
+                    new Planted(
+                            new Defect(
+                                    "an early block may close",
+                                    "node.core.rules.RulesDriver",
+                                    "isBeforeSlot",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "pauses its payments before the slot",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.EARLY_BLOCKS),
+                    new Planted(
+                            new Defect(
+                                    "a replayed closing block deletes later locks",
+                                    "node.finality.store.BufferedStore",
+                                    "isReplayed",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "deletes the payments of set",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "locks outlast their voter set",
+                                    "node.finality.api.OutputLock",
+                                    "bindsIn",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "still frozen",
+                                    1),
+                            Feature.NEW_RULES),
+                    new Planted(
+                            new Defect(
+                                    "no voter asks to settle",
+                                    "node.finality.claims.ClaimRules",
+                                    "holdsFrozenCoin",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "still frozen",
+                                    1),
+                            Feature.NEW_RULES),
+                    new Planted(
+                            new Defect(
+                                    "conflicting transactions outlast the closing block",
+                                    "node.finality.SetCloser",
+                                    "isContested|isStale",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "still frozen",
+                                    1),
+                            Feature.NEW_RULES),
+                    new Planted(
+                            new Defect(
+                                    "voters settle at any time",
+                                    "node.finality.claims.Settlement",
+                                    "hasWaited",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "too soon after",
+                                    1),
+                            Feature.NEW_RULES),
+                    new Planted(
+                            new Defect(
+                                    "voters do not drain",
+                                    "node.finality.admission.Drain",
+                                    "hasRoomFor",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "has no seat after",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.OVERLOAD,
+                            Feature.SEAT_UNDER_LOAD),
+                    new Planted(
+                            new Defect(
+                                    "only round 0 may close",
+                                    "node.core.rules.RulesDriver",
+                                    "changes",
+                                    new Defect.CallReturns("concat", List.of()),
+                                    Scenario.GENERATED,
+                                    "has no seat after",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.SEAT_UNDER_LOAD),
+                    new Planted(
+                            new Defect(
+                                    "a lost disk signs again after 18 blocks",
+                                    "node.core.consensus.DoubleSignProtection",
+                                    "isMute",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "in which its lost store has signed",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.LOST_DISK),
+                    new Planted(
+                            new Defect(
+                                    "a lost disk signs again in the next set",
+                                    "node.core.consensus.Abstention",
+                                    "locksLostThrough",
+                                    new Defect.Calls(Substitutes.class),
+                                    Scenario.GENERATED,
+                                    "in which its lost store has signed",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.LOST_DISK,
+                            Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "only recent blocks show a lost disk",
+                                    "node.core.consensus.DoubleSignProtection",
+                                    "checkRecordAgainst",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "in which its lost store has signed",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.LOST_DISK),
+                    new Planted(
+                            new Defect(
+                                    "a lost disk supports closing blocks",
+                                    "node.finality.gate.ApprovalGate",
+                                    "allowsClosing",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "supports a closing block in set",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.LOST_DISK),
+                    new Planted(
+                            new Defect(
+                                    "a lost disk asks for no closing block",
+                                    "node.core.consensus.DoubleSignProtection",
+                                    "needsClosing",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "still approves no payment",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.LOST_DISK),
+                    new Planted(
+                            new Defect(
+                                    "a recovery leaves rule set 4",
+                                    "node.certificate.recovery.RecoveryPlanner",
+                                    "rulesAfter",
+                                    new Defect.CallReturns("filter", Optional.empty()),
+                                    Scenario.GENERATED,
+                                    "a recovery leaves rule set 4",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.RECOVERY),
+                    new Planted(
+                            new Defect(
+                                    "a recovery carries no payment",
+                                    "node.finality.claims.ClaimRules",
+                                    "recovered",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "made final by set|closed without|has called .* final",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.RECOVERY),
+                    new Planted(
+                            new Defect(
+                                    "a recovery ignores proofs",
+                                    "node.certificate.recovery.StatedDebts",
+                                    "verify",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "a recovery may displace",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.RECOVERY,
+                            Feature.LIAR),
+                    new Planted(
+                            new Defect(
+                                    "a recovery believes any proof",
+                                    "node.certificate.recovery.StatedDebts",
+                                    "isValid",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "a recovery may displace",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.RECOVERY,
+                            Feature.LIAR),
+                    new Planted(
+                            new Defect(
+                                    "a rewind carries no payment",
+                                    "node.finality.CarriedPayments",
+                                    "lockFinalOfBackup",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "has called .* final|all that is certified",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.REWIND),
+                    new Planted(
+                            new Defect(
+                                    "the activation needs no lock handover",
+                                    "node.finality.gate.ApprovalGate",
+                                    "allowsClosing",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "before its lock handover",
+                                    1),
+                            Feature.ACTIVATION,
+                            Feature.MEMBERSHIP_CHANGES),
+                    new Planted(
+                            new Defect(
+                                    "the activation ends old locks unseen",
+                                    "node.finality.handover.HandoverRules",
+                                    "debts",
+                                    new Defect.Returns(List.of()),
+                                    Scenario.GENERATED,
+                                    "closing block without|closed without",
+                                    1),
+                            Feature.ACTIVATION),
+                    new Planted(
+                            new Defect(
+                                    "the activation forgets payments that nobody has named",
+                                    "node.finality.handover.UnresolvedLocks",
+                                    "isNamed",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "closing block without|closed without",
+                                    1),
+                            Feature.ACTIVATION),
+                    new Planted(
+                            new Defect(
+                                    "the activation forgets payments in flight",
+                                    "node.finality.handover.UnresolvedLocks",
+                                    "isOld",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "closing block without|closed without",
+                                    1),
+                            Feature.ACTIVATION),
+                    new Planted(
+                            new Defect(
+                                    "the activation forgets uncontested payments",
+                                    "node.finality.handover.UnresolvedLocks",
+                                    "isForgotten",
+                                    new Defect.CallReturns("isContested", true),
+                                    Scenario.GENERATED,
+                                    "closing block without|closed without",
+                                    1),
+                            Feature.ACTIVATION));
+
+    private ClosingDefects() {}
+}
