@@ -1,5 +1,7 @@
 package io.timecoin.node;
 
+import io.timecoin.node.finality.Finality;
+
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -58,6 +60,13 @@ class CorePurityTest {
                 .dependOnClassesThat()
                 .resideInAPackage("java.util.concurrent..")
                 .check(CORE);
+    }
+
+    /** {@link Finality} holds the older rules only while they are in force, so nothing else may reach them. */
+    @Test
+    void ruleSet4NeverCallsWhatOnlyEarlierRuleSetsNeed() {
+        noClasses().that().resideOutsideOfPackage("..finality.handover..").and().doNotBelongToAnyOf(Finality.class)
+                .should().dependOnClassesThat().resideInAPackage("..finality.handover..").check(CORE);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.timecoin.node.finality;
 
+import java.util.Optional;
+
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.finality.admission.DustAllowance;
 import io.timecoin.node.finality.api.FinalityChain;
@@ -24,6 +26,7 @@ final class SetCloser {
     private final DustAllowance dust;
     private final Function<PendingTransaction, Instant> lastPause;
     private boolean isSweepDue;
+private Optional<Instant> pausedSince = Optional.empty();
 
     /**
      * @param lastPause returns when the approval of a transaction was last held back
@@ -62,16 +65,26 @@ final class SetCloser {
         }
     }
 
+    /** Notes that payments begin to wait for a closing block. That time does not make them stale. */
+    void paused(Instant now) {
+        pausedSince = pausedSince.or(() -> Optional.of(now));
+    }
+
     /** Drops the payments that must not be claimed again, once the mempool has seen the closing block. */
     void sweep(Block block, Instant now) {
-        if (!isSweepDue || block.height() < chain.height()) {
+        if (block.height() < chain.height()) {
+            return;
+        }
+        Instant lastChance = pausedSince.orElse(now);
+        pausedSince = Optional.empty();
+        if (!isSweepDue) {
             return;
         }
         isSweepDue = false;
         for (PendingTransaction pending : List.copyOf(mempool.uncertified())) {
             if (pending.isFinal()) {
                 certifier.drop(pending, "its voter set has ended without it; it may be sent again");
-            } else if (isContested(pending) || isStale(pending, now)) {
+            } else if (isContested(pending) || isStale(pending, lastChance)) {
                 certifier.drop(pending, "no quorum approved it, and its coins are free again");
             }
         }

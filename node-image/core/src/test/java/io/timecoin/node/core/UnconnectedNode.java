@@ -1,5 +1,7 @@
 package io.timecoin.node.core;
 
+import io.timecoin.node.chain.RuleSet;
+
 import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Address;
@@ -90,6 +92,15 @@ public final class UnconnectedNode {
      * @param knowsEndedSet whether the chain still retains the voters of set 0
      */
     public UnconnectedNode(boolean knowsEndedSet) {
+        this(knowsEndedSet, RuleSet.FIRST, KeyState.caughtUp(false));
+    }
+
+    /** Creates a node under rule set 4. */
+    public UnconnectedNode(KeyState key) {
+        this(true, RuleSet.FOURTH, key);
+    }
+
+    private UnconnectedNode(boolean knowsEndedSet, RuleSet inForce, KeyState keyState) {
         List<MemberSet> earlier = knowsEndedSet ? List.of(voters(0)) : List.of();
         Genesis genesis =
                 new Genesis(
@@ -97,8 +108,7 @@ public final class UnconnectedNode {
                         NetworkType.TESTNET,
                         2,
                         NetworkType.TESTNET.genesisTime(),
-                        AdmissionRule.FREE,
-                        voters(0).members(),
+                        AdmissionRule.FREE, inForce, voters(0).members(),
                         List.of());
         NodeSettings settings = settings(genesis, key(3));
         Membership membership = new Membership(1, voters(3), earlier, List.of(), new TreeMap<>());
@@ -138,7 +148,7 @@ public final class UnconnectedNode {
                         keys,
                         budget,
                         activity,
-                        () -> KeyState.caughtUp(false),
+                        () -> keyState,
                         step);
         finality.recheck(Standing.CURRENT);
         MemberNotices notices =
@@ -197,6 +207,11 @@ public final class UnconnectedNode {
     /** Returns the approval of one key for this set. */
     public ApprovalBatch approval(Transaction payment, long set, int voter) {
         return ApprovalBatch.sign(chain.chainId(), set, List.of(payment.txid()), key(voter));
+    }
+
+    /** Returns the claim of one key for the current set. */
+    public ApprovalBatch claim(Hash txid, int voter) {
+        return ApprovalBatch.sign(chain.chainId(), 1, List.of(), List.of(txid), key(voter));
     }
 
     /** Delivers a peer's message. */

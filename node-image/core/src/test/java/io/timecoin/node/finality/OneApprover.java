@@ -263,11 +263,15 @@ final class OneApprover {
 
     /** Approvals from other masternodes, starting with the second. */
     List<ApprovalBatch> approvals(Transaction transaction, int others) {
+return approvals(transaction.txid(), others);
+}
+
+List<ApprovalBatch> approvals(Hash txid, int others) {
         long set = sets.size() - 1L;
         return signers.stream()
                 .skip(1)
                 .limit(others)
-                .map(signer -> ApprovalBatch.sign(FinalityWorld.CHAIN, set, List.of(transaction.txid()), signer))
+                .map(signer -> ApprovalBatch.sign(FinalityWorld.CHAIN, set, List.of(txid), signer))
                 .toList();
     }
 

@@ -190,6 +190,48 @@ class MotionsTest {
         assertThat(proposed(RuleSet.THIRD)).isEmpty();
     }
 
+    @Test
+    void aSettlementComesLastAndAlsoOnAClosedChain() {
+        addEveryCase();
+        closing = new ClosingStance(true, true, true);
+        BlockTerms settle = BlockTerms.settling(RuleSet.FOURTH);
+
+        assertThat(motions(RuleSet.FOURTH, EARLY).proposals()).hasSize(5).endsWith(settle);
+        admission = AdmissionRule.CLOSED;
+        assertThat(motions(RuleSet.FOURTH, EARLY).proposals()).containsExactly(settle);
+    }
+
+    @Test
+    void aVoterSupportsASettlementThatIsDueWithoutWantingIt() {
+        addVoters(4, 0);
+        BlockTerms settle = BlockTerms.settling(RuleSet.FOURTH);
+        assertThat(motions(RuleSet.FOURTH, EARLY).supports(settle)).isFalse();
+
+        closing = new ClosingStance(true, true, false);
+
+        assertThat(motions(RuleSet.FOURTH, EARLY).supports(settle)).isTrue();
+        assertThat(motions(RuleSet.FOURTH, EARLY).proposals()).isEmpty();
+    }
+
+    @Test
+    void aVoterThatMayLackADebtSupportsNoClosingBlock() {
+        addEveryCase();
+        closing = new ClosingStance(false, true, true);
+
+        assertThat(proposed(RuleSet.FOURTH)).containsExactly(Kind.ABSENT);
+        assertThat(motions(RuleSet.FOURTH, EARLY).supports(BlockTerms.settling(RuleSet.FOURTH))).isFalse();
+    }
+
+    @Test
+    void ruleSet4ActivatesWithASettlementIfTheLocksAllowIt() {
+        add(4, RuleSet.FOURTH.number(), true, Duration.ZERO, Duration.ZERO);
+        assertThat(motions(RuleSet.THIRD, EARLY).proposals()).containsExactly(BlockTerms.settling(RuleSet.FOURTH));
+
+        closing = new ClosingStance(false, false, false);
+
+        assertThat(motions(RuleSet.THIRD, EARLY).proposals()).isEmpty();
+    }
+
     private void addEveryCase() {
         addVoters(5, 0);
         add(1, 1, false, HOUR, HOUR);

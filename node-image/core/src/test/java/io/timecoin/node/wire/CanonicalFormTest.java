@@ -1,5 +1,7 @@
 package io.timecoin.node.wire;
 
+import io.timecoin.node.simulated.StubSignatures;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Bincode;
@@ -102,5 +104,19 @@ class CanonicalFormTest {
                 1,
                 Stream.of(voters).map(voter -> new ConsensusMessage.CommitSignature(voter, SIGNATURE)).toList(),
                 Optional.empty());
+    }
+
+@Test
+    void aBatchHasNoMoreLeavesThanItsTreeAndAPaymentOneProof() {
+        PublicKey voter = new StubSignatures().signer("voter").publicKey();
+        Signature signature = new Signature(Bytes.of(new byte[Signature.LENGTH]));
+        List<Hash> half = Collections.nCopies(WireLimits.APPROVALS / 2, Hash.ZERO);
+        List<Hash> more = Collections.nCopies(half.size() + 1, Hash.ZERO);
+        Optional<FinalityMessage.CertificateData> quorum = Optional.of(new FinalityMessage.CertificateData(0, List.of()));
+        Transaction spend = new Transaction(1, List.of(), List.of(), 0, 0);
+
+        assertThat(CanonicalForm.faultOf(new FinalityMessage.TransactionApprovals(0, half, voter, signature, half))).isEmpty();
+        assertThat(CanonicalForm.faultOf(new FinalityMessage.TransactionApprovals(0, half, voter, signature, more))).isPresent();
+        assertThat(CanonicalForm.faultOf(new FinalityMessage.FinalityProofs(List.of(new FinalityMessage.FinalityProof(spend, quorum, quorum))))).isPresent();
     }
 }

@@ -110,7 +110,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private ChainStore prepare(Genesis genesis) {
         new ConsistencyCheck(directory, this).checkHead();
         consensusRecord();
-        if (StorageFormats.of(directory, database) < StorageFormats.NEWEST) {
+        if (StorageFormats.of(directory, database) < StorageFormats.WITH_JOURNAL) {
             IndexMigration.begin(database);
         }
         if (isIndexed()) {

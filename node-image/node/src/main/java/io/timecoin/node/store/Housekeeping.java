@@ -114,7 +114,7 @@ public final class Housekeeping implements AutoCloseable {
         boolean pruned = store.pruneStep(store.height() - kept + 1);
         boolean migrated = store.migrateStep();
         if (migrated && !store.isMigrating()) {
-            LOG.info("the store is migrated to format {}", StorageFormats.NEWEST);
+            LOG.info("the store is migrated to format {}", StorageFormats.WITH_JOURNAL);
         }
         return indexed || pruned || migrated;
     }

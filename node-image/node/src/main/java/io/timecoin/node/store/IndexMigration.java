@@ -66,7 +66,7 @@ final class IndexMigration {
         Optional<ChainState> head = database.rows().get(Column.META, MetaKeys.HEAD).map(StoreCodec::toHead);
         database.write(writes -> {
             head.ifPresent(last -> writes.put(Column.META, LAST, StoreCodec.key(last.height())));
-            writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(StorageFormats.NEWEST));
+            writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(StorageFormats.WITH_JOURNAL));
         });
     }
 

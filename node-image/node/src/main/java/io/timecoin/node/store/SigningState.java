@@ -1,5 +1,7 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.finality.api.OutputLock;
+
 import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
@@ -158,6 +160,9 @@ public final class SigningState {
             }
             // The journal's rows come last, because they are newer.
             signingPart(() -> Journal.read(rows).evictBelow(Long.MAX_VALUE).signingState()).ifPresent(entries::addAll);
+            if (entries.stream().anyMatch(Reader::isLockOfOneSet)) {
+                entries.add(StorageFormats.withClaims());
+            }
             long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
             long lostThrough = signingPart(() -> LedgerStore.locksLostThrough(rows)).orElse(0L);
             long adopted = unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L);
@@ -201,16 +206,20 @@ public final class SigningState {
                 return new SigningState(entries, reportedIn, Abstention.afterRepair(stored, head.get()), adopted);
             }
             // The store's own heights count too, in case the clock is behind.
-            long known = Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L));
+            long known = Math.max(Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L)), heightDue(genesis));
             if (!hasAllLocks) {
                 entries.add(
                         locksLost(
                                 Math.max(
                                         lostThrough,
-                                        Abstention.locksLostThrough(Math.max(known, heightDue(genesis))))));
+                                        Abstention.locksLostThrough(known))));
             }
             return new SigningState(
-                    entries, reportedIn, Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))), 0);
+                    entries, reportedIn, Abstention.afterLoss(stored, known), 0);
+        }
+
+        private static boolean isLockOfOneSet(Entry entry) {
+            return entry.column() == Column.LOCKS && LedgerCodec.toLock(entry.value()).set() != OutputLock.NO_SET;
         }
 
         private static boolean isOfOneChain(Bytes key) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /**
  * Summarizes a data directory for display.
  *
- * @param newestFormat the newest format that this node version can migrate to
+ * @param newestFormat the newest format that this node version can read
  * @param prunedBelow the lowest height above genesis whose block is stored
  * @param abstainsThrough the last height at which the key approves no payments, or 0
  * @param fileBytes bytes in SST files by column family; the newest blocks are still in the write-ahead log

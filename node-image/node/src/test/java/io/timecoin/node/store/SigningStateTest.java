@@ -1,5 +1,7 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.core.consensus.Abstention;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -309,6 +311,9 @@ class SigningStateTest {
     private void assertForgetsOnlyOnRequest() {
         assertThatThrownBy(() -> repair(false)).hasMessageContaining("--forget-votes");
         assertAbstainsPastTheCurrentSlot(true);
+        try (ChainStore store = open()) {
+            assertThat(store.ledger().locksLostThrough()).isEqualTo(Abstention.locksLostThrough(store.ledger().abstainsThrough() - BLOCKS_AFTER_LOSS));
+        }
     }
 
     private void assertAbstainsPastTheCurrentSlot(boolean forgetVotes) {

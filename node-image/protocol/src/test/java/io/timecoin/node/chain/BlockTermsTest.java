@@ -1,5 +1,7 @@
 package io.timecoin.node.chain;
 
+import io.timecoin.node.masternode.Closings;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Bytes;
@@ -169,6 +171,49 @@ class BlockTermsTest {
                         new BlockRules(OPEN, rules)
                                 .check(ChainState.genesis(OPEN), rewound, rewind, _ -> Optional.empty(), _ -> false))
                 .isInstanceOf(BlockVerdict.Invalid.class);
+    }
+
+    @Test
+    void onlyABlockThatSettlesActivatesRuleSet4() {
+        assertThat(violation(CLOSED, RuleSet.THIRD, BlockTerms.settling(RuleSet.FOURTH))).isEmpty();
+        assertThat(violation(CLOSED, RuleSet.THIRD, new BlockTerms(RuleSet.FOURTH))).contains(BlockVerdict.Violation.WRONG_MOTION);
+        assertThat(violation(CLOSED, RuleSet.FOURTH, new BlockTerms(RuleSet.FOURTH))).isEmpty();
+    }
+
+    @Test
+    void neitherAnEarlierRuleSetNorARewindBlockSettles() {
+        BlockTerms rewind = new BlockTerms(RuleSet.FOURTH, Optional.empty(), Optional.of(1_000L), true);
+
+        assertThat(violation(CLOSED, RuleSet.THIRD, BlockTerms.settling(RuleSet.THIRD))).contains(BlockVerdict.Violation.WRONG_COINBASE);
+        assertThat(violation(CLOSED, RuleSet.FOURTH, rewind)).contains(BlockVerdict.Violation.WRONG_COINBASE);
+    }
+
+    @Test
+    void aBlockThatSettlesBeginsASetWithTheSameVotersAlsoOnAClosedChain() {
+        for (Genesis genesis : List.of(CLOSED, OPEN)) {
+            Block block = block(genesis, BlockTerms.settling(RuleSet.FOURTH));
+
+            Membership after = Membership.genesis(genesis.memberSet()).after(block, genesis.type(), genesis.admission());
+
+            assertThat(BlockRules.faultOfBody(block)).isEmpty();
+            assertThat(BlockTerms.closes(block)).isTrue();
+            assertThat(after.number()).isOne();
+            assertThat(after.setOf(0)).contains(after.set());
+            assertThat(after.closings()).isEqualTo(new Closings(1, 1));
+            assertThat(MembershipCodec.read(MembershipCodec.write(after))).isEqualTo(after);
+        }
+    }
+
+    @Test
+    void everyMotionThatChangesASeatClosesUnderRuleSet4() {
+        for (Motion.Kind kind : Motion.Kind.values()) {
+            Optional<Motion> motion = Optional.of(new Motion(kind, ABSENT));
+
+            assertThat(new BlockTerms(RuleSet.FOURTH, motion).closes()).isEqualTo(kind != Motion.Kind.ABSENT);
+            assertThat(new BlockTerms(RuleSet.THIRD, motion).closes()).isFalse();
+        }
+        Block unseating = block(OPEN, new BlockTerms(RuleSet.FOURTH, Optional.of(new Motion(Motion.Kind.UNSEAT, ABSENT))));
+        assertThat(Membership.genesis(OPEN.memberSet()).after(unseating, OPEN.type(), OPEN.admission()).closings()).isEqualTo(new Closings(1, 0));
     }
 
     private static Genesis open(List<Member> members) {

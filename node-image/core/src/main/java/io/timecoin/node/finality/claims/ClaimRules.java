@@ -82,6 +82,7 @@ public final class ClaimRules implements LockRules {
     @Override
     public void start() {
         store.lockedOutputs().forEach(coin -> store.lock(coin).ifPresent(lock -> load(coin, lock)));
+open.sort();
     }
 
     private void load(OutPoint coin, OutputLock lock) {

@@ -1,5 +1,7 @@
 package io.timecoin.node.finality.claims;
 
+import java.util.Map;
+
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.store.BufferedStore;
@@ -29,6 +31,11 @@ final class OpenClaims {
         } else if (oldestUnlisted.filter(oldest -> oldest.isBefore(at)).isEmpty()) {
             oldestUnlisted = Optional.of(at);
         }
+    }
+
+    /** Restores the order of age, after coins have been added in another. */
+    void sort() {
+        since.entrySet().stream().map(Map.Entry::copyOf).sorted(Map.Entry.comparingByValue()).toList().forEach(entry -> since.putLast(entry.getKey(), entry.getValue()));
     }
 
     void remove(OutPoint coin) {

@@ -1,5 +1,7 @@
 package io.timecoin.node.finality.closing;
 
+import java.util.ArrayList;
+
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Transaction;
@@ -46,29 +48,34 @@ public final class ClosingContent {
         this.locks = locks;
     }
 
-    /** Returns every payment that a voter may owe, as far as this node knows; empty if one block cannot hold them. */
+    /**
+     * Returns the final payments and this node's debts and, as far as they fit, those that other voters may owe. It is empty if one block cannot hold the first two.
+     */
     public Optional<ValidPayments> select() {
-        Map<Hash, Transaction> candidates = new LinkedHashMap<>();
-        Stream.of(
-                        mempool.certified().stream()
-                                .filter(PendingTransaction::isUnconfirmed)
-                                .map(PendingTransaction::transaction),
-                        locks.get().debts(),
-                        mempool.uncertified().stream()
-                                .filter(locks.get()::mayBeOwed)
-                                .map(PendingTransaction::transaction))
-                .flatMap(Function.identity())
-                .forEach(payment -> candidates.putIfAbsent(payment.txid(), payment));
-        return Optional.of(
-                        ValidPayments.of(List.copyOf(candidates.values()), rules.under(chain.rules()), chain.unspent()))
-                .filter(this::fits);
+        Map<Hash, Transaction> owed = new LinkedHashMap<>();
+        Stream.concat(mempool.certified().stream().filter(PendingTransaction::isUnconfirmed).map(PendingTransaction::transaction), locks.get().debts())
+                .forEach(payment -> owed.putIfAbsent(payment.txid(), payment));
+        ValidPayments own = valid(List.copyOf(owed.values()));
+        long room = chain.closingBytes() - own.payments().stream().mapToLong(Bincode::size).sum();
+        // As in any block, a single payment always fits.
+        if (room < 0 && own.payments().size() > 1) {
+            return Optional.empty();
+        }
+        List<Transaction> candidates = new ArrayList<>(owed.values());
+        for (PendingTransaction other : mempool.uncertified()) {
+            if (!owed.containsKey(other.txid()) && other.bytes() <= room && locks.get().mayBeOwed(other)) {
+                candidates.add(other.transaction());
+                room -= other.bytes();
+            }
+        }
+        return Optional.of(candidates.size() == owed.size() ? own : valid(candidates));
     }
 
-    /** As in any block, a single payment always fits. */
-    private boolean fits(ValidPayments content) {
-        return content.payments().size() == 1
-                || content.payments().stream().mapToLong(Bincode::size).sum() <= chain.closingBytes();
+    private ValidPayments valid(List<Transaction> candidates) {
+        return ValidPayments.of(candidates, rules.under(chain.rules()), chain.unspent());
     }
+
+    
 
     /** Checks a valid closing block. The voter must have paused, or it could owe more afterwards. */
     public Judgement judge(Block block) {

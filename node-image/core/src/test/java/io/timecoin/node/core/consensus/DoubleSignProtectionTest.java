@@ -1,5 +1,9 @@
 package io.timecoin.node.core.consensus;
 
+import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockTerms;
+import io.timecoin.node.chain.RuleSet;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
@@ -49,7 +53,8 @@ class DoubleSignProtectionTest {
     private final Genesis genesis = TestGenesis.ofFour();
     private final PublicKey voter = genesis.memberSet().keys().first();
     private final PublicKey other = genesis.memberSet().keys().last();
-    private final MemoryFinalityStore disk = new MemoryFinalityStore();
+    private RuleSet inForce = RuleSet.FIRST;
+private final MemoryFinalityStore disk = new MemoryFinalityStore();
     private final Step<NodeEffect> step = new Step<>();
 
     @Test
@@ -232,13 +237,82 @@ class DoubleSignProtectionTest {
                 .endsWith(new Write.Abstain(0), new Write.SaveRecord(ConsensusRecord.committed(HEAD).toBytes()));
     }
 
+    @Test
+    void underRuleSet4AKeyWithoutARecordIsMuteUntilAClosingBlockAboveItsAbstention() {
+        inForce = RuleSet.FOURTH;
+        DoubleSignProtection guard = start(voter, voter, Optional.empty());
+        assertThat(guard.allows(HEAD + 1)).isFalse();
+        assertThat(step.end()).containsSubsequence(new Write.LocksLost(Long.MAX_VALUE), new Write.LocksLost(ABSTAINS_THROUGH));
+
+        guard.committed(block(ABSTAINS_THROUGH, BlockTerms.settling(inForce)));
+        guard.committed(block(ABSTAINS_THROUGH + 1, new BlockTerms(inForce)));
+        assertThat(guard.allowsApprovals(APPROVES_ABOVE + 1_000)).isFalse();
+        assertThat(guard.needsClosing()).isFalse();
+
+        guard.committed(block(ABSTAINS_THROUGH + 1, BlockTerms.settling(inForce)));
+        assertThat(guard.allowsApprovals(APPROVES_ABOVE + 1)).isTrue();
+        assertThat(step.end()).containsExactly(new Write.LocksLost(0));
+    }
+
+    @Test
+    void aKeyThatSignedLongAgoVotesAtOnceButIsMuteAlsoAfterARestartDuringItsSync() {
+        inForce = RuleSet.FOURTH;
+        start(voter, other, Optional.empty()).checkRecordAgainst(certificate(HEAD - NodeStatus.Chain.RECENT, ROUND, voter));
+        assertThat(step.end()).containsExactly(new Write.LocksLost(Long.MAX_VALUE));
+        disk.locksLost(Long.MAX_VALUE);
+
+        DoubleSignProtection guard = start(voter, other, Optional.of(ConsensusRecord.committed(1)));
+
+        assertThat(guard.needsQuorum()).isTrue();
+        assertThat(guard.allows(HEAD + 1)).isTrue();
+        assertThat(guard.isIntact()).isFalse();
+        assertThat(step.end()).containsExactly(new Write.LocksLost(ABSTAINS_THROUGH));
+    }
+
+    @Test
+    void aKeyThatHasNeverSignedIsNotMute() {
+        inForce = RuleSet.FOURTH;
+        DoubleSignProtection guard = start(voter, other, Optional.empty());
+
+        assertThat(guard.allows(HEAD + 1)).isTrue();
+        assertThat(guard.isIntact()).isTrue();
+    }
+
+    @Test
+    void aMuteKeyAsksForAClosingBlockOnceTheNextWouldHelpAndARecoveryEndsThat() {
+        inForce = RuleSet.FOURTH;
+        disk.locksLost(HEAD);
+        DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+        assertThat(guard.needsClosing()).isTrue();
+
+        guard.recovered();
+
+        assertThat(guard.isIntact()).isTrue();
+    }
+
+    @Test
+    void aRecoveryThatSeatsAKeyWithoutItsRecordMutesItUnlessItIsAReplay() {
+        inForce = RuleSet.FOURTH;
+        DoubleSignProtection guard = start(voter, other, Optional.of(ConsensusRecord.committed(HEAD - 1)));
+
+        guard.recoveredWithoutRecord(HEAD - 1);
+        assertThat(guard.isMute()).isFalse();
+        guard.recoveredWithoutRecord(HEAD);
+        assertThat(guard.isMute()).isTrue();
+    }
+
+    private Block block(long height, BlockTerms terms) {
+        ChainState below = new ChainState(height - 1, BLOCK, 0, UtxoAccumulator.EMPTY);
+        return BlockBuilder.next(genesis, below, Membership.genesis(genesis.memberSet()), terms, List.of(), 0);
+    }
+
     /**
      * @param signedHead the only key in the certificate of the head, which is the only stored block
      */
     private DoubleSignProtection start(PublicKey key, PublicKey signedHead, Optional<ConsensusRecord> record) {
         CertifiedBlock head =
                 new CertifiedBlock(
-                        new Block(new BlockHeader(1, HEAD, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of()),
+                        new Block(new BlockHeader(inForce.number(), HEAD, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of()),
                         certificate(HEAD, ROUND, signedHead));
         StoredChain found =
                 new StoredChain(

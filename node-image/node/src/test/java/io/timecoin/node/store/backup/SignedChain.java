@@ -89,13 +89,19 @@ public final class SignedChain {
     /** A chain with cheap keyed hashes for signatures. */
     static SignedChain stubbed() {
         StubSignatures stubs = new StubSignatures();
-        return new SignedChain(stubs, stubs::signer);
+        return new SignedChain(stubs, stubs::signer, AdmissionRule.FREE);
+    }
+
+    /** Like {@link #stubbed}, for a chain that admits nobody. */
+    static SignedChain closed() {
+        StubSignatures stubs = new StubSignatures();
+        return new SignedChain(stubs, stubs::signer, AdmissionRule.CLOSED);
     }
 
     /** Like {@link #stubbed}, with the same genesis and keys, by somebody who has none of the private keys. */
     static SignedChain forged() {
         StubSignatures stubs = new StubSignatures();
-        return new SignedChain(stubs, name -> new Impostor(stubs.signer(name).publicKey(), stubs.signer("forger")));
+        return new SignedChain(stubs, name -> new Impostor(stubs.signer(name).publicKey(), stubs.signer("forger")), AdmissionRule.FREE);
     }
 
     private record Impostor(PublicKey publicKey, Signer forger) implements Signer {
@@ -108,10 +114,10 @@ public final class SignedChain {
     /** A chain that the commands accept. */
     public static SignedChain withEd25519() {
         Ed25519 real = new Ed25519();
-        return new SignedChain(real, name -> real.signer(Sha256.hash(Bytes.utf8(name)).bytes()));
+        return new SignedChain(real, name -> real.signer(Sha256.hash(Bytes.utf8(name)).bytes()), AdmissionRule.FREE);
     }
 
-    private SignedChain(SignatureVerifier signatures, Function<String, Signer> keys) {
+    private SignedChain(SignatureVerifier signatures, Function<String, Signer> keys, AdmissionRule admission) {
         this.signatures = signatures;
         this.keys = keys;
         payer = signer("payer");
@@ -120,8 +126,7 @@ public final class SignedChain {
                         "signed",
                         NetworkType.TESTNET,
                         2,
-                        1_764_547_200,
-                        AdmissionRule.FREE,
+                        1_764_547_200, admission,
                         IntStream.range(0, 4).mapToObj(i -> member("founder-" + i)).toList(),
                         Collections.nCopies(COINS, new Genesis.Allocation(address(payer).toString(), COIN)));
         head = ChainState.genesis(genesis);
@@ -267,8 +272,18 @@ public final class SignedChain {
     public SignedChain activate(RuleSet wanted) {
         while (rules != wanted) {
             rules = rules.next().orElseThrow();
-            next(Optional.empty(), List.of());
+            if (rules.hasClaims()) {
+                settle();
+            } else {
+                next(Optional.empty(), List.of());
+            }
         }
+        return this;
+    }
+
+    /** Adds a block that settles, with a payment that has no certificate. */
+    SignedChain settle() {
+        append(BlockBuilder.next(genesis, head, membership, BlockTerms.settling(rules), List.of(spend(coin())), FEE), 0, membership.set().members());
         return this;
     }
 

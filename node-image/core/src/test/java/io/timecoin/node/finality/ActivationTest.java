@@ -1,0 +1,141 @@
+package io.timecoin.node.finality;
+
+import java.time.Duration;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import java.util.List;
+import io.timecoin.node.status.LockStatus;
+import io.timecoin.node.chain.RuleSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import io.timecoin.node.chain.Transaction;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests how masternode 0 takes its locks of rule set 3 into the block that activates rule set 4. */
+class ActivationTest extends ScriptedClaims {
+    ActivationTest() {
+        super(RuleSet.THIRD);
+    }
+
+    @Test
+    void aLockCountsAsAnApproval() {
+        sign(payment);
+
+        assertThat(supportsClosing()).isFalse();
+        assertThat(supportsClosing(payment)).isTrue();
+        assertThat(node.closingContent().orElseThrow().transactions()).containsExactly(payment);
+    }
+
+    @Test
+    void theActivationWaitsForTheHandoverAndForWhatItTakesOver() {
+        changeSet();
+        assertThat(node.stance(NOW).isAble()).isFalse();
+
+        report(REPORTER, List.of(payment));
+
+        assertThat(node.stance(NOW).isAble()).isTrue();
+        assertThat(supportsClosing()).isFalse();
+    }
+
+    @Test
+    void aContestedPaymentKeepsItWaitingAndIsListed() {
+        freeze();
+
+        tickAfter(OLD);
+
+        assertThat(node.stance(NOW).isAble()).isFalse();
+        assertThat(node.lockStatus().unresolved()).containsExactly(new LockStatus.Unresolved(payment.txid().toHex(), true, NOW));
+    }
+
+    @Test
+    void anOldContestedPaymentIsForgottenOnceItIsNamed() {
+        freeze();
+        tickAfter(OLD);
+
+        name(payment, OLD);
+
+        assertThat(node.stance(NOW).isAble()).isTrue();
+        assertThat(node.lockStatus().unresolvedCount()).isZero();
+        assertThat(node.judge(world.closing()).coversDebts()).isTrue();
+        take(world.close());
+        assertThat(claims(sign(rival))).containsExactly(rival.txid());
+    }
+
+    @Test
+    void aNamedPaymentInFlightIsNotForgotten() {
+        freeze();
+
+        name(payment, Duration.ofSeconds(1));
+
+        assertThat(node.judge(world.closing()).coversDebts()).isFalse();
+    }
+
+    @Test
+    void aNamedPaymentWithoutARivalIsNotForgotten() {
+        sign(payment);
+
+        name(payment, OLD);
+
+        assertThat(node.judge(world.closing()).coversDebts()).isFalse();
+    }
+
+    @Test
+    void aNamedPaymentWithACertificateIsNotForgotten() {
+        freeze();
+        approveAtOthers(payment, 2);
+
+        name(payment, OLD);
+
+        assertThat(node.judge(world.closing()).coversDebts()).isFalse();
+    }
+
+    @Test
+    void anUnnamedPaymentIsNotForgotten() {
+        freeze();
+
+        name(rival, OLD);
+
+        assertThat(node.judge(world.closing()).coversDebts()).isFalse();
+    }
+
+    @Test
+    void aLockWithACertifiedRivalIsNoDebt() {
+        sign(payment);
+        show(rival, 0);
+
+        assertThat(supportsClosing(rival)).isTrue();
+    }
+
+    @Test
+    void oldLocksAreResentOnceEnoughVotersHaveSignalled() {
+        sign(payment);
+        world.nextSlot = world.nextSlot.plus(Duration.ofHours(1));
+        restart();
+        assertThat(tickAfter(OLD)).doesNotContain(new FinalityEffect.Relay(payment));
+
+        take(new FinalityEvent.Intended(false, true));
+
+        assertThat(tickAfter(OLD.plusSeconds(2))).contains(new FinalityEffect.Relay(payment));
+        assertThat(approvals(flush())).contains(payment.txid());
+    }
+
+    @Test
+    void afterTheActivationNoLockIsHandedOver() {
+        sign(payment);
+
+        List<FinalityEffect> effects = take(world.close(payment));
+
+        assertThat(effects).doesNotHaveAnyElementsOfTypes(FinalityEffect.Report.class, FinalityEffect.AskReports.class);
+        assertThat(node.obstacles()).isEmpty();
+        assertThat(node.reportOf(0)).isEmpty();
+    }
+
+    private void freeze() {
+        sign(payment);
+        gossip(rival);
+    }
+
+    private void name(Transaction forgotten, Duration after) {
+        world.settle(node, new FinalityEvent.Named(Set.of(forgotten.txid())), NOW.plus(after));
+    }
+}

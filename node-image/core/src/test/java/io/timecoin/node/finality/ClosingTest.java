@@ -1,0 +1,265 @@
+package io.timecoin.node.finality;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.Capacity;
+import io.timecoin.node.finality.api.ClosingPause;
+import java.time.Duration;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.FinalityNotice;
+import io.timecoin.node.crypto.Hash;
+import java.util.List;
+import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.step.Slices;
+import io.timecoin.node.finality.api.Standing;
+import org.junit.jupiter.api.Test;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.UtxoState;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests what masternode 0 does before and after a closing block, a repair, a recovery and a rewind under rule set 4. */
+class ClosingTest extends ScriptedClaims {
+    ClosingTest() {
+        super(RuleSet.FOURTH);
+    }
+
+    @Test
+    void aClosingBlockMustHoldEveryApprovedPaymentAndNoMereClaim() {
+        sign(world.payments(1).getFirst());
+        approve(payment);
+
+        assertThat(supportsClosing()).isFalse();
+        assertThat(node.judge(world.closing()).doubtful()).containsExactly(payment.txid());
+        assertThat(supportsClosing(rival)).isFalse();
+        assertThat(supportsClosing(payment)).isTrue();
+    }
+
+    @Test
+    void anApprovalOfThisTickIsADebtAlready() {
+        sign(payment);
+        claimAtOthers(payment, 2);
+        node.step(APPROVE, NOW);
+
+        assertThat(supportsClosing()).isFalse();
+    }
+
+    @Test
+    void aFinalPaymentAndItsApprovedChildAreDebts() {
+        Transaction child = world.paymentAfter(payment);
+        show(payment, 0);
+        approve(child);
+
+        assertThat(node.judge(world.closing()).doubtful()).containsExactly(payment.txid(), child.txid());
+        assertThat(supportsClosing(payment)).isFalse();
+        assertThat(supportsClosing(payment, child)).isTrue();
+    }
+
+    @Test
+    void aDebtEndsWithABlockThatSpendsItsCoin() {
+        approve(payment);
+
+        take(world.commit(NOW, rival));
+
+        assertThat(supportsClosing()).isTrue();
+    }
+
+    
+
+    @Test
+    void aPausedVoterSignsNothingNewUntilTheHeightIsDecidedAlsoAfterARestart() {
+        sign(payment);
+        assertThat(take(new FinalityEvent.Paused())).containsExactly(new FinalityEffect.Pause(new ClosingPause(0, 1)));
+        claimAtOthers(payment, 3);
+        assertThat(sign(world.payments(1).getFirst())).isEmpty();
+
+        restart();
+        claimAtOthers(payment, 3);
+        assertThat(flush()).isEmpty();
+        assertThat(node.lockStatus().closing()).isTrue();
+
+        world.blocks.add(Hash.ZERO);
+        take(world.commit(NOW));
+        assertThat(approvals(flush())).containsExactly(payment.txid());
+    }
+
+    @Test
+    void aLeaderIncludesWhatAQuorumHasClaimedAndNothingElse() {
+        List<Transaction> others = world.payments(2);
+        show(others.getFirst(), 0);
+        sign(others.getLast());
+        take(new FinalityEvent.Paused());
+        take(new FinalityEvent.Claimed(quorumOfClaims(payment), payment));
+
+        assertThat(node.closingContent().orElseThrow()).isEqualTo(new BlockContent(List.of(others.getFirst(), payment), 2 * Fees.least(OneApprover.COIN)));
+    }
+
+    @Test
+    void aLeaderProposesNoClosingBlockUnlessItsDebtsFitAndAddsOthersOnlyIfTheyDo() {
+        List<Transaction> payments = world.payments(3);
+        world.blocksCarry(2 * Bincode.size(payments.getFirst()));
+        payments.stream().limit(2).forEach(one -> show(one, 0));
+        take(new FinalityEvent.Paused());
+        take(new FinalityEvent.Claimed(quorumOfClaims(payment), payment));
+        assertThat(node.closingContent().orElseThrow().transactions()).isEqualTo(payments.subList(0, 2));
+
+        show(payments.getLast(), 0);
+
+        assertThat(node.closingContent()).isEmpty();
+    }
+
+    @Test
+    void aDrainingVoterClaimsThreeQuartersOfABlockAndKeepsApproving() {
+        List<Transaction> payments = world.payments(5);
+        world.blocksCarry(4 * Bincode.size(payments.getFirst()));
+        take(new FinalityEvent.Intended(true, false));
+        payments.stream().limit(4).forEach(this::gossip);
+
+        assertThat(claims(flush())).hasSize(3);
+        assertThat(take(new FinalityEvent.Submitted(7, payments.getLast()))).contains(new FinalityEffect.Answer(7, BusyCause.CLOSING.refusal()));
+        claimAtOthers(payments.getFirst(), 2);
+        assertThat(approvals(flush())).containsExactly(payments.getFirst().txid());
+
+        take(new FinalityEvent.Intended(false, false));
+        assertThat(claims(flush())).containsExactly(payments.get(3).txid());
+    }
+
+    @Test
+    void deadClaimsDoNotKeepADrainingVoterFromClaiming() {
+        Transaction next = world.payments(1).getFirst();
+        world.blocksCarry(Bincode.size(next));
+        take(new FinalityEvent.Intended(true, false));
+        sign(payment);
+        assertThat(claims(sign(next))).isEmpty();
+
+        tickAfter(Duration.ofSeconds(11));
+
+assertThat(claims(world.settle(node, APPROVE, NOW.plusSeconds(11)))).contains(next.txid());
+    }
+
+    @Test
+    void aClosingBlockFreesAFrozenCoinAndLeavesATrace() {
+        sign(payment);
+        gossip(rival);
+
+        take(world.close());
+
+        assertThat(mempool()).isEmpty();
+        assertThat(world.disk.pending()).isEmpty();
+        assertThat(node.state(payment.spends().getFirst())).contains(new UtxoState.Unspent());
+        assertThat(world.disk.lock(payment.spends().getFirst()).filter(lock -> !node.lockHorizon().holds(lock)).map(OutputLock::txid)).contains(payment.txid());
+        assertThat(claims(sign(rival))).containsExactly(rival.txid());
+    }
+
+    @Test
+    void aPaymentInFlightIsClaimedAgainInTheNextSetAndNeedsNewClaims() {
+        sign(payment);
+        claimAtOthers(payment, 1);
+        take(new FinalityEvent.Paused());
+        claimAtOthers(payment, 2);
+
+        world.settle(node, world.close(), NOW.plus(OLD));
+
+        List<FinalityEffect> signed = flush();
+        assertThat(claims(signed)).containsExactly(payment.txid());
+        assertThat(approvals(signed)).doesNotContain(payment.txid());
+        assertThat(world.disk.lock(payment.spends().getFirst()).map(OutputLock::set)).contains(1L);
+    }
+
+    @Test
+    void aPaymentThatHasWaitedTooLongIsNotClaimedAgain() {
+        sign(payment);
+
+        world.settle(node, world.close(), NOW.plus(OLD));
+
+        assertThat(mempool()).isEmpty();
+    }
+
+    @Test
+    void aPaymentWithoutACertificateIsFinalByItsClosingBlock() {
+        approve(payment);
+
+        List<FinalityEffect> effects = take(world.close(payment));
+
+        assertThat(only(FinalityEffect.Notify.class, effects).stream().map(FinalityEffect.Notify::notice).filter(notice -> !(notice instanceof FinalityNotice.OutputChanged)).toList())
+                .hasExactlyElementsOfTypes(FinalityNotice.Finalized.class, FinalityNotice.Confirmed.class);
+        assertThat(node.lockedTransactions()).isEmpty();
+    }
+
+    @Test
+    void aCertificateOfAClosedSetMakesNothingFinal() {
+        take(world.close());
+
+        show(payment, 0);
+
+        assertThat(node.contents().pending(payment.txid()).map(PendingView::isFinal)).contains(false);
+    }
+
+    @Test
+    void aRepairedVoterKeepsItsDebtsWhileItReplaysOldClosingBlocks() {
+        take(world.close());
+        take(world.close());
+        approve(payment);
+        world.resync(RuleSet.THIRD);
+        restart();
+        show(rival, 0);
+
+        take(world.close());
+        take(world.close());
+
+        assertThat(holderOfInput(payment)).contains(payment.txid());
+        assertThat(node.lockedTransactions()).containsExactly(payment);
+        tickAfter(Duration.ofSeconds(2));
+assertThat(approvals(flush())).contains(payment.txid());
+assertThat(supportsClosing()).isFalse();
+    }
+
+    @Test
+    void aRecoveryCarriesTheValidPaymentsOfItsPlanAsDebts() {
+        Transaction child = world.paymentAfter(payment);
+        sign(rival);
+        world.beginSet(3);
+        take(world.commit(NOW));
+
+        take(new FinalityEvent.Recovered(1, List.of(world.theft(), unsigned(payment), child, payment, rival, world.paymentAfter(rival)), List.of()));
+
+        List<FinalityEffect> signed = flush();
+        assertThat(claims(signed)).containsExactly(payment.txid());
+        assertThat(approvals(signed)).doesNotContain(payment.txid());
+        assertThat(node.closingContent().orElseThrow().transactions()).containsExactly(payment, child);
+        restart();
+        take(new FinalityEvent.Claimed(quorumOfClaims(rival), rival));
+        assertThat(approvals(flush())).isEmpty();
+        assertThat(supportsClosing(payment)).isFalse();
+    }
+
+    @Test
+    void aRecoveryWhoseSetIsClosedCarriesNothing() {
+        world.beginSet(3);
+        take(world.close());
+
+        take(new FinalityEvent.Recovered(1, List.of(payment), List.of()));
+
+        assertThat(node.lockedTransactions()).isEmpty();
+    }
+
+    @Test
+    void aRewindCarriesThePaymentsThatWereFinalInTheBackup() {
+        show(payment, 0);
+        world.standing = Standing.REWINDING;
+        restart();
+        assertThat(node.lockedTransactions()).containsExactly(payment);
+        world.beginSet(4);
+        world.firstSet = 1;
+        take(world.commit(NOW));
+
+        world.standing = Standing.CURRENT;
+        take(new FinalityEvent.StandingChanged(Standing.REWINDING));
+
+        assertThat(claims(sign(rival))).containsExactly(payment.txid());
+        assertThat(supportsClosing()).isFalse();
+    }
+}

@@ -1,0 +1,97 @@
+package io.timecoin.node.finality;
+
+import io.timecoin.node.finality.api.ClosingStance;
+import java.time.Duration;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.crypto.Hash;
+import java.time.Instant;
+import io.timecoin.node.status.LockStatus;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.finality.api.SettleRequest;
+import io.timecoin.node.finality.api.SettleTimes;
+import org.junit.jupiter.api.Test;
+import io.timecoin.node.chain.Transaction;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests when masternode 0 asks for, supports and wants a block that settles. */
+class SettlementTest extends ScriptedClaims {
+    private static final Hash FROZEN = SettleRequest.FROZEN_COIN.txid();
+
+    SettlementTest() {
+        super(RuleSet.FOURTH);
+    }
+
+    @Test
+    void aVoterAsksOnceItsClaimIsOldAlsoAfterARestart() {
+        sign(payment);
+        restart();
+        tickAfter(Duration.ZERO);
+        assertThat(claims(tickAfter(OLD.minusSeconds(2)))).doesNotContain(FROZEN);
+        assertThat(node.stance(NOW.plus(OLD))).isEqualTo(new ClosingStance(true, true, false));
+        assertThat(node.lockStatus().settleAt()).contains(NOW.plus(SettleTimes.DEFAULT.after()));
+
+        assertThat(claims(tickAfter(OLD))).contains(FROZEN);
+        assertThat(node.stance(NOW.plus(OLD)).wantsSettle()).isTrue();
+    }
+
+    @Test
+    void aCoinThatIsFinalOrSpentIsNotFrozen() {
+        Transaction spent = world.payments(1).getFirst();
+        sign(payment);
+        sign(spent);
+        tickAfter(Duration.ZERO);
+        approveAtOthers(payment, 3);
+        take(world.commit(NOW, spent));
+
+        assertThat(claims(tickAfter(OLD))).doesNotContain(FROZEN);
+        assertThat(node.lockStatus()).isEqualTo(LockStatus.NONE);
+    }
+
+    @Test
+    void thePaymentsOfAnOutageGetTheirChanceFirst() {
+        sign(payment);
+        resendAfter(OLD);
+
+        assertThat(claims(tickAfter(OLD.plusSeconds(2)))).doesNotContain(FROZEN);
+        assertThat(claims(tickAfter(OLD.plusSeconds(40)))).contains(FROZEN);
+    }
+
+    @Test
+    void theRequestOfAnotherVoterCountsUntilItLapses() {
+        request(SettleRequest.FROZEN_COIN);
+
+        assertThat(node.stance(NOW).wantsSettle()).isTrue();
+        assertThat(node.stance(NOW.plusSeconds(60)).wantsSettle()).isFalse();
+    }
+
+    @Test
+    void aChainSettlesAtMostOnceInTheInterval() {
+        Instant settled = world.nextSlot;
+        Instant due = settled.plus(SettleTimes.DEFAULT.interval());
+        take(world.close());
+        sign(payment);
+        request(SettleRequest.FROZEN_COIN);
+
+        world.nextSlot = due.minusSeconds(1);
+        assertThat(node.stance(NOW)).isEqualTo(new ClosingStance(true, false, false));
+        assertThat(node.lockHorizon().freeAt(NOW)).contains(due);
+        world.nextSlot = due;
+        assertThat(node.stance(NOW)).isEqualTo(new ClosingStance(true, true, true));
+    }
+
+    @Test
+    void aVoterWithoutItsLocksNeedNotWaitButOnlyOnceInTheInterval() {
+        take(world.close());
+
+        request(SettleRequest.LOST_LOCKS);
+        assertThat(node.stance(NOW)).isEqualTo(new ClosingStance(true, true, true));
+
+        take(world.close());
+        request(SettleRequest.LOST_LOCKS);
+        assertThat(node.stance(NOW)).isEqualTo(new ClosingStance(true, false, false));
+    }
+
+    private void request(SettleRequest request) {
+        take(new FinalityEvent.Approved(world.claims(request.txid(), 1).getFirst()));
+    }
+}

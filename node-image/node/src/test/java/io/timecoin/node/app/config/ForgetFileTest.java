@@ -1,0 +1,39 @@
+package io.timecoin.node.app.config;
+
+import io.timecoin.node.crypto.Bytes;
+import java.nio.file.Files;
+import io.timecoin.node.crypto.Hash;
+import java.nio.file.Path;
+import java.util.Set;
+import io.timecoin.node.crypto.Sha256;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class ForgetFileTest {
+    private static final Hash TXID = Sha256.hash(Bytes.utf8("payment"));
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void itNamesOneTxidOnEachLineAndNoneOnceItIsDeleted() throws Exception {
+        Path path = folder.resolve("forget.txt");
+        WatchedFile<Set<Hash>> file = ForgetFile.at(path);
+        assertThat(file.readIfChanged()).isEmpty();
+
+        Files.writeString(path, "# agreed by all owners\n\n  " + TXID.toHex() + " # to the shop\r\n");
+        assertThat(file.readIfChanged()).contains(Set.of(TXID));
+
+        Files.delete(path);
+        assertThat(file.readIfChanged()).contains(Set.of());
+    }
+
+    @Test
+    void aLineThatIsNoTxidRefusesTheFile() throws Exception {
+        Path path = Files.writeString(folder.resolve("forget.txt"), TXID.toHex() + "\n" + TXID.toHex().substring(1));
+
+        assertThatThrownBy(ForgetFile.at(path)::readIfChanged).isInstanceOf(ConfigException.class).hasMessageContaining("line 2");
+    }
+}
