@@ -1,13 +1,12 @@
 package io.timecoin.node;
 
-import io.timecoin.node.finality.Finality;
-
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.timecoin.node.crypto.PerThread;
+import io.timecoin.node.finality.Finality;
 import io.timecoin.node.loop.EventLoop;
 import io.timecoin.node.loop.Inbox;
 import java.io.File;
@@ -65,8 +64,15 @@ class CorePurityTest {
     /** {@link Finality} holds the older rules only while they are in force, so nothing else may reach them. */
     @Test
     void ruleSet4NeverCallsWhatOnlyEarlierRuleSetsNeed() {
-        noClasses().that().resideOutsideOfPackage("..finality.handover..").and().doNotBelongToAnyOf(Finality.class)
-                .should().dependOnClassesThat().resideInAPackage("..finality.handover..").check(CORE);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("..finality.handover..")
+                .and()
+                .doNotBelongToAnyOf(Finality.class)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("..finality.handover..")
+                .check(CORE);
     }
 
     @Test

@@ -289,6 +289,7 @@ public final class VirtualDisk {
             case Write.Claim(Transaction transaction, long set, long at) -> payments.claim(transaction, set, at);
             case Write.Approve(Transaction transaction, long set, long at, var claims) ->
                     payments.approve(transaction, set, at, claims);
+            case Write.DeletePayment(Hash txid) -> payments.delete(txid);
             case Write.Pause(var pause) -> payments.pause(pause);
             case Write.ForgetPayments() -> payments.forgetPayments();
             case Write.LocksLost(long through) -> payments.locksLost(through);

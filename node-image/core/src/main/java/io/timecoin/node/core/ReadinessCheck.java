@@ -260,7 +260,9 @@ final class ReadinessCheck {
             return "; it approves payments again at height " + from;
         }
         if (driver.abstention().isMute()) {
-            return "; it has lost its locks, and approves payments again after the next block that settles";
+            return chain.members().size() > chain.members().quorum()
+                    ? "; it has lost its locks, and approves payments again after the next block that settles"
+                    : "; it has lost its locks, and no quorum can settle without it: only a recovery lets it approve payments again";
         }
         return obstacles.contains(ApprovalObstacle.HANDOVER)
                 ? "; before it approves payments, it " + finality.state().describeHandover()

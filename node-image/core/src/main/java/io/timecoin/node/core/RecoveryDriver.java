@@ -92,7 +92,10 @@ final class RecoveryDriver {
     /** Applies completed recoveries. Call after finality has seen the committed blocks. */
     void recheck() {
         for (RecoveryTracker.Completion completion : recovery.takeCompletions()) {
-            completion.survived().ifPresentOrElse(this::takeOver, () -> driver.abstention().recoveredWithoutRecord(completion.id().height()));
+            completion
+                    .survived()
+                    .ifPresentOrElse(
+                            this::takeOver, () -> driver.abstention().recoveredWithoutRecord(completion.id().height()));
             step.add(new NodeReport.Recovered(completion.id()));
         }
         driver.suspend(recovery.suspension());

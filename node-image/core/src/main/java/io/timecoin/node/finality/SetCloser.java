@@ -1,7 +1,5 @@
 package io.timecoin.node.finality;
 
-import java.util.Optional;
-
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.finality.admission.DustAllowance;
 import io.timecoin.node.finality.api.FinalityChain;
@@ -13,6 +11,7 @@ import io.timecoin.node.finality.store.BufferedStore;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Clears away what a closing block has ended (finality.md, Closing blocks). */
@@ -26,7 +25,7 @@ final class SetCloser {
     private final DustAllowance dust;
     private final Function<PendingTransaction, Instant> lastPause;
     private boolean isSweepDue;
-private Optional<Instant> pausedSince = Optional.empty();
+    private Optional<Instant> pausedSince = Optional.empty();
 
     /**
      * @param lastPause returns when the approval of a transaction was last held back

@@ -145,7 +145,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         }
     }
 
-    private void delete(Hash txid) {
+    public void delete(Hash txid) {
         pending.remove(txid);
         claims.remove(txid);
     }
@@ -289,7 +289,7 @@ public final class MemoryFinalityStore implements FinalityStore {
 
     @Override
     public Stream<Transaction> pending() {
-        return pending.values().stream();
+        return List.copyOf(pending.values()).stream();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.timecoin.node.core;
 
-import io.timecoin.node.chain.RuleSet;
-
 import io.timecoin.node.accounts.BufferAccounts;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Address;
@@ -10,6 +8,7 @@ import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
@@ -108,7 +107,9 @@ public final class UnconnectedNode {
                         NetworkType.TESTNET,
                         2,
                         NetworkType.TESTNET.genesisTime(),
-                        AdmissionRule.FREE, inForce, voters(0).members(),
+                        AdmissionRule.FREE,
+                        inForce,
+                        voters(0).members(),
                         List.of());
         NodeSettings settings = settings(genesis, key(3));
         Membership membership = new Membership(1, voters(3), earlier, List.of(), new TreeMap<>());

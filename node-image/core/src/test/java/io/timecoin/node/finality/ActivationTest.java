@@ -1,15 +1,16 @@
 package io.timecoin.node.finality;
 
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
-import java.util.List;
 import io.timecoin.node.status.LockStatus;
-import io.timecoin.node.chain.RuleSet;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import io.timecoin.node.chain.Transaction;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests how masternode 0 takes its locks of rule set 3 into the block that activates rule set 4. */
 class ActivationTest extends ScriptedClaims {
@@ -28,6 +29,7 @@ class ActivationTest extends ScriptedClaims {
 
     @Test
     void theActivationWaitsForTheHandoverAndForWhatItTakesOver() {
+        restart();
         changeSet();
         assertThat(node.stance(NOW).isAble()).isFalse();
 
@@ -44,7 +46,8 @@ class ActivationTest extends ScriptedClaims {
         tickAfter(OLD);
 
         assertThat(node.stance(NOW).isAble()).isFalse();
-        assertThat(node.lockStatus().unresolved()).containsExactly(new LockStatus.Unresolved(payment.txid().toHex(), true, NOW));
+        assertThat(node.lockStatus().unresolved())
+                .containsExactly(new LockStatus.Unresolved(payment.txid().toHex(), true, NOW));
     }
 
     @Test
@@ -117,6 +120,19 @@ class ActivationTest extends ScriptedClaims {
 
         assertThat(tickAfter(OLD.plusSeconds(2))).contains(new FinalityEffect.Relay(payment));
         assertThat(approvals(flush())).contains(payment.txid());
+    }
+
+    @Test
+    void manyOldLocksAreReadInSlicesAndTheActivationWaitsForTheLast() {
+        world.payments(2_001).forEach(old -> world.disk.saveLocks(old, -OLD.toSeconds() * 10));
+
+        restart();
+        assertThat(node.stance(NOW).isAble()).isFalse();
+
+        tickAfter(Duration.ofSeconds(2));
+        assertThat(node.stance(NOW).isAble()).isTrue();
+        assertThat(node.lockStatus().unresolvedCount()).isEqualTo(2_001);
+        assertThat(node.lockStatus().unresolved()).hasSize(LockStatus.LISTED);
     }
 
     @Test

@@ -1,20 +1,21 @@
 package io.timecoin.node.finality;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.finality.api.Capacity;
-import java.time.Duration;
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.KeyState;
-import java.util.List;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.finality.api.SettleRequest;
 import io.timecoin.node.step.Slices;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.timecoin.node.chain.Transaction;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests what masternode 0 claims and approves under rule set 4. */
 class ClaimsTest extends ScriptedClaims {
@@ -51,7 +52,10 @@ class ClaimsTest extends ScriptedClaims {
 
     @Test
     void claimsThatPrecedeTheirPaymentCountAndFetchIt() {
-        assertThat(only(FinalityEffect.Ask.class, claimAtOthers(payment, 3))).singleElement().extracting(FinalityEffect.Ask::txids).isEqualTo(List.of(payment.txid()));
+        assertThat(only(FinalityEffect.Ask.class, claimAtOthers(payment, 3)))
+                .singleElement()
+                .extracting(FinalityEffect.Ask::txids)
+                .isEqualTo(List.of(payment.txid()));
 
         assertThat(approvals(sign(payment))).containsExactly(payment.txid());
     }
@@ -62,10 +66,12 @@ class ClaimsTest extends ScriptedClaims {
         sign(payment);
         claimAtOthers(payment, 2);
 
-        assertThat(only(FinalityEffect.Approve.class, sign(other))).singleElement().satisfies(sent -> {
-            assertThat(sent.batch().txids()).containsExactly(payment.txid());
-            assertThat(sent.batch().claims()).containsExactly(other.txid());
-        });
+        assertThat(only(FinalityEffect.Approve.class, sign(other)))
+                .singleElement()
+                .satisfies(sent -> {
+                    assertThat(sent.batch().txids()).containsExactly(payment.txid());
+                    assertThat(sent.batch().claims()).containsExactly(other.txid());
+                });
     }
 
     @Test
@@ -76,7 +82,9 @@ class ClaimsTest extends ScriptedClaims {
         List<FinalityEffect> signed = flush();
 
         assertThat(only(FinalityEffect.Approve.class, signed)).hasSize(2);
-        assertThat(approvals(signed)).isEqualTo(claims(signed)).isEqualTo(many.stream().map(Transaction::txid).toList());
+        assertThat(approvals(signed))
+                .isEqualTo(claims(signed))
+                .isEqualTo(many.stream().map(Transaction::txid).toList());
     }
 
     @Test
@@ -92,7 +100,8 @@ class ClaimsTest extends ScriptedClaims {
         burst.forEach(this::gossip);
         flush();
 
-        assertThat(claimAtOthers(burst.getFirst(), 2)).contains(new FinalityEffect.Arm(FinalityTimer.APPROVE, Duration.ofMillis(5)));
+        assertThat(claimAtOthers(burst.getFirst(), 2))
+                .contains(new FinalityEffect.Arm(FinalityTimer.APPROVE, Duration.ofMillis(5)));
     }
 
     @Test
@@ -117,6 +126,7 @@ class ClaimsTest extends ScriptedClaims {
 
         assertThat(approvals(flush())).containsExactly(rival.txid());
         assertThat(mempool()).containsExactly(rival);
+        assertThat(world.disk.pending()).containsExactly(rival);
         assertThat(holderOfInput(payment)).contains(rival.txid());
     }
 
@@ -140,7 +150,9 @@ class ClaimsTest extends ScriptedClaims {
         restart();
         assertThat(approvals(flush())).containsExactly(payment.txid());
 
-        assertThat(only(FinalityEffect.ShowClaims.class, tickAfter(Duration.ofHours(2)))).singleElement().satisfies(shown -> assertThat(shown.claims().claims()).hasSize(3));
+        assertThat(only(FinalityEffect.ShowClaims.class, tickAfter(Duration.ofHours(2))))
+                .singleElement()
+                .satisfies(shown -> assertThat(shown.claims().claims()).hasSize(3));
         assertThat(mempool()).containsExactly(payment);
     }
 
@@ -160,10 +172,12 @@ class ClaimsTest extends ScriptedClaims {
         sign(payment);
 
         assertThat(claims(tickAfter(Duration.ofSeconds(5)))).containsExactly(payment.txid());
-        assertThat(node.newestApprovals()).singleElement().satisfies(batch -> {
-            assertThat(batch.claims()).containsExactly(payment.txid());
-            assertThat(batch.txids()).isEmpty();
-        });
+        assertThat(node.newestApprovals())
+                .singleElement()
+                .satisfies(batch -> {
+                    assertThat(batch.claims()).containsExactly(payment.txid());
+                    assertThat(batch.txids()).isEmpty();
+                });
     }
 
     @Test

@@ -1,27 +1,28 @@
 package io.timecoin.node.finality;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.finality.api.BusyCause;
-import io.timecoin.node.finality.api.Capacity;
-import io.timecoin.node.finality.api.ClosingPause;
-import java.time.Duration;
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.UtxoState;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityNotice;
-import io.timecoin.node.crypto.Hash;
-import java.util.List;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.PendingView;
-import io.timecoin.node.chain.RuleSet;
-import io.timecoin.node.step.Slices;
 import io.timecoin.node.finality.api.Standing;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.UtxoState;
-import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests what masternode 0 does before and after a closing block, a repair, a recovery and a rewind under rule set 4. */
+/**
+ * Tests what masternode 0 does before and after a closing block, a repair, a recovery and a rewind under rule set 4.
+ */
 class ClosingTest extends ScriptedClaims {
     ClosingTest() {
         super(RuleSet.FOURTH);
@@ -67,8 +68,6 @@ class ClosingTest extends ScriptedClaims {
         assertThat(supportsClosing()).isTrue();
     }
 
-    
-
     @Test
     void aPausedVoterSignsNothingNewUntilTheHeightIsDecidedAlsoAfterARestart() {
         sign(payment);
@@ -94,7 +93,8 @@ class ClosingTest extends ScriptedClaims {
         take(new FinalityEvent.Paused());
         take(new FinalityEvent.Claimed(quorumOfClaims(payment), payment));
 
-        assertThat(node.closingContent().orElseThrow()).isEqualTo(new BlockContent(List.of(others.getFirst(), payment), 2 * Fees.least(OneApprover.COIN)));
+        assertThat(node.closingContent().orElseThrow())
+                .isEqualTo(new BlockContent(List.of(others.getFirst(), payment), 2 * Fees.least(OneApprover.COIN)));
     }
 
     @Test
@@ -119,7 +119,8 @@ class ClosingTest extends ScriptedClaims {
         payments.stream().limit(4).forEach(this::gossip);
 
         assertThat(claims(flush())).hasSize(3);
-        assertThat(take(new FinalityEvent.Submitted(7, payments.getLast()))).contains(new FinalityEffect.Answer(7, BusyCause.CLOSING.refusal()));
+        assertThat(take(new FinalityEvent.Submitted(7, payments.getLast())))
+                .contains(new FinalityEffect.Answer(7, BusyCause.CLOSING.refusal()));
         claimAtOthers(payments.getFirst(), 2);
         assertThat(approvals(flush())).containsExactly(payments.getFirst().txid());
 
@@ -137,7 +138,7 @@ class ClosingTest extends ScriptedClaims {
 
         tickAfter(Duration.ofSeconds(11));
 
-assertThat(claims(world.settle(node, APPROVE, NOW.plusSeconds(11)))).contains(next.txid());
+        assertThat(claims(world.settle(node, APPROVE, NOW.plusSeconds(11)))).contains(next.txid());
     }
 
     @Test
@@ -150,7 +151,12 @@ assertThat(claims(world.settle(node, APPROVE, NOW.plusSeconds(11)))).contains(ne
         assertThat(mempool()).isEmpty();
         assertThat(world.disk.pending()).isEmpty();
         assertThat(node.state(payment.spends().getFirst())).contains(new UtxoState.Unspent());
-        assertThat(world.disk.lock(payment.spends().getFirst()).filter(lock -> !node.lockHorizon().holds(lock)).map(OutputLock::txid)).contains(payment.txid());
+        assertThat(
+                        world.disk
+                                .lock(payment.spends().getFirst())
+                                .filter(lock -> !node.lockHorizon().holds(lock))
+                                .map(OutputLock::txid))
+                .contains(payment.txid());
         assertThat(claims(sign(rival))).containsExactly(rival.txid());
     }
 
@@ -184,7 +190,11 @@ assertThat(claims(world.settle(node, APPROVE, NOW.plusSeconds(11)))).contains(ne
 
         List<FinalityEffect> effects = take(world.close(payment));
 
-        assertThat(only(FinalityEffect.Notify.class, effects).stream().map(FinalityEffect.Notify::notice).filter(notice -> !(notice instanceof FinalityNotice.OutputChanged)).toList())
+        assertThat(
+                        only(FinalityEffect.Notify.class, effects).stream()
+                                .map(FinalityEffect.Notify::notice)
+                                .filter(notice -> !(notice instanceof FinalityNotice.OutputChanged))
+                                .toList())
                 .hasExactlyElementsOfTypes(FinalityNotice.Finalized.class, FinalityNotice.Confirmed.class);
         assertThat(node.lockedTransactions()).isEmpty();
     }
@@ -213,8 +223,8 @@ assertThat(claims(world.settle(node, APPROVE, NOW.plusSeconds(11)))).contains(ne
         assertThat(holderOfInput(payment)).contains(payment.txid());
         assertThat(node.lockedTransactions()).containsExactly(payment);
         tickAfter(Duration.ofSeconds(2));
-assertThat(approvals(flush())).contains(payment.txid());
-assertThat(supportsClosing()).isFalse();
+        assertThat(approvals(flush())).contains(payment.txid());
+        assertThat(supportsClosing()).isFalse();
     }
 
     @Test
@@ -224,7 +234,11 @@ assertThat(supportsClosing()).isFalse();
         world.beginSet(3);
         take(world.commit(NOW));
 
-        take(new FinalityEvent.Recovered(1, List.of(world.theft(), unsigned(payment), child, payment, rival, world.paymentAfter(rival)), List.of()));
+        take(
+                new FinalityEvent.Recovered(
+                        1,
+                        List.of(world.theft(), unsigned(payment), child, payment, rival, world.paymentAfter(rival)),
+                        List.of()));
 
         List<FinalityEffect> signed = flush();
         assertThat(claims(signed)).containsExactly(payment.txid());

@@ -13,6 +13,7 @@ final class Disks {
             case FinalityEffect.Claim(var transaction, long set, long at) -> disk.claim(transaction, set, at);
             case FinalityEffect.Owe(var transaction, long set, long at, var claims) ->
                     disk.approve(transaction, set, at, claims);
+            case FinalityEffect.DeletePayment(var txid) -> disk.delete(txid);
             case FinalityEffect.Pause(var pause) -> disk.pause(pause);
             case FinalityEffect.ForgetPayments() -> disk.forgetPayments();
             case FinalityEffect.Contest(var outpoint, long at) -> disk.contest(outpoint, at);

@@ -263,10 +263,10 @@ final class OneApprover {
 
     /** Approvals from other masternodes, starting with the second. */
     List<ApprovalBatch> approvals(Transaction transaction, int others) {
-return approvals(transaction.txid(), others);
-}
+        return approvals(transaction.txid(), others);
+    }
 
-List<ApprovalBatch> approvals(Hash txid, int others) {
+    List<ApprovalBatch> approvals(Hash txid, int others) {
         long set = sets.size() - 1L;
         return signers.stream()
                 .skip(1)

@@ -1,17 +1,18 @@
 package io.timecoin.node.finality;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.certificate.finality.ClaimCertificate;
-import java.time.Duration;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
-import io.timecoin.node.crypto.Hash;
-import java.util.List;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.finality.api.SettleTimes;
-import io.timecoin.node.chain.Transaction;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.timecoin.node.finality.approval.ApprovalProbe;
+import java.time.Duration;
+import java.util.List;
 
 /** A test fixture for a chain with claims and closing blocks, or one that is about to activate them. */
 abstract class ScriptedClaims extends ScriptedVoters {
@@ -36,7 +37,9 @@ abstract class ScriptedClaims extends ScriptedVoters {
     }
 
     List<FinalityEffect> claimAtOthers(Transaction claimed, int others) {
-        return world.claims(claimed.txid(), others).stream().flatMap(batch -> take(new FinalityEvent.Approved(batch)).stream()).toList();
+        return world.claims(claimed.txid(), others).stream()
+                .flatMap(batch -> take(new FinalityEvent.Approved(batch)).stream())
+                .toList();
     }
 
     /** Makes the node approve the payment, which then lacks two more approvals. */
@@ -47,7 +50,12 @@ abstract class ScriptedClaims extends ScriptedVoters {
     }
 
     ClaimCertificate quorumOfClaims(Transaction claimed) {
-        return new ClaimCertificate(claimed.txid(), world.chain().set(), world.claims(claimed.txid(), 3).stream().map(batch -> new ApprovalBatch.Entry(batch, 0).approval()).toList());
+        return new ClaimCertificate(
+                claimed.txid(),
+                world.chain().set(),
+                world.claims(claimed.txid(), 3).stream()
+                        .map(batch -> new ApprovalBatch.Entry(batch, 0).approval())
+                        .toList());
     }
 
     boolean supportsClosing(Transaction... held) {
@@ -64,10 +72,14 @@ abstract class ScriptedClaims extends ScriptedVoters {
     }
 
     static List<Hash> claims(List<FinalityEffect> effects) {
-        return only(FinalityEffect.Approve.class, effects).stream().flatMap(sent -> sent.batch().claims().stream()).toList();
+        return only(FinalityEffect.Approve.class, effects).stream()
+                .flatMap(sent -> sent.batch().claims().stream())
+                .toList();
     }
 
     static List<Hash> approvals(List<FinalityEffect> effects) {
-        return only(FinalityEffect.Approve.class, effects).stream().flatMap(sent -> sent.batch().txids().stream()).toList();
+        return only(FinalityEffect.Approve.class, effects).stream()
+                .flatMap(sent -> sent.batch().txids().stream())
+                .toList();
     }
 }

@@ -1,17 +1,18 @@
 package io.timecoin.node.finality;
 
-import io.timecoin.node.finality.api.ClosingStance;
-import java.time.Duration;
-import io.timecoin.node.finality.api.FinalityEvent;
-import io.timecoin.node.crypto.Hash;
-import java.time.Instant;
-import io.timecoin.node.status.LockStatus;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.ClosingStance;
+import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.SettleRequest;
 import io.timecoin.node.finality.api.SettleTimes;
+import io.timecoin.node.status.LockStatus;
+import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import io.timecoin.node.chain.Transaction;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests when masternode 0 asks for, supports and wants a block that settles. */
 class SettlementTest extends ScriptedClaims {
@@ -80,7 +81,7 @@ class SettlementTest extends ScriptedClaims {
     }
 
     @Test
-    void aVoterWithoutItsLocksNeedNotWaitButOnlyOnceInTheInterval() {
+    void aVoterWithoutItsLocksNeedNotWaitButOnlyOnceInAnHour() {
         take(world.close());
 
         request(SettleRequest.LOST_LOCKS);
@@ -89,6 +90,10 @@ class SettlementTest extends ScriptedClaims {
         take(world.close());
         request(SettleRequest.LOST_LOCKS);
         assertThat(node.stance(NOW)).isEqualTo(new ClosingStance(true, false, false));
+
+        tickAfter(Duration.ofHours(1));
+        request(SettleRequest.LOST_LOCKS);
+        assertThat(node.stance(NOW).wantsSettle()).isTrue();
     }
 
     private void request(SettleRequest request) {

@@ -267,6 +267,7 @@ final class SimulatedApprover implements FinalityChain {
                     FinalityEffect.Claim _,
                     FinalityEffect.Owe _,
                     FinalityEffect.Pause _,
+                    FinalityEffect.DeletePayment _,
                     FinalityEffect.ForgetPayments _,
                     FinalityEffect.KeepReported _,
                     FinalityEffect.DeleteReported _,

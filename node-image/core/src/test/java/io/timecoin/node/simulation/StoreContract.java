@@ -697,6 +697,10 @@ public abstract class StoreContract<S> {
 
     private static boolean isSigningState(Write write) {
         return write instanceof Write.Lock
+                || write instanceof Write.Claim
+                || write instanceof Write.Approve
+                || write instanceof Write.Pause
+                || write instanceof Write.LocksLost
                 || write instanceof Write.SaveReported
                 || write instanceof Write.SaveRecord
                 || write instanceof Write.Abstain

@@ -100,6 +100,7 @@ final class StoreModel {
                 claims.clear();
                 reported.clear();
             }
+            case Write.DeletePayment(var txid) -> pending.remove(txid);
             case Write.Pause(var next) -> pause = Optional.of(next);
             case Write.LocksLost(long through) -> locksLostThrough = through;
             case Write.Contest(var outpoint, long at) -> locks.put(outpoint, OutputLock.contested(outpoint, at));
@@ -190,6 +191,10 @@ final class StoreModel {
 
     List<ReportedPayment> reported() {
         return List.copyOf(reported.values());
+    }
+
+    boolean isOnlyClaimed(Transaction payment) {
+        return !claims.containsKey(payment.txid()) && !certificates.containsKey(payment.txid());
     }
 
     /** Whether a block spends one of its inputs. */

@@ -128,7 +128,7 @@ final class StoreWrites {
                             .forEach(conflicting -> add(new Write.SavePayment(conflicting)));
             case 10 -> Stream.generate(this::payment).limit(random.nextInt(1, 4)).toList().forEach(this::claim);
             case 11 -> some(3).forEach(this::approve);
-            case 12 -> some(6).stream().map(this::conflictingWith).forEach(this::approve);
+            case 12 -> some(6).forEach(this::displace);
             case 13 -> add(random.nextInt(3) == 0 ? new Write.ForgetPayments() : randomValue());
             default -> commit(includable(some(3)));
         }
@@ -177,6 +177,14 @@ final class StoreWrites {
 
     void claim(Transaction payment) {
         add(new Write.Claim(payment, number(), number()));
+    }
+
+    /** Approves a rival of a payment, which is deleted if it is only claimed. */
+    private void displace(Transaction payment) {
+        if (model.isOnlyClaimed(payment)) {
+            add(new Write.DeletePayment(payment.txid()));
+        }
+        approve(conflictingWith(payment));
     }
 
     void approve(Transaction payment) {

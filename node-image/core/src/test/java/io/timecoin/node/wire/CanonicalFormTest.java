@@ -1,7 +1,5 @@
 package io.timecoin.node.wire;
 
-import io.timecoin.node.simulated.StubSignatures;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Bincode;
@@ -14,6 +12,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
@@ -106,17 +105,24 @@ class CanonicalFormTest {
                 Optional.empty());
     }
 
-@Test
+    @Test
     void aBatchHasNoMoreLeavesThanItsTreeAndAPaymentOneProof() {
         PublicKey voter = new StubSignatures().signer("voter").publicKey();
         Signature signature = new Signature(Bytes.of(new byte[Signature.LENGTH]));
         List<Hash> half = Collections.nCopies(WireLimits.APPROVALS / 2, Hash.ZERO);
         List<Hash> more = Collections.nCopies(half.size() + 1, Hash.ZERO);
-        Optional<FinalityMessage.CertificateData> quorum = Optional.of(new FinalityMessage.CertificateData(0, List.of()));
+        Optional<FinalityMessage.CertificateData> quorum =
+                Optional.of(new FinalityMessage.CertificateData(0, List.of()));
         Transaction spend = new Transaction(1, List.of(), List.of(), 0, 0);
 
-        assertThat(CanonicalForm.faultOf(new FinalityMessage.TransactionApprovals(0, half, voter, signature, half))).isEmpty();
-        assertThat(CanonicalForm.faultOf(new FinalityMessage.TransactionApprovals(0, half, voter, signature, more))).isPresent();
-        assertThat(CanonicalForm.faultOf(new FinalityMessage.FinalityProofs(List.of(new FinalityMessage.FinalityProof(spend, quorum, quorum))))).isPresent();
+        assertThat(CanonicalForm.faultOf(new FinalityMessage.TransactionApprovals(0, half, voter, signature, half)))
+                .isEmpty();
+        assertThat(CanonicalForm.faultOf(new FinalityMessage.TransactionApprovals(0, half, voter, signature, more)))
+                .isPresent();
+        assertThat(
+                        CanonicalForm.faultOf(
+                                new FinalityMessage.FinalityProofs(
+                                        List.of(new FinalityMessage.FinalityProof(spend, quorum, quorum)))))
+                .isPresent();
     }
 }

@@ -106,6 +106,7 @@ final class Journal {
                     put(spends, new OutputLock(txid, at, set, true), row);
             case JournalEntry.Backed(List<ClaimCertificate> quorums) ->
                     quorums.forEach(quorum -> claims.putLast(quorum.txid(), new RowValue<>(quorum, row)));
+            case JournalEntry.Deleted(Hash txid) -> removeTransaction(txid);
             case JournalEntry.Forgotten() -> {
                 removeAllDecided();
                 transactions.clear();

@@ -100,6 +100,14 @@ public final class JournalWriter {
         debt.claims().ifPresent(claims -> backed.putLast(claims.txid(), claims));
     }
 
+    void deletePayment(Hash txid) {
+        unlocked.remove(txid);
+        add(new JournalEntry.Deleted(txid));
+        if (!rows.isKnownEmpty(Column.PENDING)) {
+            writes.delete(Column.PENDING, txid.bytes());
+        }
+    }
+
     /** Deletes all payments and their claims, in constant time. */
     void forgetPayments() {
         unlocked.clear();

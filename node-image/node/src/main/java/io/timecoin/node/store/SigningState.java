@@ -1,7 +1,5 @@
 package io.timecoin.node.store;
 
-import io.timecoin.node.finality.api.OutputLock;
-
 import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
@@ -12,6 +10,7 @@ import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.ClosingPause;
+import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
@@ -206,16 +205,14 @@ public final class SigningState {
                 return new SigningState(entries, reportedIn, Abstention.afterRepair(stored, head.get()), adopted);
             }
             // The store's own heights count too, in case the clock is behind.
-            long known = Math.max(Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L)), heightDue(genesis));
+            long known =
+                    Math.max(
+                            Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L)),
+                            heightDue(genesis));
             if (!hasAllLocks) {
-                entries.add(
-                        locksLost(
-                                Math.max(
-                                        lostThrough,
-                                        Abstention.locksLostThrough(known))));
+                entries.add(locksLost(Math.max(lostThrough, Abstention.locksLostThrough(known))));
             }
-            return new SigningState(
-                    entries, reportedIn, Abstention.afterLoss(stored, known), 0);
+            return new SigningState(entries, reportedIn, Abstention.afterLoss(stored, known), 0);
         }
 
         private static boolean isLockOfOneSet(Entry entry) {

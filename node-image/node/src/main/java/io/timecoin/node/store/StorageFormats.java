@@ -1,17 +1,15 @@
 package io.timecoin.node.store;
 
-import io.timecoin.node.store.db.Column;
-
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.error.StoreException;
 import java.nio.file.Path;
 
 /**
- * Defines the storage formats that this node version reads. Opening a store of format 1
- * begins its {@link IndexMigration}. A new column needs no new format: opening adds missing columns and keeps unknown
- * ones.
+ * Defines the storage formats that this node version reads. Opening a store of format 1 begins its {@link
+ * IndexMigration}. A new column needs no new format: opening adds missing columns and keeps unknown ones.
  */
 public final class StorageFormats {
     public static final Bytes KEY = Bytes.utf8("format");
@@ -20,7 +18,8 @@ public final class StorageFormats {
     public static final int WITH_JOURNAL = 2;
 
     /**
-     * Format 3 adds the rows of rule set 4. A store gets it only with a block of that rule set, so that release 1.6.0 opens it until then, and afterwards does not take it for damaged.
+     * Format 3 adds the rows of rule set 4. A store gets it only with a block of that rule set, so that release 1.6.0
+     * opens it until then, and afterwards does not take it for damaged.
      */
     public static final int NEWEST = 3;
 

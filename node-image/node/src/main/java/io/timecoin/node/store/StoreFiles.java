@@ -182,7 +182,7 @@ public final class StoreFiles {
     /** Writes a new database's format, genesis hash and public key. */
     public static void putIdentity(RowWriter writes, StoreIdentity identity) {
         int format = identity.genesis().rules().hasClaims() ? StorageFormats.NEWEST : StorageFormats.WITH_JOURNAL;
-writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(format));
+        writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(format));
         writes.put(Column.META, GENESIS_KEY, identity.genesis().hash().bytes());
         writes.put(Column.META, PUBLIC_KEY, identity.key().bytes());
     }

@@ -1,7 +1,5 @@
 package io.timecoin.node.store;
 
-import io.timecoin.node.core.consensus.Abstention;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +8,7 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -312,7 +311,8 @@ class SigningStateTest {
         assertThatThrownBy(() -> repair(false)).hasMessageContaining("--forget-votes");
         assertAbstainsPastTheCurrentSlot(true);
         try (ChainStore store = open()) {
-            assertThat(store.ledger().locksLostThrough()).isEqualTo(Abstention.locksLostThrough(store.ledger().abstainsThrough() - BLOCKS_AFTER_LOSS));
+            assertThat(store.ledger().locksLostThrough())
+                    .isEqualTo(Abstention.locksLostThrough(store.ledger().abstainsThrough() - BLOCKS_AFTER_LOSS));
         }
     }
 

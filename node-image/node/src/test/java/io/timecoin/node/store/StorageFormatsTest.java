@@ -61,10 +61,10 @@ class StorageFormatsTest {
         try (ChainStore store = ChainStore.open(directory, chain.identity())) {
             store.finalizeVersion("1.1.0");
         }
-        setFormat(3);
+        setFormat(4);
 
         assertThatThrownBy(() -> ChainStore.open(directory, chain.identity()))
-                .hasMessageContaining("format 3 and this version reads up to 2")
+                .hasMessageContaining("format 4 and this version reads up to 3")
                 .hasMessageContaining("Run version 1.1.0 or a later one")
                 .asInstanceOf(type(StoreException.class))
                 .returns(StoreException.Reason.NEWER_FORMAT, StoreException::reason);

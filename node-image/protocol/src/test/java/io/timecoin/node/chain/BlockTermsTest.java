@@ -1,7 +1,5 @@
 package io.timecoin.node.chain;
 
-import io.timecoin.node.masternode.Closings;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Bytes;
@@ -10,6 +8,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.TestKeys;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.Closings;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
@@ -176,7 +175,8 @@ class BlockTermsTest {
     @Test
     void onlyABlockThatSettlesActivatesRuleSet4() {
         assertThat(violation(CLOSED, RuleSet.THIRD, BlockTerms.settling(RuleSet.FOURTH))).isEmpty();
-        assertThat(violation(CLOSED, RuleSet.THIRD, new BlockTerms(RuleSet.FOURTH))).contains(BlockVerdict.Violation.WRONG_MOTION);
+        assertThat(violation(CLOSED, RuleSet.THIRD, new BlockTerms(RuleSet.FOURTH)))
+                .contains(BlockVerdict.Violation.WRONG_MOTION);
         assertThat(violation(CLOSED, RuleSet.FOURTH, new BlockTerms(RuleSet.FOURTH))).isEmpty();
     }
 
@@ -184,7 +184,8 @@ class BlockTermsTest {
     void neitherAnEarlierRuleSetNorARewindBlockSettles() {
         BlockTerms rewind = new BlockTerms(RuleSet.FOURTH, Optional.empty(), Optional.of(1_000L), true);
 
-        assertThat(violation(CLOSED, RuleSet.THIRD, BlockTerms.settling(RuleSet.THIRD))).contains(BlockVerdict.Violation.WRONG_COINBASE);
+        assertThat(violation(CLOSED, RuleSet.THIRD, BlockTerms.settling(RuleSet.THIRD)))
+                .contains(BlockVerdict.Violation.WRONG_COINBASE);
         assertThat(violation(CLOSED, RuleSet.FOURTH, rewind)).contains(BlockVerdict.Violation.WRONG_COINBASE);
     }
 
@@ -193,7 +194,8 @@ class BlockTermsTest {
         for (Genesis genesis : List.of(CLOSED, OPEN)) {
             Block block = block(genesis, BlockTerms.settling(RuleSet.FOURTH));
 
-            Membership after = Membership.genesis(genesis.memberSet()).after(block, genesis.type(), genesis.admission());
+            Membership after =
+                    Membership.genesis(genesis.memberSet()).after(block, genesis.type(), genesis.admission());
 
             assertThat(BlockRules.faultOfBody(block)).isEmpty();
             assertThat(BlockTerms.closes(block)).isTrue();
@@ -212,8 +214,10 @@ class BlockTermsTest {
             assertThat(new BlockTerms(RuleSet.FOURTH, motion).closes()).isEqualTo(kind != Motion.Kind.ABSENT);
             assertThat(new BlockTerms(RuleSet.THIRD, motion).closes()).isFalse();
         }
-        Block unseating = block(OPEN, new BlockTerms(RuleSet.FOURTH, Optional.of(new Motion(Motion.Kind.UNSEAT, ABSENT))));
-        assertThat(Membership.genesis(OPEN.memberSet()).after(unseating, OPEN.type(), OPEN.admission()).closings()).isEqualTo(new Closings(1, 0));
+        Block unseating =
+                block(OPEN, new BlockTerms(RuleSet.FOURTH, Optional.of(new Motion(Motion.Kind.UNSEAT, ABSENT))));
+        assertThat(Membership.genesis(OPEN.memberSet()).after(unseating, OPEN.type(), OPEN.admission()).closings())
+                .isEqualTo(new Closings(1, 0));
     }
 
     private static Genesis open(List<Member> members) {

@@ -186,6 +186,9 @@ public final class ConsensusDriver {
         Instant slot = settings.genesis().slotTime(next.height());
         dueSince = slot.isAfter(step.now()) ? slot : step.now();
         checks.clear();
+        if (!next.members().contains(own.publicKey())) {
+            protection.followsWithoutSeat(Abstention.heightDue(settings.genesis(), step.now()));
+        }
         Optional<Signer> signer =
                 Optional.of(own)
                         .filter(key -> next.members().contains(key.publicKey()))

@@ -68,6 +68,9 @@ public sealed interface Write extends NodeEffect {
      */
     record Approve(Transaction transaction, long set, long at, Optional<ClaimCertificate> claims) implements Write {}
 
+    /** Deletes a pending payment without a certificate. Its locks stay. */
+    record DeletePayment(Hash txid) implements Write {}
+
     /** Replaces the stored pause. */
     record Pause(ClosingPause pause) implements Write {}
 

@@ -31,6 +31,9 @@ public sealed interface FinalityEffect {
     record Owe(Transaction transaction, long set, long at, Optional<ClaimCertificate> claims)
             implements FinalityEffect {}
 
+    /** Delete a claimed payment that a rival has displaced. Its locks on other coins stay. */
+    record DeletePayment(Hash txid) implements FinalityEffect {}
+
     /** Persist the pause before any later effect. */
     record Pause(ClosingPause pause) implements FinalityEffect {}
 

@@ -35,7 +35,10 @@ public interface FinalityStore {
         return certificate(txid);
     }
 
-    /** Lazily reads the unconfirmed transactions for which this node holds locks or a certificate. */
+    /**
+     * Lazily reads the unconfirmed transactions for which this node holds locks or a certificate. The store may change
+     * meanwhile.
+     */
     Stream<Transaction> pending();
 
     /** Returns about how many transactions {@link #pending} has, without reading them. */

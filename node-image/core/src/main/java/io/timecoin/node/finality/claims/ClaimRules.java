@@ -82,7 +82,7 @@ public final class ClaimRules implements LockRules {
     @Override
     public void start() {
         store.lockedOutputs().forEach(coin -> store.lock(coin).ifPresent(lock -> load(coin, lock)));
-open.sort();
+        open.sort();
     }
 
     private void load(OutPoint coin, OutputLock lock) {
@@ -150,10 +150,17 @@ open.sort();
             if (!pending.isSigned()) {
                 markOpen(pending.transaction());
             }
-            store.owe(pending.transaction(), pending.claimQuorum());
+            owe(pending);
             debts.add(pending.transaction(), false);
-            pending.approve();
         }
+    }
+
+    private void owe(PendingTransaction pending) {
+        if (!pending.isSigned()) {
+            store.deleteClaimedRivals(pending.transaction());
+        }
+        store.owe(pending.transaction(), pending.claimQuorum());
+        pending.approve();
     }
 
     /** A claim in the mempool needs no lookup: whatever replaces its locks removes it from there. */
@@ -169,8 +176,7 @@ open.sort();
     public void certified(PendingTransaction pending) {
         Transaction payment = pending.transaction();
         if (!pending.isApproved() && mayOwe(pending)) {
-            store.owe(payment, Optional.empty());
-            pending.approve();
+            owe(pending);
         } else if (!pending.isApproved()) {
             keep(payment);
         }

@@ -1,13 +1,12 @@
 package io.timecoin.node.finality.claims;
 
-import java.util.Map;
-
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.store.BufferedStore;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -35,7 +34,11 @@ final class OpenClaims {
 
     /** Restores the order of age, after coins have been added in another. */
     void sort() {
-        since.entrySet().stream().map(Map.Entry::copyOf).sorted(Map.Entry.comparingByValue()).toList().forEach(entry -> since.putLast(entry.getKey(), entry.getValue()));
+        since.entrySet().stream()
+                .map(Map.Entry::copyOf)
+                .sorted(Map.Entry.comparingByValue())
+                .toList()
+                .forEach(entry -> since.putLast(entry.getKey(), entry.getValue()));
     }
 
     void remove(OutPoint coin) {

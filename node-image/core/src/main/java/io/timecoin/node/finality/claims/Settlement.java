@@ -7,6 +7,8 @@ import io.timecoin.node.finality.api.SettleRequest;
 import io.timecoin.node.step.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -17,6 +19,9 @@ public final class Settlement {
 
     /** A request lapses unless it is repeated, because a block may have spent the frozen coin. */
     private static final Duration REQUEST_TTL = Duration.ofSeconds(35);
+
+    /** The longest that a voter waits if it loses its locks again. It also limits the settlements that a liar gets. */
+    private static final Duration LOST_AGAIN_AFTER = Duration.ofHours(1);
 
     private final FinalityChain chain;
     private final Consumer<SettleRequest> send;
@@ -83,9 +88,7 @@ public final class Settlement {
         return !chain.nextSlot().isBefore(notBefore());
     }
 
-    /**
-     * A voter without its locks counts as a missing one, so it need not wait. A liar gains one block in each interval.
-     */
+    /** A voter without its locks counts as a missing one, so it need not wait. */
     private boolean isUrgent(Instant now) {
         return lostLocks.entrySet().stream()
                 .anyMatch(asked ->
@@ -94,7 +97,8 @@ public final class Settlement {
     }
 
     void expireAnswers(Instant now) {
-        answered.values().removeIf(at -> !Cooldown.isRunning(at, chain.settleTimes().interval(), now));
+        Duration wait = Collections.min(List.of(LOST_AGAIN_AFTER, chain.settleTimes().interval()));
+        answered.values().removeIf(at -> !Cooldown.isRunning(at, wait, now));
     }
 
     void setChanged(Instant now) {

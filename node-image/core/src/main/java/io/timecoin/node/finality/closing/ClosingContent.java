@@ -1,9 +1,8 @@
 package io.timecoin.node.finality.closing;
 
-import java.util.ArrayList;
-
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
@@ -12,13 +11,14 @@ import io.timecoin.node.finality.approval.LockRules;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.TopologicalSort;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -36,6 +36,9 @@ public final class ClosingContent {
         }
     }
 
+    /** Before rule set 4 the debts are read from the disk, in any amount. More than this cannot be near one block. */
+    private static final long MAX_DEBT_BYTES = 8L * BlockRules.MAX_BLOCK_BYTES;
+
     private final FinalityChain chain;
     private final TransactionRules rules;
     private final Mempool mempool;
@@ -49,11 +52,31 @@ public final class ClosingContent {
     }
 
     /**
-     * Returns the final payments and this node's debts and, as far as they fit, those that other voters may owe. It is empty if one block cannot hold the first two.
+     * Returns the final payments and this node's debts and, as far as they fit, those that other voters may owe. It is
+     * empty if one block cannot hold the first two.
      */
     public Optional<ValidPayments> select() {
+        return debts().flatMap(this::select);
+    }
+
+    /** Returns this node's debts, unless they are too large to load. */
+    private Optional<List<Transaction>> debts() {
+        List<Transaction> debts = new ArrayList<>();
+        long bytes = 0;
+        for (Iterator<Transaction> all = locks.get().debts().iterator(); all.hasNext() && bytes <= MAX_DEBT_BYTES; ) {
+            debts.add(all.next());
+            bytes += Bincode.size(debts.getLast());
+        }
+        return bytes <= MAX_DEBT_BYTES ? Optional.of(debts) : Optional.empty();
+    }
+
+    private Optional<ValidPayments> select(List<Transaction> debts) {
         Map<Hash, Transaction> owed = new LinkedHashMap<>();
-        Stream.concat(mempool.certified().stream().filter(PendingTransaction::isUnconfirmed).map(PendingTransaction::transaction), locks.get().debts())
+        Stream.concat(
+                        mempool.certified().stream()
+                                .filter(PendingTransaction::isUnconfirmed)
+                                .map(PendingTransaction::transaction),
+                        debts.stream())
                 .forEach(payment -> owed.putIfAbsent(payment.txid(), payment));
         ValidPayments own = valid(List.copyOf(owed.values()));
         long room = chain.closingBytes() - own.payments().stream().mapToLong(Bincode::size).sum();
@@ -75,13 +98,15 @@ public final class ClosingContent {
         return ValidPayments.of(candidates, rules.under(chain.rules()), chain.unspent());
     }
 
-    
-
     /** Checks a valid closing block. The voter must have paused, or it could owe more afterwards. */
     public Judgement judge(Block block) {
+        return debts().map(debts -> judge(block, debts)).orElseGet(() -> new Judgement(false, List.of()));
+    }
+
+    private Judgement judge(Block block, List<Transaction> debts) {
         Set<Hash> held = new LinkedHashSet<>();
         block.transactions().forEach(payment -> held.add(payment.txid()));
-        List<Transaction> debts = locks.get().debts().toList();
+
         Set<Hash> missing = missing(debts.stream().filter(debt -> !held.contains(debt.txid())).toList(), held);
         Stream<Hash> uncertified =
                 debts.stream().map(Transaction::txid).filter(txid -> held.contains(txid) && !isCertified(txid));

@@ -1,6 +1,8 @@
 package io.timecoin.node.finality.closing;
 
+import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
@@ -17,16 +19,21 @@ import java.util.stream.Stream;
 
 /** Remembers the payments for whose coins the owner has signed another spend. Anybody could invent an unsigned one. */
 public final class KnownRivals {
-    /** As many payments as a voter could hand over before rule set 4, in about 20 MB of heap. */
-    private static final int MAX_PAYMENTS = 131_072;
+    /** About 3 MB of heap. A payment whose rival is forgotten is still dropped for its age. */
+    private static final int MAX_PAYMENTS = 20_000;
+
+    /** The activation of rule set 4 must know a rival of each payment that it forgets, which takes up to 20 MB. */
+    private static final int MAX_BEFORE_ACTIVATION = LockReport.MAX_REPORTED;
 
     private final TransactionRules rules;
     private final Mempool mempool;
     private final SpendableOutputs outputs;
     private final BufferedStore store;
-    private final Map<Hash, Hash> rivals = new BoundedMap<>(MAX_PAYMENTS);
+    private Map<Hash, Hash> rivals;
 
-    public KnownRivals(TransactionRules rules, Mempool mempool, SpendableOutputs outputs, BufferedStore store) {
+    public KnownRivals(
+            RuleSet inForce, TransactionRules rules, Mempool mempool, SpendableOutputs outputs, BufferedStore store) {
+        this.rivals = new BoundedMap<>(inForce.hasClaims() ? MAX_PAYMENTS : MAX_BEFORE_ACTIVATION);
         this.rules = rules;
         this.mempool = mempool;
         this.outputs = outputs;
@@ -67,6 +74,6 @@ public final class KnownRivals {
 
     /** Forgets all rivals, because a closing block has freed their coins. */
     public void clear() {
-        rivals.clear();
+        rivals = new BoundedMap<>(MAX_PAYMENTS);
     }
 }

@@ -15,6 +15,7 @@ import io.timecoin.node.finality.approval.LockRules;
 import io.timecoin.node.finality.approval.Votes;
 import io.timecoin.node.finality.closing.KnownRivals;
 import io.timecoin.node.finality.gate.ApprovalGate;
+import io.timecoin.node.finality.gate.ApprovalObstacle;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.store.BufferedStore;
@@ -86,7 +87,7 @@ public final class HandoverRules implements LockRules {
     @Override
     public void start() {
         handover.start();
-        unresolved.tick();
+        watchUnresolved();
     }
 
     @Override
@@ -173,7 +174,13 @@ public final class HandoverRules implements LockRules {
     @Override
     public void tick() {
         handover.tick();
-        unresolved.tick();
+        watchUnresolved();
+    }
+
+    private void watchUnresolved() {
+        if (!gate.obstacles().contains(ApprovalObstacle.NOT_A_VOTER)) {
+            unresolved.tick();
+        }
     }
 
     @Override

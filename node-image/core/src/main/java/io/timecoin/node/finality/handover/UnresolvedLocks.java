@@ -1,6 +1,7 @@
 package io.timecoin.node.finality.handover;
 
 import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
@@ -19,8 +20,11 @@ import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +38,10 @@ import java.util.function.Consumer;
 final class UnresolvedLocks {
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
 
-    /** A scan reads each unresolved payment from the disk, so each one delays the next scan. */
-    private static final Duration PAUSE_PER_PAYMENT = Duration.ofMillis(1);
+    /** A scan takes several reads for each payment that is not final, so a tick does only this much of it. */
+    private static final int SCANNED_PER_TICK = 2_000;
+
+    private static final long SCANNED_BYTES_PER_TICK = BlockRules.MAX_BLOCK_BYTES;
 
     /** The limits of one tick, which are those of a rebroadcast. */
     private static final int RESENT_PER_TICK = 500;
@@ -58,7 +64,9 @@ final class UnresolvedLocks {
     private Set<Hash> named = Set.of();
     private List<Entry> entries = List.of();
     private List<LockStatus.Unresolved> waitedFor = List.of();
-    private Instant scannedAt = Instant.MIN;
+    private Optional<Instant> scannedAt = Optional.empty();
+    private Iterator<Transaction> unscanned = Collections.emptyIterator();
+    private final List<Entry> found = new ArrayList<>();
     private boolean mayActivate;
 
     /**
@@ -94,8 +102,10 @@ final class UnresolvedLocks {
         if (chain.rules().next().filter(RuleSet::hasClaims).isEmpty()) {
             return;
         }
-        if (!Cooldown.isRunning(
-                scannedAt, SCAN_INTERVAL.plus(PAUSE_PER_PAYMENT.multipliedBy(entries.size())), step.now())) {
+        if (unscanned.hasNext()) {
+            scan();
+        } else if (scannedAt.filter(at -> Cooldown.isRunning(at, SCAN_INTERVAL, step.now())).isEmpty()) {
+            unscanned = store.pending().iterator();
             scan();
         }
         if (mayActivate) {
@@ -104,16 +114,38 @@ final class UnresolvedLocks {
     }
 
     private void scan() {
-        scannedAt = step.now();
-        entries = store.pending().filter(this::isUnresolved).map(this::entryOf).toList();
+        int count = 0;
+        long bytes = 0;
+        while (count < SCANNED_PER_TICK && bytes < SCANNED_BYTES_PER_TICK && unscanned.hasNext()) {
+            Transaction payment = unscanned.next();
+            if (!isFinalInMempool(payment)) {
+                count++;
+                bytes += Bincode.size(payment);
+                Optional.of(payment).filter(this::isUnresolved).map(this::entryOf).ifPresent(found::add);
+            }
+        }
+        if (!unscanned.hasNext()) {
+            endScan();
+        }
+    }
+
+    private void endScan() {
+        scannedAt = Optional.of(step.now());
+        unscanned = Collections.emptyIterator();
+        entries = List.copyOf(found);
+        found.clear();
         list();
         if (unsent.isEmpty()) {
             entries.forEach(entry -> unsent.add(entry.txid()));
         }
     }
 
+    private boolean isFinalInMempool(Transaction payment) {
+        return mempool.find(payment.txid()).filter(PendingTransaction::isFinal).isPresent();
+    }
+
     private boolean isUnresolved(Transaction payment) {
-        return mempool.find(payment.txid()).filter(PendingTransaction::isFinal).isEmpty()
+        return !isFinalInMempool(payment)
                 && !locked.hasFinalConflict(payment)
                 && !locked.isDecided(payment)
                 && store.pendingCertificate(payment.txid()).isEmpty();
@@ -185,9 +217,9 @@ final class UnresolvedLocks {
         return entry.isMarked() || rivals.of(entry.txid()).isPresent();
     }
 
-    /** Whether a contested payment keeps the activation waiting. */
+    /** Whether a contested payment keeps the activation waiting, or may, because the first scan is incomplete. */
     boolean blocksActivation() {
-        return !waitedFor.isEmpty() && waitedFor.getFirst().contested();
+        return scannedAt.isEmpty() || (!waitedFor.isEmpty() && waitedFor.getFirst().contested());
     }
 
     LockStatus status(boolean isClosing) {

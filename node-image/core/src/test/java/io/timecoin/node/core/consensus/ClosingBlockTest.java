@@ -1,29 +1,30 @@
 package io.timecoin.node.core.consensus;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.finality.BlockContent;
-import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.certificate.finality.ClaimCertificate;
-import io.timecoin.node.finality.api.ClosingPause;
-import io.timecoin.node.consensus.ConsensusEvent;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Fees;
-import io.timecoin.node.wire.FinalityMessage;
-import io.timecoin.node.core.finality.FinalityWire;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import io.timecoin.node.finality.api.KeyState;
-import java.util.List;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.consensus.ConsensusEvent;
+import io.timecoin.node.consensus.Validity;
+import io.timecoin.node.core.UnconnectedNode;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.finality.FinalityWire;
+import io.timecoin.node.finality.BlockContent;
+import io.timecoin.node.finality.api.ClosingPause;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.api.SettleRequest;
 import io.timecoin.node.step.Slices;
+import io.timecoin.node.wire.FinalityMessage;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.UnconnectedNode;
-import io.timecoin.node.consensus.Validity;
-import io.timecoin.node.core.event.Write;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests how a voter proposes and judges closing blocks, and which claims it takes from a peer. */
 class ClosingBlockTest {
@@ -79,7 +80,8 @@ class ClosingBlockTest {
 
         requestSettle();
 
-        assertThat(IntStream.range(0, 4).mapToObj(node.rules::buildNext).map(block -> BlockTerms.closes(block))).containsExactly(true, true, true, false);
+        assertThat(IntStream.range(0, 4).mapToObj(node.rules::buildNext).map(block -> BlockTerms.closes(block)))
+                .containsExactly(true, true, true, false);
         assertThat(node.rules.buildNext(1).transactions()).contains(payment);
     }
 
@@ -104,7 +106,14 @@ class ClosingBlockTest {
         show(1, voter -> node.claim(payment.txid(), voter), 4, 5);
         show(1, voter -> node.claim(payment.txid(), voter), 0, 4, 5);
         show(1, voter -> node.approval(payment, 1, voter), 4, 5, 6);
-        show(0, voter -> ApprovalBatch.sign(node.chain.chainId(), 0, List.of(), List.of(payment.txid()), node.key(voter)), 0, 1, 2);
+        show(
+                0,
+                voter ->
+                        ApprovalBatch.sign(
+                                node.chain.chainId(), 0, List.of(), List.of(payment.txid()), node.key(voter)),
+                0,
+                1,
+                2);
         assertThat(node.finality.state().contents().hasProof(payment.txid())).isFalse();
 
         show(1, voter -> node.claim(payment.txid(), voter), 4, 5, 6);
@@ -114,8 +123,11 @@ class ClosingBlockTest {
     }
 
     private void show(long set, Function<Integer, ApprovalBatch> signed, Integer... voters) {
-        List<Approval> claims = Stream.of(voters).map(signed).map(batch -> new ApprovalBatch.Entry(batch, 0).approval()).toList();
-        node.receive(new FinalityMessage.FinalityProofs(List.of(FinalityWire.toWire(payment, new ClaimCertificate(payment.txid(), set, claims)))));
+        List<Approval> claims =
+                Stream.of(voters).map(signed).map(batch -> new ApprovalBatch.Entry(batch, 0).approval()).toList();
+        node.receive(
+                new FinalityMessage.FinalityProofs(
+                        List.of(FinalityWire.toWire(payment, new ClaimCertificate(payment.txid(), set, claims)))));
     }
 
     private void requestSettle() {

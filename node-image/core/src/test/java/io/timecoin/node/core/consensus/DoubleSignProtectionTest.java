@@ -1,9 +1,5 @@
 package io.timecoin.node.core.consensus;
 
-import io.timecoin.node.chain.BlockBuilder;
-import io.timecoin.node.chain.BlockTerms;
-import io.timecoin.node.chain.RuleSet;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
@@ -11,9 +7,12 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TestGenesis;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.consensus.ConsensusRecord;
@@ -31,6 +30,7 @@ import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.TestKeys;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.masternode.Motion;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.recovery.RewindWitnesses;
 import io.timecoin.node.simulated.MemoryFinalityStore;
@@ -54,7 +54,7 @@ class DoubleSignProtectionTest {
     private final PublicKey voter = genesis.memberSet().keys().first();
     private final PublicKey other = genesis.memberSet().keys().last();
     private RuleSet inForce = RuleSet.FIRST;
-private final MemoryFinalityStore disk = new MemoryFinalityStore();
+    private final MemoryFinalityStore disk = new MemoryFinalityStore();
     private final Step<NodeEffect> step = new Step<>();
 
     @Test
@@ -242,7 +242,8 @@ private final MemoryFinalityStore disk = new MemoryFinalityStore();
         inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, voter, Optional.empty());
         assertThat(guard.allows(HEAD + 1)).isFalse();
-        assertThat(step.end()).containsSubsequence(new Write.LocksLost(Long.MAX_VALUE), new Write.LocksLost(ABSTAINS_THROUGH));
+        assertThat(step.end())
+                .containsSubsequence(new Write.LocksLost(Long.MAX_VALUE), new Write.LocksLost(ABSTAINS_THROUGH));
 
         guard.committed(block(ABSTAINS_THROUGH, BlockTerms.settling(inForce)));
         guard.committed(block(ABSTAINS_THROUGH + 1, new BlockTerms(inForce)));
@@ -257,7 +258,8 @@ private final MemoryFinalityStore disk = new MemoryFinalityStore();
     @Test
     void aKeyThatSignedLongAgoVotesAtOnceButIsMuteAlsoAfterARestartDuringItsSync() {
         inForce = RuleSet.FOURTH;
-        start(voter, other, Optional.empty()).checkRecordAgainst(certificate(HEAD - NodeStatus.Chain.RECENT, ROUND, voter));
+        start(voter, other, Optional.empty())
+                .checkRecordAgainst(certificate(HEAD - NodeStatus.Chain.RECENT, ROUND, voter));
         assertThat(step.end()).containsExactly(new Write.LocksLost(Long.MAX_VALUE));
         disk.locksLost(Long.MAX_VALUE);
 
@@ -267,6 +269,23 @@ private final MemoryFinalityStore disk = new MemoryFinalityStore();
         assertThat(guard.allows(HEAD + 1)).isTrue();
         assertThat(guard.isIntact()).isFalse();
         assertThat(step.end()).containsExactly(new Write.LocksLost(ABSTAINS_THROUGH));
+    }
+
+    @Test
+    void aStandbyDatesItsLossByTheClockAndWaitsForItsSeatUntilThen() {
+        inForce = RuleSet.FOURTH;
+        PublicKey standby = new StubSignatures().signer("standby").publicKey();
+        DoubleSignProtection guard = start(standby, other, Optional.empty());
+        guard.checkRecordAgainst(certificate(HEAD - NodeStatus.Chain.RECENT, ROUND, standby));
+
+        guard.followsWithoutSeat(HEAD + 5);
+        guard.followsWithoutSeat(HEAD + 6);
+        assertThat(step.end()).endsWith(new Write.LocksLost(HEAD + 7));
+        assertThat(guard.isUnfitForSeat()).isTrue();
+
+        guard.committed(block(HEAD + 8, new BlockTerms(inForce, Optional.of(new Motion(Motion.Kind.SEAT, standby)))));
+        assertThat(guard.allows(ABSTAINS_THROUGH + 1)).isTrue();
+        assertThat(guard.isMute()).isFalse();
     }
 
     @Test
@@ -312,7 +331,10 @@ private final MemoryFinalityStore disk = new MemoryFinalityStore();
     private DoubleSignProtection start(PublicKey key, PublicKey signedHead, Optional<ConsensusRecord> record) {
         CertifiedBlock head =
                 new CertifiedBlock(
-                        new Block(new BlockHeader(inForce.number(), HEAD, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of()),
+                        new Block(
+                                new BlockHeader(inForce.number(), HEAD, Hash.ZERO, Hash.ZERO, 0, 0),
+                                List.of(),
+                                List.of()),
                         certificate(HEAD, ROUND, signedHead));
         StoredChain found =
                 new StoredChain(

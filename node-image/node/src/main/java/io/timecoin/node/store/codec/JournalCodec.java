@@ -25,6 +25,7 @@ public final class JournalCodec {
     private static final int APPROVED = 6;
     private static final int BACKED = 7;
     private static final int FORGOTTEN = 8;
+    private static final int DELETED = 9;
 
     private JournalCodec() {}
 
@@ -55,6 +56,7 @@ public final class JournalCodec {
             case JournalEntry.Backed(List<ClaimCertificate> claims) ->
                     out.u8(BACKED).bytes(CertificatePage.encodeClaims(claims));
             case JournalEntry.Forgotten() -> out.u8(FORGOTTEN);
+            case JournalEntry.Deleted(Hash txid) -> out.u8(DELETED).raw(txid.bytes());
             case JournalEntry.Contested(OutPoint outpoint, long lockedAt) ->
                     out.u8(CONTESTED).outPoint(outpoint).u64(lockedAt);
             case JournalEntry.Certified(List<FinalityCertificate> certificates) ->
@@ -85,6 +87,7 @@ public final class JournalCodec {
                     new JournalEntry.Approved(in.hash(), in.list(Hash.LENGTH, in::outPoint), in.u64(), in.u64());
             case BACKED -> new JournalEntry.Backed(CertificatePage.decodeClaims(in.bytes()));
             case FORGOTTEN -> new JournalEntry.Forgotten();
+            case DELETED -> new JournalEntry.Deleted(in.hash());
             default -> throw in.malformed("there is no entry of kind " + kind);
         };
     }

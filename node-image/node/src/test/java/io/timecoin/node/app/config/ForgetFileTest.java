@@ -1,21 +1,21 @@
 package io.timecoin.node.app.config;
 
-import io.timecoin.node.crypto.Bytes;
-import java.nio.file.Files;
-import io.timecoin.node.crypto.Hash;
-import java.nio.file.Path;
-import java.util.Set;
-import io.timecoin.node.crypto.Sha256;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ForgetFileTest {
     private static final Hash TXID = Sha256.hash(Bytes.utf8("payment"));
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Test
     void itNamesOneTxidOnEachLineAndNoneOnceItIsDeleted() throws Exception {
@@ -34,6 +34,8 @@ class ForgetFileTest {
     void aLineThatIsNoTxidRefusesTheFile() throws Exception {
         Path path = Files.writeString(folder.resolve("forget.txt"), TXID.toHex() + "\n" + TXID.toHex().substring(1));
 
-        assertThatThrownBy(ForgetFile.at(path)::readIfChanged).isInstanceOf(ConfigException.class).hasMessageContaining("line 2");
+        assertThatThrownBy(ForgetFile.at(path)::readIfChanged)
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("line 2");
     }
 }

@@ -1,39 +1,45 @@
 package io.timecoin.node.store.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.certificate.finality.ClaimCertificate;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.finality.api.ClosingPause;
+import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.LedgerStore;
+import io.timecoin.node.store.ProgressListener;
+import io.timecoin.node.store.StoreFiles;
+import io.timecoin.node.store.StoreSummary;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import io.timecoin.node.finality.api.OutputLock;
-import java.nio.file.Path;
-import io.timecoin.node.store.ProgressListener;
-import io.timecoin.node.chain.RuleSet;
-import io.timecoin.node.store.StoreFiles;
-import io.timecoin.node.store.StoreSummary;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.event.Write;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Copies of a closed chain whose blocks have settled, and the repairs of a key under rule set 4. */
 class SettledChainTest {
     private final SignedChain chain = SignedChain.closed().activate(RuleSet.FOURTH).pay(1).settle().pay(3);
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Test
     void aPrunedNodeKeepsTheBlocksThatSettleAndExportsASnapshot() {
         Path data = chain.writeTo(folder.resolve("data"), chain.height() - 1);
 
         Snapshot.export(data, folder.resolve("snapshot"), chain.genesis(), OptionalLong.empty(), ProgressListener.NONE);
-        Snapshot.restore(folder.resolve("snapshot"), folder.resolve("copy"), chain.identity(), chain.verifier(), false, ProgressListener.NONE);
+        Snapshot.restore(
+                folder.resolve("snapshot"),
+                folder.resolve("copy"),
+                chain.identity(),
+                chain.verifier(),
+                false,
+                ProgressListener.NONE);
 
         try (ChainStore copy = ChainStore.open(folder.resolve("copy"), chain.identity())) {
             assertThat(copy.membership()).contains(chain.membership());
@@ -45,7 +51,14 @@ class SettledChainTest {
     void aPrunedNodeExportsNoSnapshotAfterAChangeOfTheVoters() {
         Path data = chain.recover().pay(3).writeTo(folder.resolve("data"), chain.height() - 1);
 
-        assertThatThrownBy(() -> Snapshot.export(data, folder.resolve("snapshot"), chain.genesis(), OptionalLong.empty(), ProgressListener.NONE)).hasMessageContaining("are pruned");
+        assertThatThrownBy(() ->
+                        Snapshot.export(
+                                data,
+                                folder.resolve("snapshot"),
+                                chain.genesis(),
+                                OptionalLong.empty(),
+                                ProgressListener.NONE))
+                .hasMessageContaining("are pruned");
     }
 
     @Test
@@ -55,7 +68,13 @@ class SettledChainTest {
         Path data = chain.add(new Write.Claim(claimed, 2, 1)).writeTo(folder.resolve("data"), chain.height() - 1);
 
         Backup.create(data, folder.resolve("backup"), chain.verifier(), ProgressListener.NONE);
-        Backup.restore(folder.resolve("backup"), folder.resolve("copy"), chain.identity(), chain.verifier(), false, ProgressListener.NONE);
+        Backup.restore(
+                folder.resolve("backup"),
+                folder.resolve("copy"),
+                chain.identity(),
+                chain.verifier(),
+                false,
+                ProgressListener.NONE);
 
         try (ChainStore copy = ChainStore.open(folder.resolve("copy"), chain.identity())) {
             assertThat(copy.membership()).contains(chain.membership());
@@ -68,10 +87,19 @@ class SettledChainTest {
     void aRepairKeepsClaimsDebtsThePauseAndTheLossOfLocksInAFormatThatOlderReleasesRefuse() {
         Transaction claimed = chain.spend(chain.coin());
         Transaction approved = chain.spend(chain.coin());
-        ApprovalBatch batch = ApprovalBatch.sign(chain.genesis().hash(), 2, List.of(), List.of(approved.txid()), chain.signer("founder-0"));
-        ClaimCertificate claims = new ClaimCertificate(approved.txid(), 2, List.of(new ApprovalBatch.Entry(batch, 0).approval()));
+        ApprovalBatch batch =
+                ApprovalBatch.sign(
+                        chain.genesis().hash(), 2, List.of(), List.of(approved.txid()), chain.signer("founder-0"));
+        ClaimCertificate claims =
+                new ClaimCertificate(approved.txid(), 2, List.of(new ApprovalBatch.Entry(batch, 0).approval()));
         ClosingPause pause = new ClosingPause(2, chain.height() + 1);
-        Path data = chain.add(new Write.Claim(claimed, 2, 5), new Write.Approve(approved, 2, 6, Optional.of(claims)), new Write.Pause(pause), new Write.LocksLost(4)).writeTo(folder.resolve("data"), 1);
+        Path data =
+                chain.add(
+                                new Write.Claim(claimed, 2, 5),
+                                new Write.Approve(approved, 2, 6, Optional.of(claims)),
+                                new Write.Pause(pause),
+                                new Write.LocksLost(4))
+                        .writeTo(folder.resolve("data"), 1);
         assertThat(StoreSummary.read(data).format()).isEqualTo(3);
 
         StoreFiles.reset(data, chain.identity(), false);

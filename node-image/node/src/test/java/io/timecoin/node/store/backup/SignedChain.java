@@ -101,7 +101,10 @@ public final class SignedChain {
     /** Like {@link #stubbed}, with the same genesis and keys, by somebody who has none of the private keys. */
     static SignedChain forged() {
         StubSignatures stubs = new StubSignatures();
-        return new SignedChain(stubs, name -> new Impostor(stubs.signer(name).publicKey(), stubs.signer("forger")), AdmissionRule.FREE);
+        return new SignedChain(
+                stubs,
+                name -> new Impostor(stubs.signer(name).publicKey(), stubs.signer("forger")),
+                AdmissionRule.FREE);
     }
 
     private record Impostor(PublicKey publicKey, Signer forger) implements Signer {
@@ -126,7 +129,8 @@ public final class SignedChain {
                         "signed",
                         NetworkType.TESTNET,
                         2,
-                        1_764_547_200, admission,
+                        1_764_547_200,
+                        admission,
                         IntStream.range(0, 4).mapToObj(i -> member("founder-" + i)).toList(),
                         Collections.nCopies(COINS, new Genesis.Allocation(address(payer).toString(), COIN)));
         head = ChainState.genesis(genesis);
@@ -283,7 +287,10 @@ public final class SignedChain {
 
     /** Adds a block that settles, with a payment that has no certificate. */
     SignedChain settle() {
-        append(BlockBuilder.next(genesis, head, membership, BlockTerms.settling(rules), List.of(spend(coin())), FEE), 0, membership.set().members());
+        append(
+                BlockBuilder.next(genesis, head, membership, BlockTerms.settling(rules), List.of(spend(coin())), FEE),
+                0,
+                membership.set().members());
         return this;
     }
 
