@@ -124,12 +124,12 @@ class ActivationTest extends ScriptedClaims {
 
     @Test
     void manyOldLocksAreReadInSlicesAndTheActivationWaitsForTheLast() {
-        world.payments(2_001).forEach(old -> world.disk.saveLocks(old, -OLD.toSeconds() * 10));
+        world.payments(2_001).forEach(old -> world.disk.saveLocks(old, 0));
 
         restart();
         assertThat(node.stance(NOW).isAble()).isFalse();
 
-        tickAfter(Duration.ofSeconds(2));
+        tickAfter(OLD);
         assertThat(node.stance(NOW).isAble()).isTrue();
         assertThat(node.lockStatus().unresolvedCount()).isEqualTo(2_001);
         assertThat(node.lockStatus().unresolved()).hasSize(LockStatus.LISTED);
