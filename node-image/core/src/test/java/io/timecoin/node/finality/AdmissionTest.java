@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which payments enter the mempool of masternode 0, and which of two conflicting ones stays. */
 class AdmissionTest extends ScriptedVoters {
     AdmissionTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.FOURTH);
     }
 
     private final Transaction payment = world.payment();
@@ -90,7 +90,7 @@ class AdmissionTest extends ScriptedVoters {
 
     @Test
     void anOrphanThatThisNodeHasLockedDoesNotYield() {
-        world.disk.saveLocks(orphan, 1);
+        world.disk.claim(orphan, 0, 1);
         restart();
 
         assertThat(refusal(payment)).isEqualTo(SubmissionOutcome.Reason.CONFLICT);
@@ -126,7 +126,7 @@ class AdmissionTest extends ScriptedVoters {
         Transaction child = world.paymentAfter(payment);
         assertThat(approvedAfter(payment, child)).containsExactly(payment.txid());
 
-        approveAtOthers(payment, 2);
+        approveAtOthers(payment, 3);
 
         assertThat(approvedAfter(spendOf(payment, -1), spendOf(payment, 1))).containsExactly(child.txid());
     }
@@ -164,6 +164,7 @@ class AdmissionTest extends ScriptedVoters {
 
     @Test
     void aPaymentWithAStoredCertificateDisplacesAConflictingOne() {
+        underRuleSet3();
         changeSet();
         gossip(conflicting);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the batching of approvals at one of four masternodes, which is isolated and so reaches no quorum. */
 class ApprovalPaceTest {
-    private final OneApprover world = new OneApprover(RuleSet.THIRD);
+    private final OneApprover world = new OneApprover(RuleSet.FOURTH);
     private final Finality finality = world.finality;
     private final Instant now = Instant.EPOCH.plusSeconds(60);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class BackPressureTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
 
-    private final OneApprover world = new OneApprover(RuleSet.THIRD);
+    private final OneApprover world = new OneApprover(RuleSet.FOURTH);
     private final Transaction first = world.payment();
     private final Transaction next = world.paymentAfter(first);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Payments that do not pay for their size get the block space that is left, and their locks need a stake. */
 class CheapPaymentsTest extends ScriptedPayers {
     CheapPaymentsTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.FOURTH);
     }
 
     private static final int BLOCK = 100_000;
@@ -42,7 +42,7 @@ class CheapPaymentsTest extends ScriptedPayers {
         assertThat(busy(flood.getLast())).as("while four are queued").contains(BusyCause.CHEAP);
         assertThat(approved()).hasSize(4);
         assertThat(busy(flood.getLast())).as("while four are in flight").contains(BusyCause.CHEAP);
-        flood.subList(0, 4).forEach(payment -> approveAtOthers(payment, 2));
+        flood.subList(0, 4).forEach(payment -> approveAtOthers(payment, 3));
         assertThat(busy(flood.getLast())).as("while four are final").contains(BusyCause.CHEAP);
 
         assertThat(node.needsFeeBySize()).isTrue();
@@ -80,7 +80,7 @@ class CheapPaymentsTest extends ScriptedPayers {
     @Test
     void oneThatCanNeverBeApprovedExpires() {
         Transaction lockedOut = cheap(QUARTER);
-        world.disk.saveLocks(conflictingWith(lockedOut), 0);
+        world.disk.claim(conflictingWith(lockedOut), 0, 0);
         accept(lockedOut);
 
         for (int minute = 0; minute < 11; minute++) {
@@ -97,7 +97,7 @@ class CheapPaymentsTest extends ScriptedPayers {
         large.forEach(this::gossip);
 
         assertThat(approved()).containsExactly(large.get(0).txid());
-        approveAtOthers(large.get(0), 2);
+        approveAtOthers(large.get(0), 3);
         assertThat(approved()).containsExactly(large.get(1).txid());
         tick(Duration.ofSeconds(9));
         assertThat(approved()).isEmpty();
@@ -107,6 +107,7 @@ class CheapPaymentsTest extends ScriptedPayers {
 
     @Test
     void whatTheTakeoverLocksIsApprovedWithoutLeftoverSpace() {
+        underRuleSet3();
         world.blocksCarry(BLOCK);
         List<Transaction> reported = List.of(cheap(3 * BLOCK), dust(3 * BLOCK), cheap(QUARTER));
 
@@ -131,7 +132,7 @@ class CheapPaymentsTest extends ScriptedPayers {
         assertThat(busy(dust(QUARTER))).as("after a restart").contains(BusyCause.DUST);
         assertThat(approvedAfter(locked.get(0))).as("which adds no lock").containsExactly(locked.get(0).txid());
 
-        approveAtOthers(locked.get(0), 2);
+        approveAtOthers(locked.get(0), 3);
         assertThat(approvedAfter(dust(MEGABYTE))).as("once one is final").hasSize(1);
         tick(Duration.ofSeconds(10));
         assertThat(busy(dust(QUARTER))).contains(BusyCause.DUST);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class EvictionTest extends ScriptedPayers {
     EvictionTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.FOURTH);
     }
 
     private static final int FULL = 24;

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** By default, a node takes no payment from its client whose fee looks like forgotten change. */
 class FeeLimitTest extends ScriptedPayers {
     FeeLimitTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.FOURTH);
     }
 
     private static final long TIME = TxOutput.UNITS_PER_TIME;

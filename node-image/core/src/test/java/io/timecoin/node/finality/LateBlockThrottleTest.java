@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** New payments wait when they make blocks late, and only then. */
 class LateBlockThrottleTest extends ScriptedPayers {
     LateBlockThrottleTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.FOURTH);
     }
 
     private static final Duration SLOW = Duration.ofSeconds(3);

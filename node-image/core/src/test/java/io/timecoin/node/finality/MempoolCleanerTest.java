@@ -28,7 +28,7 @@ class MempoolCleanerTest {
     /** Each payment has an input and an output. */
     private static final int PER_SLICE = 4;
 
-    private final OneApprover node = new OneApprover(RuleSet.THIRD);
+    private final OneApprover node = new OneApprover(RuleSet.FOURTH);
     private final Finality finality = node.restarted(new Slices(1, 1, 1, 1, 2 * PER_SLICE, 1, 1));
     private final List<Transaction> block = new ArrayList<>(node.payments(2 * PER_SLICE));
     private final Transaction last = node.payment();

@@ -38,7 +38,7 @@ class MempoolLimitsTest {
     /** The input count of the largest sweep. One more would exceed 1,000,000 bytes. */
     private static final int MOST_INPUTS = 6_943;
 
-    private final OneApprover world = new OneApprover(RuleSet.THIRD);
+    private final OneApprover world = new OneApprover(RuleSet.FOURTH);
     private Finality finality = world.finality;
     private Instant now = Instant.EPOCH.plusSeconds(60);
 

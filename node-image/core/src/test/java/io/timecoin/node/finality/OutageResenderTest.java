@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A voter resends what it locked while no quorum approved payments, and nothing else. */
 class OutageResenderTest extends ScriptedPayers {
     OutageResenderTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.FOURTH);
     }
 
     private static final Duration EXPIRY = Duration.ofSeconds(601);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PrefetchTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
 
-    private final OneApprover node = new OneApprover(RuleSet.THIRD);
+    private final OneApprover node = new OneApprover(RuleSet.FOURTH);
 
     @Test
     void outputsOfTheMempoolAreNotLookedForOnDisk() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class RebroadcasterTest {
     private static final int PAYMENTS = 40;
 
-    private final OneApprover world = new OneApprover(RuleSet.THIRD);
+    private final OneApprover world = new OneApprover(RuleSet.FOURTH);
     private Instant now = Instant.EPOCH.plusSeconds(60);
 
     /** Each has several kilobytes; repeatedly resending all at once kept a busy network from producing blocks. */

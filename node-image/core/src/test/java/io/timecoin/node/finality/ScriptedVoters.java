@@ -40,6 +40,12 @@ abstract class ScriptedVoters {
         node = world.finality;
     }
 
+    /** Starts again under the last rule set with a lock handover. */
+    void underRuleSet3() {
+        world.activate(RuleSet.THIRD);
+        restart();
+    }
+
     List<FinalityEffect> restart() {
         node = world.restarted();
         return take(new FinalityEvent.Started());
@@ -124,12 +130,17 @@ abstract class ScriptedVoters {
         }
     }
 
-    /** Returns the txids that the node approves after these payments are submitted. */
+    /**
+     * Returns the txids that the node approves, or under rule set 4 claims or approves, after these payments are
+     * submitted.
+     */
     List<Hash> approvedAfter(Transaction... payments) {
         Stream.of(payments).forEach(payment -> take(new FinalityEvent.Submitted(0, payment)));
         return take(new FinalityEvent.TimerFired(FinalityTimer.APPROVE)).stream()
                 .filter(FinalityEffect.Approve.class::isInstance)
-                .flatMap(effect -> ((FinalityEffect.Approve) effect).batch().txids().stream())
+                .map(effect -> ((FinalityEffect.Approve) effect).batch())
+                .flatMap(batch -> Stream.concat(batch.txids().stream(), batch.claims().stream()))
+                .distinct()
                 .toList();
     }
 

@@ -14,13 +14,14 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the transaction faults that protocol.md, Reference nodes lists, at one of four masternodes. */
 class TransactionFaultsTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
 
-    private final OneApprover world = new OneApprover(RuleSet.THIRD);
+    private final OneApprover world = new OneApprover(RuleSet.FOURTH);
     private final Transaction payment = world.payment();
 
     @Test
@@ -61,12 +62,13 @@ class TransactionFaultsTest {
         world.approvals(payment, 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));
 
         assertThat(step(new FinalityEvent.Gossiped(payment, false)))
-                .contains(new FinalityEffect.Lock(payment, NOW.getEpochSecond()));
+                .contains(new FinalityEffect.Owe(payment, 0, NOW.getEpochSecond(), Optional.empty()));
     }
 
     @Test
     void theOwnApprovalCounts() {
         step(new FinalityEvent.Submitted(1, payment));
+        world.claims(payment.txid(), 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));
         world.approvals(payment, 2).forEach(batch -> step(new FinalityEvent.Approved(batch)));
 
         assertThat(step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE)))

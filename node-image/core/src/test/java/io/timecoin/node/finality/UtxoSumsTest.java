@@ -26,7 +26,7 @@ class UtxoSumsTest {
     /** Each payment has an input and an output. */
     private static final int GROUP = Slices.DEFAULT.summedChanges() / 2;
 
-    private final OneApprover node = new OneApprover(RuleSet.THIRD);
+    private final OneApprover node = new OneApprover(RuleSet.FOURTH);
     private final List<Transaction> payments = node.payments(2 * GROUP + 1);
 
     @BeforeEach

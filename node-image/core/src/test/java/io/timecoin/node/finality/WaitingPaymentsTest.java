@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A payment that waits for a parent reserves nothing that is not its signer's. */
 class WaitingPaymentsTest extends ScriptedPayers {
     WaitingPaymentsTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.FOURTH);
     }
 
     private final Transaction parent = ordinary();
