@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The payments that keep the network's voters from activating rule set 4 (rule-sets.md). Each voter lists those that it
+ * The payments that keep the network's voters from activating rule set 4 (old-locks.md). Each voter lists those that it
  * has locked, so the two sides of a conflict come from different voters.
  */
 record UnresolvedPayments(Network network) {
