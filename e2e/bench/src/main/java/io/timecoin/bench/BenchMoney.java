@@ -1,9 +1,12 @@
 package io.timecoin.bench;
 
 import io.timecoin.bench.harness.BenchSandbox;
+import io.timecoin.bench.metrics.PaymentBenchMetrics;
+import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Image;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -35,6 +38,13 @@ final class BenchMoney extends Benchmark {
                             + " committedPerSecond and latencyMillis.median, and optionally the list peakMegabytes.")
     private Optional<Path> beside = Optional.empty();
 
+    @Option(
+            names = "--baseline",
+            paramLabel = "CHECKOUT",
+            description =
+                    "Measure the network of another built checkout too, before or after each round in turn, and print the ratio.")
+    private Optional<Path> baseline = Optional.empty();
+
     @Option(names = "--busy", description = "Use the settings for busy nodes, from " + BenchSandbox.BUSY + ".")
     private boolean busy;
 
@@ -65,6 +75,12 @@ final class BenchMoney extends Benchmark {
                             .formatted(RotatingComparison.MIN_ROUNDS));
         }
 
+        if (baseline.isPresent() && (rotate || rounds == 0)) {
+            throw CommandException.badInput("--baseline needs rounds, and cannot be combined with --rotate");
+        }
+        if (baseline.filter(checkout -> !Files.isExecutable(checkout.resolve("timenet"))).isPresent()) {
+            throw CommandException.badInput("--baseline: %s is no checkout of this project".formatted(baseline.get()));
+        }
         Optional<ComparisonRound> peer = beside.map(program -> new ComparisonRound(program, samples));
         Image image = sandbox.image(IMAGE);
         for (int i = 1; i <= rounds; i++) {
@@ -75,7 +91,7 @@ final class BenchMoney extends Benchmark {
             if (rotate) {
                 new RotatingComparison(payments, beside.orElseThrow(), samples).run(i);
             } else {
-                payments.measure(busy ? BenchSandbox.BUSY : BenchSandbox.DEFAULT, samples);
+                measureWithBaseline(sandbox, payments, i % 2 == 0);
                 if (peer.isPresent()) {
                     peer.get().run();
                 }
@@ -85,5 +101,28 @@ final class BenchMoney extends Benchmark {
             context.terminal().printErr("creating " + coins + " coins");
             new LargeUtxoSetRound(sandbox, image, samples).run(coins);
         }
+    }
+
+    /** This checkout's load generator measures both networks. */
+    private void measureWithBaseline(BenchSandbox sandbox, RotatingComparison.Payments own, boolean isBaselineFirst)
+            throws Exception {
+        String manifest = busy ? BenchSandbox.BUSY : BenchSandbox.DEFAULT;
+        if (baseline.isEmpty()) {
+            own.measure(manifest, samples);
+            return;
+        }
+        Samples other = new Samples();
+        PaymentRound ofBaseline = new PaymentRound(sandbox.ofCheckout(baseline.get()), other, manifest);
+        if (isBaselineFirst) {
+            ofBaseline.run(false);
+            own.measure(manifest, samples);
+        } else {
+            own.measure(manifest, samples);
+            ofBaseline.run(false);
+        }
+        double rate = other.last(PaymentBenchMetrics.SUSTAINED);
+        samples.add(PaymentBenchMetrics.CHECKOUT_RATE, rate);
+        samples.add(PaymentBenchMetrics.CHECKOUT_RATE_RATIO, samples.last(PaymentBenchMetrics.SUSTAINED) / rate);
+        samples.add(PaymentBenchMetrics.CHECKOUT_FINALITY, other.last(PaymentBenchMetrics.FINALITY_MEDIAN));
     }
 }

@@ -60,14 +60,22 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
 
     /** Builds the node of another built checkout. */
     public Image imageOf(Path checkout) {
-        CliContext other =
+        return new ImageSource(ofCheckout(checkout).context())
+                .build(ImageReference.parse("time-node:baseline"), Map.of());
+    }
+
+    /**
+     * Returns a view of this sandbox that starts networks with the programs of another built checkout. Do not close it.
+     */
+    public BenchSandbox ofCheckout(Path checkout) {
+        return new BenchSandbox(
                 new CliContext(
                         context.directories(),
                         context.java(),
                         Optional.of(checkout.toAbsolutePath()),
                         context.clock(),
-                        context.terminal());
-        return new ImageSource(other).build(ImageReference.parse("time-node:baseline"), Map.of());
+                        context.terminal()),
+                folder);
     }
 
     /** Returns the variables of the nodes of {@link #BUSY}. */

@@ -10,7 +10,9 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -52,23 +54,34 @@ public final class UnsupervisedNetwork implements AutoCloseable {
     }
 
     /**
-     * Starts four masternodes of one image, and waits for a full mesh.
+     * Starts four masternodes of one image under the newest rule set, and waits for a full mesh.
      *
      * @param folder the directory for its files; created if missing
      * @param blockInterval whole seconds; the first slot opens one interval from now
      */
     public static UnsupervisedNetwork start(CliContext context, Image image, Path folder, Duration blockInterval)
             throws IOException {
-        return start(context, Collections.nCopies(MASTERNODES, NodeVariant.of(image)), folder, blockInterval);
+        return start(
+                context,
+                Collections.nCopies(MASTERNODES, NodeVariant.of(image)),
+                folder,
+                blockInterval,
+                RuleSet.NEWEST);
     }
 
-    /** The same, with one masternode of each variant. */
+    /** The same, with one masternode of each variant. The chain begins under rule set 1, which every release knows. */
     public static UnsupervisedNetwork start(
             CliContext context, List<NodeVariant> variants, Path folder, Duration blockInterval) throws IOException {
+        return start(context, variants, folder, blockInterval, RuleSet.FIRST);
+    }
+
+    private static UnsupervisedNetwork start(
+            CliContext context, List<NodeVariant> variants, Path folder, Duration blockInterval, RuleSet rules)
+            throws IOException {
         Files.createDirectories(folder);
         UnsupervisedNetwork network = new UnsupervisedNetwork(context, folder, variants);
         try {
-            network.start(context, folder, blockInterval);
+            network.start(context, folder, blockInterval, rules);
             return network;
         } catch (IOException | RuntimeException e) {
             network.close();
@@ -76,7 +89,7 @@ public final class UnsupervisedNetwork implements AutoCloseable {
         }
     }
 
-    private void start(CliContext context, Path folder, Duration blockInterval) throws IOException {
+    private void start(CliContext context, Path folder, Duration blockInterval, RuleSet rules) throws IOException {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < variants.size(); i++) {
             MasternodeKey key = MasternodeKey.generate();
@@ -91,6 +104,8 @@ public final class UnsupervisedNetwork implements AutoCloseable {
                                 NetworkType.TESTNET,
                                 Math.toIntExact(blockInterval.toSeconds()),
                                 now.getEpochSecond(),
+                                AdmissionRule.CLOSED,
+                                rules,
                                 members,
                                 TestnetFunding.allocations(funding.publicKey()))
                         .toJson());

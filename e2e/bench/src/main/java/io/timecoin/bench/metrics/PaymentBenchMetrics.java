@@ -79,6 +79,9 @@ public final class PaymentBenchMetrics {
     public static final BenchMetric LATENCY_RATIO =
             new BenchMetric("median finality / baseline", TIMES, atMost(1))
                     .withJsonName("finality, median, of the peer's in the same round");
+    public static final BenchMetric CHECKOUT_RATE = new BenchMetric("peak throughput of the other checkout", "/s");
+    public static final BenchMetric CHECKOUT_RATE_RATIO = new BenchMetric("peak throughput / other checkout", TIMES);
+    public static final BenchMetric CHECKOUT_FINALITY = new BenchMetric("median finality of the other checkout", "ms");
     public static final BenchMetric BUSY_RATIO = new BenchMetric("peak throughput, busy / defaults", TIMES);
 
     private PaymentBenchMetrics() {}
