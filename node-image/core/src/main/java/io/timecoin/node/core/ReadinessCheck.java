@@ -251,7 +251,9 @@ final class ReadinessCheck {
         List<ApprovalObstacle> obstacles = finality.state().obstacles();
         long from = driver.abstention().approvesFrom();
         if (obstacles.contains(ApprovalObstacle.NOT_A_VOTER)) {
-            return "";
+            return driver.abstention().isUnfitForSeat() && chain.membership().standby(own).isPresent()
+                    ? "; it has lost its locks, and lets a few blocks pass before it asks for a seat"
+                    : "";
         }
         if (obstacles.contains(ApprovalObstacle.REWIND)) {
             return "; before it approves payments, it " + AWAITS_REWIND;

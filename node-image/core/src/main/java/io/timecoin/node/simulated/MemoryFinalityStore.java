@@ -343,6 +343,11 @@ public final class MemoryFinalityStore implements FinalityStore {
     }
 
     @Override
+    public Stream<Hash> pendingTxids() {
+        return List.copyOf(pending.keySet()).stream();
+    }
+
+    @Override
     public long pendingCount() {
         return pending.size();
     }

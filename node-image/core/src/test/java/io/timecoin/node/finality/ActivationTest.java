@@ -6,9 +6,12 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.ForgetList;
 import io.timecoin.node.status.LockStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +65,31 @@ class ActivationTest extends ScriptedClaims {
         assertThat(node.judge(world.closing()).coversDebts()).isTrue();
         take(world.close());
         assertThat(claims(sign(rival))).containsExactly(rival.txid());
+    }
+
+    @Test
+    void aTimeNamesThePaymentsThatWereLockedBeforeIt() {
+        freeze();
+
+        for (Instant before : List.of(NOW, NOW.plusSeconds(1))) {
+            world.settle(node, new FinalityEvent.Named(new ForgetList(Set.of(), Optional.of(before))), NOW.plus(OLD));
+
+            assertThat(node.judge(world.closing()).coversDebts()).isEqualTo(before.isAfter(NOW));
+        }
+    }
+
+    @Test
+    void aForgottenPaymentIsADebtAgainOnceItsCertificateTurnsUp() {
+        freeze();
+        world.nextSlot = world.nextSlot.plus(Duration.ofHours(1));
+        restart();
+        gossip(rival);
+        name(payment, OLD);
+        assertThat(node.judge(world.closing()).coversDebts()).isTrue();
+
+        world.disk.saveCertificate(world.certificate(payment, 0));
+
+        assertThat(node.judge(world.closing()).coversDebts()).isFalse();
     }
 
     @Test
@@ -152,6 +180,9 @@ class ActivationTest extends ScriptedClaims {
     }
 
     private void name(Transaction forgotten, Duration after) {
-        world.settle(node, new FinalityEvent.Named(Set.of(forgotten.txid())), NOW.plus(after));
+        world.settle(
+                node,
+                new FinalityEvent.Named(new ForgetList(Set.of(forgotten.txid()), Optional.empty())),
+                NOW.plus(after));
     }
 }

@@ -254,6 +254,8 @@ final class StoreModel {
         assertThat(Set.copyOf(stored).containsAll(required)).as("all locked payments are pending").isTrue();
         assertThat(stored).doesNotHaveDuplicates().allMatch(payment -> pending.containsKey(payment.txid()));
         assertThat(store.pendingCount()).isEqualTo(stored.size());
+        assertThat(store.pendingTxids())
+                .containsExactlyInAnyOrderElementsOf(stored.stream().map(Transaction::txid).toList());
         for (Transaction payment : named) {
             assertThat(store.transaction(payment.txid())).isEqualTo(Optional.of(payment).filter(stored::contains));
             Optional<ClaimCertificate> quorum = Optional.ofNullable(claims.get(payment.txid()));

@@ -375,17 +375,26 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public long pendingCount() {
-        long count = journal.transactionCount();
+        return journal.transactionCount() + evictedTxids().count();
+    }
+
+    @Override
+    public Stream<Hash> pendingTxids() {
+        return Stream.concat(journal.transactions().stream().map(Transaction::txid), evictedTxids());
+    }
+
+    private Stream<Hash> evictedTxids() {
         if (rows.isKnownEmpty(Column.PENDING)) {
-            return count;
+            return Stream.empty();
         }
         Bytes end = Bytes.fromHex("ff".repeat(Hash.LENGTH + 1));
-        List<Bytes> keys = rows.keys(Column.PENDING, Bytes.EMPTY, end, KEYS_PER_PAGE);
-        while (!keys.isEmpty()) {
-            count += keys.stream().filter(key -> journal.transaction(new Hash(key)).isEmpty()).count();
-            keys = rows.keys(Column.PENDING, LedgerCodec.after(keys.getLast()), end, KEYS_PER_PAGE);
-        }
-        return count;
+        return Stream.iterate(
+                        rows.keys(Column.PENDING, Bytes.EMPTY, end, KEYS_PER_PAGE),
+                        keys -> !keys.isEmpty(),
+                        keys -> rows.keys(Column.PENDING, LedgerCodec.after(keys.getLast()), end, KEYS_PER_PAGE))
+                .flatMap(List::stream)
+                .map(Hash::new)
+                .filter(txid -> journal.transaction(txid).isEmpty());
     }
 
     /** Returns the pending transactions that were evicted from the journal to their own rows. */

@@ -5,10 +5,12 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.finality.api.FeeLimit;
+import io.timecoin.node.finality.api.ForgetList;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.recovery.RecoveryRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** An input to the node's state machine. */
@@ -75,9 +77,10 @@ public sealed interface NodeEvent {
     /**
      * Replaces the list of old, contested payments that the node's owner agrees to forget when rule set 4 activates.
      */
-    record PaymentsNamed(Set<Hash> txids) implements NodeEvent {
-        public PaymentsNamed {
-            txids = Set.copyOf(txids);
+    record PaymentsNamed(ForgetList payments) implements NodeEvent {
+        /** Names payments by their txids alone. */
+        public PaymentsNamed(Set<Hash> txids) {
+            this(new ForgetList(txids, Optional.empty()));
         }
     }
 

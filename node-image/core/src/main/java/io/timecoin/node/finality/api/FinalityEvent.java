@@ -6,10 +6,8 @@ import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.crypto.Hash;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** An input to {@link Finality}. A {@link FinalityVerifier} has already checked approvals and certificates. */
 public sealed interface FinalityEvent {
@@ -50,7 +48,7 @@ public sealed interface FinalityEvent {
     record Intended(boolean wantsClosing, boolean mayActivate) implements FinalityEvent {}
 
     /** Replaces the payments that the node's owner agrees to forget when rule set 4 activates. */
-    record Named(Set<Hash> txids) implements FinalityEvent {}
+    record Named(ForgetList payments) implements FinalityEvent {}
 
     /**
      * A voter of the current set approved or claimed transactions.

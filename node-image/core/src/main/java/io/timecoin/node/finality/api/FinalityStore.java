@@ -41,6 +41,9 @@ public interface FinalityStore {
      */
     Stream<Transaction> pending();
 
+    /** Lazily reads the txids of the {@link #pending} transactions, which is much cheaper. */
+    Stream<Hash> pendingTxids();
+
     /** Returns about how many transactions {@link #pending} has, without reading them. */
     long pendingCount();
 

@@ -11,6 +11,7 @@ import io.timecoin.node.finality.api.ClosingStance;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.ForgetList;
 import io.timecoin.node.finality.approval.LockRules;
 import io.timecoin.node.finality.approval.Votes;
 import io.timecoin.node.finality.closing.KnownRivals;
@@ -75,8 +76,8 @@ public final class HandoverRules implements LockRules {
     }
 
     /** Replaces the payments that the node's owner agrees to forget. */
-    public void name(Set<Hash> txids) {
-        unresolved.name(txids);
+    public void name(ForgetList payments) {
+        unresolved.name(payments);
     }
 
     /** Notes whether enough voters have signalled rule set 4. */
@@ -185,7 +186,7 @@ public final class HandoverRules implements LockRules {
 
     @Override
     public Stream<Transaction> debts() {
-        return handover.lockedTransactions().filter(payment -> !unresolved.isForgotten(payment));
+        return unresolved.debts();
     }
 
     @Override

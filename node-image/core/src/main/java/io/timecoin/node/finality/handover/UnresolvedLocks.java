@@ -9,6 +9,7 @@ import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.ForgetList;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.closing.KnownRivals;
 import io.timecoin.node.finality.mempool.Mempool;
@@ -25,10 +26,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Prepares this voter's old locks for the block that activates rule set 4, which must hold their payments
@@ -61,7 +65,8 @@ final class UnresolvedLocks {
     private final Consumer<Transaction> admit;
     private final Step<FinalityEffect> step;
     private final Deque<Hash> unsent = new ArrayDeque<>();
-    private Set<Hash> named = Set.of();
+    private ForgetList named = ForgetList.NONE;
+    private Set<Hash> forgotten = Set.of();
     private List<Entry> entries = List.of();
     private List<LockStatus.Unresolved> waitedFor = List.of();
     private Optional<Instant> scannedAt = Optional.empty();
@@ -89,8 +94,8 @@ final class UnresolvedLocks {
         this.step = step;
     }
 
-    void name(Set<Hash> txids) {
-        named = txids;
+    void name(ForgetList payments) {
+        named = payments;
         list();
     }
 
@@ -163,6 +168,11 @@ final class UnresolvedLocks {
     }
 
     private void list() {
+        forgotten =
+                entries.stream()
+                        .filter(this::isForgotten)
+                        .map(Entry::txid)
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
         waitedFor =
                 entries.stream()
                         .filter(entry -> (isOld(entry) || isContested(entry)) && !isForgotten(entry))
@@ -193,20 +203,35 @@ final class UnresolvedLocks {
         }
     }
 
+    /** Lazily returns the payments that a lock report would list, less the forgotten ones. */
+    Stream<Transaction> debts() {
+        return store.pendingTxids()
+                .filter(txid -> !isStillForgotten(txid))
+                .flatMap(txid -> locked.findUndecided(txid).stream())
+                .filter(payment -> !isForgotten(payment));
+    }
+
+    /**
+     * Spares the reads of a forgotten payment: for a hundred thousand, they would outlast the rounds of the activation.
+     */
+    private boolean isStillForgotten(Hash txid) {
+        return forgotten.contains(txid) && mempool.find(txid).isEmpty() && store.pendingCertificate(txid).isEmpty();
+    }
+
     /**
      * Whether the activation may leave the payment out. An offline payee may hold its certificate, so that takes
      * consent.
      */
-    boolean isForgotten(Transaction payment) {
-        return isNamed(payment.txid()) && isUnresolved(payment) && isForgotten(entryOf(payment));
+    private boolean isForgotten(Transaction payment) {
+        return isUnresolved(payment) && isForgotten(entryOf(payment));
     }
 
     private boolean isForgotten(Entry entry) {
-        return isNamed(entry.txid()) && isOld(entry) && isContested(entry);
+        return isNamed(entry) && isOld(entry) && isContested(entry);
     }
 
-    private boolean isNamed(Hash txid) {
-        return named.contains(txid);
+    private boolean isNamed(Entry entry) {
+        return named.names(entry.txid(), entry.since());
     }
 
     private boolean isOld(Entry entry) {

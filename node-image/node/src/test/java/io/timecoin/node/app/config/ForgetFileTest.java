@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.finality.api.ForgetList;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,14 +23,17 @@ class ForgetFileTest {
     @Test
     void itNamesOneTxidOnEachLineAndNoneOnceItIsDeleted() throws Exception {
         Path path = folder.resolve("forget.txt");
-        WatchedFile<Set<Hash>> file = ForgetFile.at(path);
+        WatchedFile<ForgetList> file = ForgetFile.at(path);
         assertThat(file.readIfChanged()).isEmpty();
 
         Files.writeString(path, "# agreed by all owners\n\n  " + TXID.toHex() + " # to the shop\r\n");
-        assertThat(file.readIfChanged()).contains(Set.of(TXID));
+        assertThat(file.readIfChanged()).contains(new ForgetList(Set.of(TXID), Optional.empty()));
+
+        Files.writeString(path, "before 1970-01-01T00:01:00Z\n");
+        assertThat(file.readIfChanged()).contains(new ForgetList(Set.of(), Optional.of(Instant.ofEpochSecond(60))));
 
         Files.delete(path);
-        assertThat(file.readIfChanged()).contains(Set.of());
+        assertThat(file.readIfChanged()).contains(ForgetList.NONE);
     }
 
     @Test
