@@ -27,10 +27,32 @@ class CiRunTest {
 
         assertThat(result.code()).isZero();
         assertThat(result.output())
-                .startsWith("everything=no\ntimenet test -Dfailsafe")
+                .startsWith("timenet test -DskipITs\neverything=no\n")
                 .containsPattern("\ntimenet test --slow .*-Dquarkus.build.skip=true")
                 .doesNotContain("--all")
                 .endsWith("the closing line\n");
+    }
+
+    /** The installation and the quick tests each open one end of a pipe, which blocks until the other does too. */
+    @Test
+    void theInstallationRunsBesideTheQuickTestsAndEndsBeforeTheSlowOnes() throws Exception {
+        repository.write(".ci/programs", "[ -e installed ] || { mkfifo pipe; read -r _ <pipe; touch installed; }\n");
+        repository.script(
+                "timenet",
+                """
+                if [ "$2" = --slow ]; then exec test -e installed; fi
+                until [ -p pipe ]; do sleep 0.01; done
+                echo >pipe
+                """);
+
+        assertThat(repository.run(".ci/run", Map.of()).code()).isZero();
+    }
+
+    @Test
+    void aFailedQuickRunEndsTheRun() throws Exception {
+        Result result = repository.run(".ci/run", Map.of("FAILING", "-DskipITs"));
+
+        assertThat(result).isEqualTo(new Result(1, "timenet test -DskipITs\n"));
     }
 
     @Test
