@@ -51,10 +51,10 @@ class TestnetIT {
     private static final BigDecimal INITIAL = new BigDecimal("10000");
 
     /**
-     * Without AOT caches the start takes about 30 CPU seconds, and beside kind's nodes a container can get as little as
-     * a seventh of a core.
+     * The start takes up to 30 CPU seconds, and beside kind's nodes a container can get as little as a seventh of a
+     * core.
      */
-    private static final Duration UNTRAINED_STARTUP = Duration.ofMinutes(8);
+    private static final Duration STARTUP = Duration.ofMinutes(8);
 
     @BeforeAll
     void loadImage() throws IOException {
@@ -94,6 +94,7 @@ class TestnetIT {
                         """);
         try (TimeTestnetContainer own =
                 new TimeTestnetContainer(IMAGE)
+                        .withStartupTimeout(STARTUP)
                         .withManifest(manifest)
                         .withToken(UUID.randomUUID().toString())
                         .withRecoveryPhrase(Mnemonic.generate().words())) {
@@ -113,7 +114,7 @@ class TestnetIT {
         CurrentRelease release = CurrentRelease.get();
         String image = release.image("time-testnet");
         Docker.load(release.archive("time-testnet"));
-        try (TimeTestnetContainer released = new TimeTestnetContainer(image).withStartupTimeout(UNTRAINED_STARTUP)) {
+        try (TimeTestnetContainer released = new TimeTestnetContainer(image).withStartupTimeout(STARTUP)) {
             released.start();
             Node node = gateway(released);
             long height = node.height();
@@ -138,6 +139,7 @@ class TestnetIT {
         /** Configured as on Kubernetes: a read-only root file system, no capabilities, and the chain in a volume. */
         private TimeTestnetContainer restricted() {
             return new TimeTestnetContainer(IMAGE)
+                    .withStartupTimeout(STARTUP)
                     .withCreateContainerCmdModifier(create ->
                             Objects.requireNonNull(create.getHostConfig())
                                     .withReadonlyRootfs(true)
