@@ -6,6 +6,7 @@ import io.timecoin.cli.context.ProgramFiles;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.release.Release;
 import io.timecoin.timecli.TimeCli;
+import io.timecoin.timecli.TrainingRun;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
@@ -69,7 +70,7 @@ final class Launcher {
 
     private static String classPath(Class<?> program) {
         Stream<Path> parts;
-        if (program == TimeCli.class) {
+        if (program == TimeCli.class || program == TrainingRun.class) {
             parts = Stream.of(HOME.resolve("node-image/time-cli/target/lib/*"));
         } else if (program == Release.class) {
             parts =
@@ -89,9 +90,7 @@ final class Launcher {
 
     private static Path trainTimeCli() {
         Path cache = Path.of("target", "time-cli.aot").toAbsolutePath();
-        List<String> command = command(TimeCli.class, AotCache.writing(cache), List.of());
-        command.add("--help");
-        Command.run(command);
+        Command.run(command(TrainingRun.class, AotCache.writing(cache), List.of()));
         assertThat(cache).isNotEmptyFile();
         return cache;
     }
