@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,6 +47,7 @@ final class StubNode implements AutoCloseable {
     private final StubServer server;
     private final Map<String, Function<JsonNode, String>> results = new ConcurrentHashMap<>();
     private final Map<String, String> errors = new ConcurrentHashMap<>();
+    private final Map<String, Queue<String>> nextErrors = new ConcurrentHashMap<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile String secret = SECRET;
     private volatile Supplier<String> status = () -> SYNCED;
@@ -137,6 +140,11 @@ final class StubNode implements AutoCloseable {
         errors.put(method, json);
     }
 
+    /** Adds an error for one call of a method, ahead of its prepared response. */
+    void refuseNext(String method, String json) {
+        nextErrors.computeIfAbsent(method, _ -> new ConcurrentLinkedQueue<>()).add(json);
+    }
+
     /** Each call as {@code method[params]}, in order. */
     List<String> calls() {
         return calls;
@@ -153,7 +161,10 @@ final class StubNode implements AutoCloseable {
     private JsonNode call(String method, JsonNode parameters) throws Refusal, IOException {
         String call = method + parameters;
         calls.add(call);
-        String error = errors.getOrDefault(call, errors.getOrDefault(method, ""));
+        String error =
+                Optional.ofNullable(nextErrors.get(method))
+                        .map(Queue::poll)
+                        .orElseGet(() -> errors.getOrDefault(call, errors.getOrDefault(method, "")));
         if (!error.isEmpty()) {
             throw new Refusal(error);
         }

@@ -5,10 +5,12 @@ import io.timecoin.api.ApiMethod;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletQueries;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.option.ProgressReporter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +78,10 @@ public final class MethodCommand implements Callable<Integer> {
         }
         try (RpcClient client = node.client(context)) {
             effect().ifPresent(context.terminal()::onInterrupt);
-            output.print(context.terminal(), client.callWith(method.name(), arguments));
+            JsonNode result =
+                    WalletQueries.untilCounted(
+                            () -> client.callWith(method.name(), arguments), new ProgressReporter(context));
+            output.print(context.terminal(), result);
             remark(client, arguments.size()).ifPresent(context.terminal()::printErr);
         }
         return ExitCode.OK.number();

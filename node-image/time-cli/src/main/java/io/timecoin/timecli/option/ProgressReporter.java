@@ -1,4 +1,4 @@
-package io.timecoin.timecli.wallet.session;
+package io.timecoin.timecli.option;
 
 import io.timecoin.cli.context.CliContext;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.timecoin.timecli.wallet.session;
+package io.timecoin.timecli.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

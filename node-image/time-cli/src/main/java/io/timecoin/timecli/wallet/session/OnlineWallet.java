@@ -10,6 +10,7 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.option.ProgressReporter;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.NodeException;
