@@ -199,12 +199,14 @@ public final class WalletCalls {
     /**
      * A confirmed transaction that involves the requested addresses. Fields that need a pruned block are empty.
      *
+     * @param block the hash of its block; empty if the node does not report it
      * @param spent the sum of the inputs from those addresses
      * @param recipients empty unless one of those addresses is a sender
      */
     public record Transfer(
             Cursor cursor,
             Hash txid,
+            Optional<Hash> block,
             Optional<Instant> time,
             Optional<Long> fee,
             Optional<Long> spent,
@@ -221,6 +223,7 @@ public final class WalletCalls {
             return new Transfer(
                     Cursor.parse(json.path("cursor").asText()),
                     Results.hash(json.path("txid")),
+                    field(json, "blockhash").map(Results::hash),
                     field(json, "time").map(WalletCalls::time),
                     field(json, "fee").map(Results::units),
                     field(json, "spent").map(Results::units),

@@ -319,6 +319,7 @@ methods:
         result:
           name: page
           value: {cursor: '7:2', more: false, complete_from: 0, transfers: [{cursor: '0:0', height: 0, time: 1764547200,
+            blockhash: 062446a00f5dc1aa0c842ce4e1beb400ee89ead29c247c14a44921dd7b5e1dea,
             txid: 9ef81c480a00a5289a67f18b7c8beb070ef8fb6cbcbca45ce6ee4c0b4a4ebd67, fee: 0.0, spent: 0.0, senders: [],
             recipients: [], received: [{address: TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm, vout: 0, amount: 100.00000000}]}]}
 
@@ -1082,6 +1083,7 @@ components:
         cursor: {$ref: '#/components/schemas/Cursor'}
         txid: {$ref: '#/components/schemas/Hash'}
         height: {$ref: '#/components/schemas/Height'}
+        blockhash: {$ref: '#/components/schemas/Hash'}
         time: {$ref: '#/components/schemas/Seconds'}
         fee: {$ref: '#/components/schemas/Amount'}
         spent: {type: number, minimum: 0, description: The sum of the inputs of the addresses asked for.}

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.wallet.WalletFile;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -118,6 +121,33 @@ class DepositsTest {
         JsonNode printed = new JsonMapper().readTree(shell.out());
         assertThat(printed.path("deposits").findValuesAsText("cursor")).containsExactly("6:1:" + BLOCK, "7:1:" + BLOCK);
         assertThat(printed.path("cursor").asText()).isEqualTo("7:1:" + BLOCK);
+    }
+
+    @Test
+    void depositsInManyBlocksTakeNoCallForEachBlock() {
+        List<String> cursors = IntStream.rangeClosed(1, 500).mapToObj(i -> "%d:0:%064x".formatted(i, i)).toList();
+        String transfer =
+                """
+                {"cursor":"%d:0","blockhash":"%064x","txid":"%s","received":[{"address":"%s","vout":0,"amount":1}]}
+                """;
+        String page =
+                IntStream.rangeClosed(1, 500)
+                        .mapToObj(i -> transfer.formatted(i, i, TXID, shell.address()))
+                        .collect(
+                                Collectors.joining(
+                                        ",", "{\"cursor\":\"500:0\",\"complete_from\":0,\"transfers\":[", "]}"));
+        shell.node()
+                .answerWith(
+                        "listtransfers",
+                        asked ->
+                                asked.path(0).toString().contains(shell.address())
+                                        ? page
+                                        : "{\"transfers\":[],\"complete_from\":0}");
+
+        assertThat(deposits()).as(shell.err()).isZero();
+
+        assertThat(shell.out().lines().map(line -> line.substring(0, line.indexOf(' ')))).isEqualTo(cursors);
+        assertThat(shell.node().calls()).filteredOn(call -> call.startsWith("getblockhash")).hasSizeLessThan(5);
     }
 
     @Test

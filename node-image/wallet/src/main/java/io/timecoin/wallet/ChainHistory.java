@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The node queries that a {@link DepositFeed} needs. Its cursors carry no block hash. */
+/** The node queries that a {@link DepositFeed} needs. Its cursors may lack the block hash, which then takes a query. */
 public interface ChainHistory {
     /**
      * An output of a transaction in a block.

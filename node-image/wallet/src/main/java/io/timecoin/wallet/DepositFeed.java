@@ -153,6 +153,9 @@ public record DepositFeed(ChainHistory chain) {
 
     private DepositCursor withHash(DepositCursor cursor, Map<Long, Optional<Hash>> known)
             throws NodeException, InterruptedException {
+        if (cursor.block().isPresent()) {
+            return cursor;
+        }
         if (!known.containsKey(cursor.height())) {
             known.put(cursor.height(), chain.blockHash(cursor.height()));
         }

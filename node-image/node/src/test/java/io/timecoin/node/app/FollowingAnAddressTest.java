@@ -66,6 +66,8 @@ class FollowingAnAddressTest {
         }
         JsonNode seen = node.call("listtransfers", List.of(SHOP));
         assertThat(seen.findValuesAsText("txid")).containsExactly(first);
+        assertThat(seen.at("/transfers/0/blockhash").asText())
+                .isEqualTo(node.call("getblockhash", seen.at("/transfers/0/height").asLong()).asText());
         assertThat(seen.at("/transfers/0/fee").decimalValue()).isEqualByComparingTo("1");
         assertThat(seen.at("/transfers/0/senders/0").asText())
                 .isEqualTo(Address.of(node.signer().publicKey(), NetworkType.TESTNET).toString());

@@ -124,6 +124,7 @@ record TransferMethod(NodeQuery node) {
                                 .put("cursor", cursor(location))
                                 .put("txid", confirmed.transaction().txid().toHex())
                                 .put("height", location.height())
+                                .put("blockhash", confirmed.block().hash().toHex())
                                 .put("time", confirmed.block().header().timestamp());
                 describe(confirmed.transaction(), confirmed.spent(), addresses, json);
                 items += json.valueStream().mapToInt(JsonNode::size).sum();

@@ -35,10 +35,6 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     private final RpcClient client;
     private final Consumer<String> progress;
 
-    private interface RpcQuery<T> {
-        T run() throws RpcException, InterruptedException;
-    }
-
     public RpcWalletNode(RpcClient client, Consumer<String> progress) {
         this.client = client;
         this.progress = progress;
@@ -267,10 +263,12 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     private static Stream<Received> received(WalletCalls.Transfer transfer) {
+        DepositCursor cursor =
+                new DepositCursor(transfer.cursor().height(), transfer.cursor().position(), transfer.block());
         return transfer.received().stream()
                 .map(output ->
                         new Received(
-                                cursor(transfer.cursor()),
+                                cursor,
                                 new Coin(
                                         new OutPoint(transfer.txid(), output.vout()), output.units(), output.address()),
                                 transfer.senders(),
@@ -293,7 +291,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
         }
     }
 
-    private static <T> T query(RpcQuery<T> question) throws NodeException, InterruptedException {
+    private static <T> T query(WalletQueries.Query<T> question) throws NodeException, InterruptedException {
         try {
             return question.run();
         } catch (RpcException e) {

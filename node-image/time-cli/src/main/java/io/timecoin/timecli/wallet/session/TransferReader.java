@@ -67,6 +67,7 @@ public record TransferReader(RpcClient node, Collection<Address> addresses) {
         return new WalletCalls.Transfer(
                 one.cursor(),
                 one.txid(),
+                one.block(),
                 one.time(),
                 one.fee(),
                 one.spent().flatMap(part -> other.spent().map(rest -> part + rest)),
