@@ -1,6 +1,7 @@
 package io.timecoin.cli;
 
 import io.timecoin.api.text.Secrets;
+import io.timecoin.api.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.timecoin.node.app.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.timecoin.api.text.Spelling;
 import io.timecoin.node.settings.Setting;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -88,7 +89,8 @@ final class RawSettings {
     }
 
     private static String unknownKey(String key) {
-        String meant = NameSuggester.of(key, Setting.keys()).map(known -> "; do you mean " + known + "?").orElse("");
+        String meant =
+                Spelling.withinOneEdit(key, Setting.keys()).map(known -> "; do you mean " + known + "?").orElse("");
         return "unknown key" + meant + "; known keys: " + String.join(", ", Setting.keys());
     }
 
@@ -118,7 +120,7 @@ final class RawSettings {
     /** Suggests the node's variables that a name may be a typo of; empty for another program's variable. */
     private static Optional<String> suggestVariable(String variable) {
         List<String> ours = Setting.variables();
-        return NameSuggester.of(variable, ours)
+        return Spelling.withinOneEdit(variable, ours)
                 .or(() ->
                         OWN_SECTIONS.stream()
                                 .filter(variable::startsWith)

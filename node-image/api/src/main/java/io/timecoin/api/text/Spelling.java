@@ -1,8 +1,9 @@
-package io.timecoin.cli;
+package io.timecoin.api.text;
 
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Finds the names that a mistyped word may stand for. */
@@ -31,6 +32,14 @@ public final class Spelling {
                 .distinct()
                 .limit(MAX_SUGGESTIONS)
                 .toList();
+    }
+
+    /** Returns the first name that differs only in case, or by one wrong, missing, extra or swapped letter. */
+    public static Optional<String> withinOneEdit(String typed, Collection<String> names) {
+        return names.stream()
+                .filter(name -> Math.abs(name.length() - typed.length()) <= 1)
+                .filter(name -> distance(typed.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT)) <= 1)
+                .findFirst();
     }
 
     private static String plain(String word) {
