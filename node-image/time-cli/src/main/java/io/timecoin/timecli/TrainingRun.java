@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,7 +44,12 @@ public final class TrainingRun {
         TextLocale.install();
         Map<String, String> results = results();
         Path folder = Files.createTempDirectory("time-cli-training-");
-        HttpServer node = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", call -> answer(call, results));
+        HttpServer node =
+                HttpServer.create(
+                        new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0),
+                        0,
+                        "/",
+                        call -> answer(call, results));
         node.start();
         try {
             runCommands(folder, node.getAddress().getPort());

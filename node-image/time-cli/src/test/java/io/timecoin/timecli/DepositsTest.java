@@ -126,13 +126,13 @@ class DepositsTest {
     @Test
     void depositsInManyBlocksTakeNoCallForEachBlock() {
         List<String> cursors = IntStream.rangeClosed(1, 500).mapToObj(i -> "%d:0:%064x".formatted(i, i)).toList();
-        String transfer =
-                """
-                {"cursor":"%d:0","blockhash":"%064x","txid":"%s","received":[{"address":"%s","vout":0,"amount":1}]}
-                """;
         String page =
                 IntStream.rangeClosed(1, 500)
-                        .mapToObj(i -> transfer.formatted(i, i, TXID, shell.address()))
+                        .mapToObj(i ->
+                                """
+                                {"cursor":"%d:0","blockhash":"%064x","txid":"%s","received":[{"address":"%s","vout":0,"amount":1}]}
+                                """
+                                        .formatted(i, i, TXID, shell.address()))
                         .collect(
                                 Collectors.joining(
                                         ",", "{\"cursor\":\"500:0\",\"complete_from\":0,\"transfers\":[", "]}"));
