@@ -18,7 +18,7 @@ import java.util.TreeSet;
 /**
  * Reads the old, contested payments that this node's owner agrees to forget when rule set 4 activates: one txid or
  * {@code before TIME} on each line, and comments after {@code #}. The file may change at runtime; a missing file names
- * none.
+ * none. A time in the future is refused, because it would consent to forgetting payments that are yet to be made.
  */
 public final class ForgetFile {
     /** A fixed name lets a platform write the file without a setting that older nodes reject. */
@@ -54,12 +54,13 @@ public final class ForgetFile {
             } else if (!text.isEmpty()) {
                 String place = path + ": line " + (i + 1);
                 timeOf(text)
+                        .filter(time -> !time.isAfter(Instant.now()))
                         .ifPresentOrElse(
                                 times::add,
                                 () ->
                                         problems.add(
                                                 place,
-                                                "must be a txid of 64 hex digits, or a time such as: before 2027-01-31T12:00:00Z"));
+                                                "must be a txid of 64 hex digits, or a time in the past such as: before 2026-01-31T12:00:00Z"));
             }
         }
         problems.throwIfAny();

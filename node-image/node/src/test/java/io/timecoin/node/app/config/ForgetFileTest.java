@@ -44,4 +44,11 @@ class ForgetFileTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("line 2");
     }
+
+    @Test
+    void aTimeInTheFutureRefusesTheFile() throws Exception {
+        Path path = Files.writeString(folder.resolve("forget.txt"), "before 2999-01-01T00:00:00Z");
+
+        assertThatThrownBy(ForgetFile.at(path)::readIfChanged).hasMessageContaining("in the past");
+    }
 }
