@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.status.Seats;
 import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.HandoverProgress;
@@ -65,14 +66,17 @@ public final class DeregistrationChecks {
             return Optional.empty();
         }
         Observation everyone = new Observation(input.roster().all(), input.registrations(), input.now());
-        Optional<HandoverProgress> handover = HandoverProgress.of(Network.of(everyone, input.now()));
+        Network network = Network.of(everyone, input.now());
+ Optional<HandoverProgress> handover = HandoverProgress.of(network);
         if (handover.filter(HandoverProgress::isComplete).isPresent()) {
             return Optional.empty();
         }
         String count =
                 handover.map(seen -> "%d voters have taken over, %d must".formatted(seen.tookOver(), seen.needed()))
                         .orElse("no node answers");
-        return Optional.of("the lock handover: " + count + howToForce(former));
+        // Rule set 4 hands over no locks, but the others may still lack the block that has ended the old set.
+        boolean handsOver = network.head().filter(head -> head.rules().inForce() >= RuleSet.FOURTH.number()).isEmpty();
+        return Optional.of((handsOver ? "the lock handover: " : "the new voter set: ") + count + howToForce(former));
     }
 
     /** Whether a voter should leave although the chain has the minimum number of voters and no successor. */

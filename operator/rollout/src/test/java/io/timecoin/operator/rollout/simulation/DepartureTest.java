@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Action;
@@ -38,6 +39,18 @@ class DepartureTest {
 
         scenario.network.seats.withoutLocks.remove("gold-1");
         assertThat(scenario.run(A_WHILE).network.names()).doesNotContain("gold-4");
+    }
+
+    @Test
+    void underRuleSetFourALeaverWaitsForTheNewSetAndForNoLocks() {
+        Scenario scenario = running(5, 0, true);
+        scenario.network.names().forEach(name -> scenario.network.reportRules(name, new NodeStatus.Rules(4, 4, List.of())));
+        scenario.scale(0, 4).runUntil(A_WHILE, _ -> !scenario.network.isMember("gold-4"));
+
+        scenario.network.seats.withoutLocks.addAll(List.of("gold-0", "gold-1"));
+        scenario.run(A_WHILE);
+
+        assertThat(scaled(scenario).getMessage()).contains("the new voter set: 2 voters have taken over, 3 must");
     }
 
     @Test
