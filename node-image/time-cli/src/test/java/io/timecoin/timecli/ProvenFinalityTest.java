@@ -242,6 +242,20 @@ class ProvenFinalityTest {
         assertThat(run("--certificate", file)).isZero();
     }
 
+    @Test
+    void onAClosedChainACertificateOfAnySetIsCheckedWithoutANode() throws IOException {
+        Genesis closed = new Genesis("test", NetworkType.TESTNET, 2, 1_764_547_200, GENESIS.members(), List.of());
+        Files.writeString(folder.resolve("genesis.json"), closed.toJson());
+        Path file = folder.resolve("certificate");
+        node.close();
+
+        Files.writeString(file, certify(closed, SIGNERS.subList(0, 3)).toBytes().toHex());
+        assertThat(run("--certificate", file.toString())).as(text()).isZero();
+
+        Files.writeString(file, certify(closed, List.of(signer(5), signer(6), signer(7))).toBytes().toHex());
+        assertThat(run("--certificate", file.toString())).as("other voters need the chain's blocks").isEqualTo(3);
+    }
+
     /** Replaces the first block by one that closes the set of the genesis. */
     private Block settle(List<Transaction> payments) {
         Block closing =
@@ -294,9 +308,13 @@ class ProvenFinalityTest {
 
     /** Certifies the payment in set 1, with approvals that cover only this payment. */
     private FinalityCertificate certify(List<Signer> approvers) {
+        return certify(GENESIS, approvers);
+    }
+
+    private FinalityCertificate certify(Genesis chain, List<Signer> approvers) {
         Hash root = Sha256.hash(Bytes.of((byte) 0), TXID.bytes());
         Bytes message =
-                Sha256.hash(Bytes.utf8("TIME approval/1\n"), GENESIS.hash().bytes(), LittleEndian.u64(1), root.bytes())
+                Sha256.hash(Bytes.utf8("TIME approval/1\n"), chain.hash().bytes(), LittleEndian.u64(1), root.bytes())
                         .bytes();
         FinalityCertificate certificate =
                 new FinalityCertificate(

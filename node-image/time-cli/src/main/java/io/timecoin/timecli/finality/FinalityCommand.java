@@ -22,6 +22,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.timecli.option.NodeOptions;
@@ -46,7 +47,7 @@ import picocli.CommandLine.TypeConversionException;
         description =
                 "Verifies a transaction's finality certificate, or its block if it has none. The masternode set is derived "
                         + "from the genesis and from verified blocks that changed it. With --genesis and "
-                        + "--certificate, no node is needed unless the set has changed; a check without a node cannot see a rewind.")
+                        + "--certificate, no node is needed on a closed chain, or while the set is that of the genesis; a check without a node cannot see a rewind.")
 public final class FinalityCommand implements Callable<Integer> {
     /** Number of the genesis masternode set; later sets are derived from the chain. */
     private static final long GENESIS_SET = 0;
@@ -177,6 +178,16 @@ public final class FinalityCommand implements Callable<Integer> {
 
     private Verdict byCertificate(Hash id, Genesis network, String hex) throws RpcException, InterruptedException {
         FinalityCertificate proof = parse(hex);
+        // A closed chain keeps the voters of its genesis, although each closing block begins a set.
+        boolean isOffline =
+                genesis.isPresent()
+                        && certificate.isPresent()
+                        && recoveries.isEmpty()
+                        && network.admission() == AdmissionRule.CLOSED;
+        if (isOffline && fault(proof, id, network.hash(), network.memberSet()).isEmpty()) {
+            return new Verdict(
+                    proof.approvals().size(), network.memberSet().size(), Optional.empty(), Optional.empty());
+        }
         MemberSet masternodes = masternodes(network, proof.set());
         Optional<String> fault = fault(proof, id, network.hash(), masternodes);
         if (fault.isEmpty() && certificate.isPresent() && (genesis.isEmpty() || proof.set() != GENESIS_SET)) {
