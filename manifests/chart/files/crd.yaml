@@ -461,6 +461,15 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
+              forgetPaymentsBefore:
+                description: 'Like forgetPayments, for all contested payments that
+                  were locked before this time in UTC, such as 2026-11-01T00:00:00Z.
+                  It also covers those that become contested later. It must be in
+                  the past: otherwise the nodes forget nothing.'
+                format: date-time
+                maxLength: 20
+                pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$
+                type: string
               hibernate:
                 description: Masternodes to stop for repair, such as gold-0. Each
                   stops once the quorum can tolerate it and keeps its volume. Remove

@@ -83,7 +83,7 @@ class FrozenCoinsIT {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void theStoredNetworkActivatesRuleSetFourReplacesAVoterAndFreesItsCoins() throws Exception {
         runThePreviousRelease();
-        Rivals old = spendTwice();
+        Rivals old = spendTwice(5 * TIME);
         assertThat(old.balance().at("/unspendable/0").has("free_at")).as("locks of rule set 3 never end").isFalse();
 
         Load.during(
@@ -97,7 +97,7 @@ class FrozenCoinsIT {
         assertRefused(old.other());
 
         Path backup = Files.copy(wallet, timenet.file("backup"));
-        Rivals recent = spendTwice();
+        Rivals recent = spendTwice(10 * TIME);
         assertThat(Instant.parse(recent.balance().at("/unspendable/0/free_at").asText()))
                 .isAfter(Instant.ofEpochSecond(recent.own().timestamp()));
         payAgainFromTheBackup(backup, recent);
@@ -157,7 +157,7 @@ class FrozenCoinsIT {
         try (RpcClient node = client(voters().getFirst())) {
             assertThat(node.call(Calls.unspent(List.of(SHOP), 0, Optional.empty())))
                     .extracting(Results.Unspent::units)
-                    .containsExactly(10 * TIME, 10 * TIME);
+                    .containsExactlyInAnyOrder(5 * TIME, 10 * TIME);
         }
     }
 
@@ -165,11 +165,11 @@ class FrozenCoinsIT {
      * Two voters lock one spend of the wallet's largest coin, and three the other, where four are a quorum. The three
      * are killed while they are suspended, so the first spend never reaches them.
      */
-    private Rivals spendTwice() throws Exception {
+    private Rivals spendTwice(long paid) throws Exception {
         List<NodeFolder> two = voters().subList(0, 2);
         List<NodeFolder> three = voters().subList(2, 5);
         awaitTheWalletsCoinsInBlocks();
-        List<PendingSpend> spends = signTwice(two.getFirst());
+        List<PendingSpend> spends = signTwice(paid, two.getFirst());
         List<NodeProcess> first = two.stream().map(NodeProcess::new).toList();
         List<NodeProcess> second = three.stream().map(NodeProcess::new).toList();
 
@@ -192,7 +192,7 @@ class FrozenCoinsIT {
         Eventually.await("height " + height, () -> voters().stream().allMatch(voter -> node(voter).height() >= height));
     }
 
-    private List<PendingSpend> signTwice(NodeFolder voter) throws Exception {
+    private List<PendingSpend> signTwice(long paid, NodeFolder voter) throws Exception {
         try (WalletFile file = WalletFile.open(wallet, PASSPHRASE.toCharArray());
                 RpcClient node = client(voter)) {
 
@@ -202,7 +202,7 @@ class FrozenCoinsIT {
                             .orElseThrow();
             Coin coin = new Coin(largest.outpoint(), largest.units(), largest.owner());
             List<PendingSpend> spends =
-                    Stream.of(10 * TIME, 20 * TIME)
+                    Stream.of(paid, 2 * paid)
                             .map(amount ->
                                     Spending.sign(
                                             file.wallet().chainId(),

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -11,6 +12,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -147,6 +149,12 @@ public record TimeNetworkSpec(
                         "IDs of contested payments that this network's voters forget, so that rule set 4 can activate; status.chain.rules.contestedPayments lists them. Their coins then become spendable, and anybody who has one of them can still make it final. Changing the list restarts nothing.")
                 @Size(max = 1000)
                 List<@Pattern("^[0-9a-f]{64}$") @Size(max = 64) String> forgetPayments,
+        @JsonPropertyDescription(
+                        "Like forgetPayments, for all contested payments that were locked before this time in UTC, such as 2026-11-01T00:00:00Z. It also covers those that become contested later. It must be in the past: otherwise the nodes forget nothing.")
+                @Pattern("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$")
+                @Size(max = 20)
+                @SchemaFrom(type = String.class)
+                @Nullable Instant forgetPaymentsBefore,
         @JsonPropertyDescription(
                         "Deregisters all masternodes of this network, one at a time, and keeps them running as full nodes. Set it before deleting a network on a shared chain.")
                 @Default("false")

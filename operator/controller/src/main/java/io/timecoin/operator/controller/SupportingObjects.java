@@ -31,6 +31,7 @@ import io.timecoin.operator.controller.resources.NetworkPolicies;
 import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.controller.resources.Services;
 import io.timecoin.operator.controller.storage.VolumeLoss;
+import io.timecoin.operator.platform.ForgetList;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -56,7 +57,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             List<Peer> others,
             List<String> endorsed,
             List<String> recoveries,
-            List<String> forgotten,
+            String forgotten,
             boolean hasHistory,
             List<MasternodeIdentity> masternodes,
             List<PeerList.Entry> advertised) {}
@@ -98,7 +99,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                                 network.getSpec().peers(),
                                 network.getSpec().endorse(),
                                 network.getSpec().acceptedRecoveries(),
-                                network.getSpec().forgetPayments(),
+                                ForgetList.render(network.getSpec()),
                                 hasHistory,
                                 masternodes,
                                 advertised),

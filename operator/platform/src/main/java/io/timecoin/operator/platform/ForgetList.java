@@ -1,11 +1,12 @@
 package io.timecoin.operator.platform;
 
-import java.util.List;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Renders {@code spec.forgetPayments}. Like the {@link EndorsementList}, nodes find it next to the peer list and reload
- * it, and images before 1.7.0 ignore it.
+ * Renders {@code spec.forgetPayments} and {@code forgetPaymentsBefore}. Like the {@link EndorsementList}, nodes find it
+ * next to the peer list and reload it, and images before 1.7.0 ignore it.
  */
 public final class ForgetList {
     /** The file name, in the directory of the peer list. */
@@ -13,8 +14,12 @@ public final class ForgetList {
 
     private ForgetList() {}
 
-    /** One transaction ID a line. */
-    public static String render(List<String> txids) {
-        return txids.stream().map(txid -> txid + "\n").collect(Collectors.joining());
+    /** One transaction ID a line, and then the time; empty if the spec names nothing. */
+    public static String render(TimeNetworkSpec spec) {
+        return Stream.concat(
+                        spec.forgetPayments().stream(),
+                        Stream.ofNullable(spec.forgetPaymentsBefore()).map(time -> "before " + time))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -30,7 +30,8 @@ public final class AllowList {
     /** A TimeNetwork without its status. */
     public static final AllowList NETWORK =
             ofObject(
-                    under("spec", "image imagePullPolicy imagePullSecrets chain peers endorse forgetPayments rollout"),
+                    under("spec", "image imagePullPolicy imagePullSecrets chain peers endorse rollout"),
+                    under("spec", "forgetPayments forgetPaymentsBefore"),
                     under("spec", "backup restore recovery hibernate hibernated deregistered"),
                     under("spec", "console monitoring networkPolicy p2p.tls rpc.tls rpc.tlsOffloaded"),
                     under("spec.inheritedMetadata", "labels"),

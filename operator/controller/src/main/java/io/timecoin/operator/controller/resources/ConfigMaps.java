@@ -70,7 +70,7 @@ public final class ConfigMaps {
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
-                .addToData(forgotten(network.getSpec().forgetPayments()))
+                .addToData(forgotten(ForgetList.render(network.getSpec())))
 .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
                 .build();
     }
@@ -89,8 +89,8 @@ public final class ConfigMaps {
         return accepted.isEmpty() ? Map.of() : Map.of(RecoveryList.FILE, RecoveryList.render(accepted));
     }
 
-    private static Map<String, String> forgotten(List<String> txids) {
- return txids.isEmpty() ? Map.of() : Map.of(ForgetList.FILE, ForgetList.render(txids));
+    private static Map<String, String> forgotten(String list) {
+ return list.isEmpty() ? Map.of() : Map.of(ForgetList.FILE, list);
  }
 
  /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */

@@ -67,7 +67,7 @@ public final class DeregistrationChecks {
         }
         Observation everyone = new Observation(input.roster().all(), input.registrations(), input.now());
         Network network = Network.of(everyone, input.now());
- Optional<HandoverProgress> handover = HandoverProgress.of(network);
+        Optional<HandoverProgress> handover = HandoverProgress.of(network);
         if (handover.filter(HandoverProgress::isComplete).isPresent()) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.status;
 
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.status.LockStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Network;
@@ -26,12 +27,18 @@ record UnresolvedPayments(Network network) {
     }
 
     /** Evaluates {@code ProtocolUpgradable}, which is present only while it is false. */
-    Optional<ConditionResult> condition() {
+    Optional<ConditionResult> condition(TimeNetworkSpec spec, Instant now) {
         List<String> contested = contested();
+        Instant before = spec.forgetPaymentsBefore();
+        if (!contested.isEmpty() && before != null && before.isAfter(now)) {
+            return no(
+                    ConditionReason.CONTESTED_PAYMENTS,
+                    "rule set 4 waits for contested payments, and the nodes forget none while spec.forgetPaymentsBefore is in the future, which would cover payments that are not made yet: set it to a past time");
+        }
         if (!contested.isEmpty()) {
             return no(
                     ConditionReason.CONTESTED_PAYMENTS,
-                    "rule set 4 waits for payments whose coins were spent twice: %s. Once no payee holds a certificate for one of them, copy status.chain.rules.contestedPayments to spec.forgetPayments; other owners of voters must do the same. A forgotten payment can be paid again"
+                    "rule set 4 waits for payments whose coins were spent twice: %s. Once no payee holds a certificate for one of them, copy status.chain.rules.contestedPayments to spec.forgetPayments, or set spec.forgetPaymentsBefore to a past time; other owners of voters must do the same. A forgotten payment can be paid again"
                             .formatted(MessageText.abbreviate(contested)));
         }
         List<String> stale = ids(voters().flatMap(UnresolvedPayments::stale));

@@ -44,7 +44,9 @@ class DepartureTest {
     @Test
     void underRuleSetFourALeaverWaitsForTheNewSetAndForNoLocks() {
         Scenario scenario = running(5, 0, true);
-        scenario.network.names().forEach(name -> scenario.network.reportRules(name, new NodeStatus.Rules(4, 4, List.of())));
+        scenario.network
+                .names()
+                .forEach(name -> scenario.network.reportRules(name, new NodeStatus.Rules(4, 4, List.of())));
         scenario.scale(0, 4).runUntil(A_WHILE, _ -> !scenario.network.isMember("gold-4"));
 
         scenario.network.seats.withoutLocks.addAll(List.of("gold-0", "gold-1"));

@@ -44,6 +44,20 @@ class UnresolvedPaymentsTest {
     }
 
     @Test
+    void aTimeInTheFutureIsNamedAsTheReasonWhyNothingIsForgotten() {
+        String future = Networks.FOUR.replaceFirst("\\{", "{\"forgetPaymentsBefore\": \"2100-01-01T00:00:00Z\",");
+        scenario.apply(Networks.spec(future), Behaviour.GOOD);
+
+        report("gold-0", List.of(), new LockStatus.Unresolved(ONE, true, LONG_AGO));
+
+        assertThat(warnings())
+                .singleElement()
+                .extracting(Condition::getMessage)
+                .asString()
+                .contains("is in the future");
+    }
+
+    @Test
     void aPaymentWithoutARivalIsNamedOnlyOnceTheVotersShouldHaveCompletedIt() {
         report("gold-0", List.of(), new LockStatus.Unresolved(ONE, false, Instant.parse("2100-01-01T00:00:00Z")));
         assertThat(warnings()).isEmpty();

@@ -99,10 +99,11 @@ public final class NodeFiles {
     }
 
     /** Writes the list of payments to forget where nodes look for it. */
-    public static void writeForgotten(NetworkFolder network, List<String> txids) {
+    public static void writeForgotten(NetworkFolder network, TimeNetworkSpec spec) {
+        String list = ForgetList.render(spec);
         Path file = network.peers().resolveSibling(ForgetList.FILE);
-        if (!txids.isEmpty() || Files.exists(file)) {
-            writeIfChanged(file, ForgetList.render(txids));
+        if (!list.isEmpty() || Files.exists(file)) {
+            writeIfChanged(file, list);
         }
     }
 

@@ -135,7 +135,7 @@ public final class Supervisor {
             Observation observed = polled.withWorkloads(polled.workloads().withRestoreAdvice(history.restoreAdvice()));
             driver.persistEndorsements(desired, observed);
             NodeFiles.writeRecoveries(network, desired.getSpec().acceptedRecoveries());
-            NodeFiles.writeForgotten(network, desired.getSpec().forgetPayments());
+            NodeFiles.writeForgotten(network, desired.getSpec());
             Decision decision =
                     Rollout.decide(JoinedGenesis.resolve(network, desired), observed, previous, clock.instant());
             return new Decision(

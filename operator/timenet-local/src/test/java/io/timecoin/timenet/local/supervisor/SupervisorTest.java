@@ -145,10 +145,12 @@ class SupervisorTest {
     void thePaymentsToForgetReachTheNodesUntilTheyAreWithdrawn() {
         String txid = "ab".repeat(32);
         Path list = network.peers().resolveSibling(ForgetList.FILE);
-        want("hibernated: true\n  forgetPayments: [%s]".formatted(txid));
+        want(
+                "hibernated: true\n  forgetPayments: [%s]\n  forgetPaymentsBefore: \"2026-11-01T12:00:00Z\""
+                        .formatted(txid));
 
         supervisor.reconcile();
-        assertThat(list).hasContent(txid);
+        assertThat(list).hasContent(txid + "\nbefore 2026-11-01T12:00:00Z");
 
         want("hibernated: true");
         supervisor.reconcile();
