@@ -57,7 +57,7 @@ public record FaultySurvivor(
 
     /** It shows the signatures of the genuine payment, or none. */
     private Statement.Locked lieAbout(Statement.Locked stated, Transaction lie) {
-        return new Statement.Locked(lie, random.nextBoolean(), stated.proof().filter(_ -> random.nextBoolean()));
+        return new Statement.Locked(lie, random.nextBoolean(), stated.proof().filter(_ -> random.nextInt(4) > 0));
     }
 
     /** Signs the blocks of a plan, with the UTXO digests that another survivor has computed. */

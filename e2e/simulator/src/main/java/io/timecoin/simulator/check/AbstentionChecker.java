@@ -70,9 +70,11 @@ final class AbstentionChecker implements Checker {
         }
         if (effect instanceof Write.Commit commit) {
             committed(node, commit.block().certificate());
+        } else if (effect instanceof Write.LocksLost(long through) && through == 0) {
+            requireLocks(node, history.chain().setAfter(history.of(node).height()), "counts its locks as complete");
         } else if (effect instanceof NodeAction.Send(_, TransactionApprovals approvals)
                 && approvals.voter().equals(node.publicKey())) {
-            if (approvals.txids().isEmpty() && ClaimChecker.claimsIn(approvals).isEmpty()) {
+            if (ClaimChecker.isRequest(approvals)) {
                 return;
             }
             requireLocks(node, approvals.set(), "claims or approves");

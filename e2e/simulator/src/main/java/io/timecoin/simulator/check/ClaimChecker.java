@@ -39,8 +39,12 @@ final class ClaimChecker implements Checker {
         this.payments = history.payments();
     }
 
-    /** Returns the payments that a batch claims. Its requests for a closing block have the form of claims too. */
-    static List<Hash> claimsIn(TransactionApprovals batch) {
+    /** Whether a batch only asks for a closing block, which has the form of a claim and promises nothing. */
+    static boolean isRequest(TransactionApprovals batch) {
+        return batch.txids().isEmpty() && claimsIn(batch).isEmpty();
+    }
+
+    private static List<Hash> claimsIn(TransactionApprovals batch) {
         return batch.claims().stream().filter(txid -> !REQUESTS.contains(txid)).toList();
     }
 

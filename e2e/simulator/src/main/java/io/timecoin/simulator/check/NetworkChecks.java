@@ -44,6 +44,7 @@ final class NetworkChecks {
                         closings,
                         votes,
                         new ClaimChecker(history),
+                        new CarryChecker(history),
                         new ApprovalChecker(genesis, signatures, history, statements),
                         new HandoverChecker(history, statements),
                         notices,

@@ -5,7 +5,7 @@ public enum Flood {
     /** Full batches that differ in one txid, so that each keeps its whole tree alive. */
     SPARSE_APPROVALS,
 
-    /** The same with claims, and with both requests for a closing block. */
+    /** The same with claims. */
     SPARSE_CLAIMS,
     /** Quorums of claims that repeat one voter. */
     PADDED_CLAIMS,

@@ -25,7 +25,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.Signer;
-import io.timecoin.node.finality.api.SettleRequest;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.ConsensusMessage;
@@ -165,8 +164,7 @@ public final class Floods {
     private Message claims(long set) {
         List<Hash> txids = new ArrayList<>(filler);
         txids.set(0, hash());
-        txids.set(1, SettleRequest.FROZEN_COIN.txid());
-        txids.set(2, SettleRequest.LOST_LOCKS.txid());
+
         return FinalityWire.toWire(ApprovalBatch.sign(chainId, set, List.of(), txids, sender));
     }
 

@@ -21,7 +21,7 @@ import java.util.Set;
 
 /**
  * Takes a chain from rule set 1 or 3 to rule set 4, as careless owners do. They finalize their upgrade at any moment,
- * and let the activation forget whatever any status lists, as well as payments that have just been sent.
+ * and let the activation forget whatever any status has listed for long, as well as payments that have just been sent.
  */
 public final class Activation {
     /** Up to three activations, each of which a leader that was refused before tries again only after a pause. */
@@ -66,8 +66,9 @@ public final class Activation {
         if (isComplete() || !fresh.hasSpareCoins()) {
             return;
         }
-        switch (random.nextInt(3)) {
+        switch (random.nextInt(4)) {
             case 0 -> awaitHandoverWithoutReports();
+            case 2 -> fresh.freeze();
             case 1 -> sendNamedConflicts();
             default -> sendNamedPaymentToOneVoter();
         }
@@ -78,7 +79,9 @@ public final class Activation {
     private void awaitHandoverWithoutReports() {
         DecidedChain chain = simulation.history().chain();
         long set = chain.setAfter(chain.height());
-        faults.lose(new MessageLoss(MessageLoss.Kind.LOCK_REPORTS, faults.some()), FAULT.multipliedBy(2));
+        faults.lose(
+                new MessageLoss(MessageLoss.Kind.LOCK_REPORTS, faults.aloneOrWithOthers(network.node(0))),
+                FAULT.multipliedBy(2));
         network.runUntil(() -> chain.setAfter(chain.height()) != set, FAULT);
     }
 
@@ -107,6 +110,7 @@ public final class Activation {
     private void nameListed() {
         network.up().stream()
                 .flatMap(node -> node.status().rules().locks().unresolved().stream())
+                .filter(payment -> payment.since().plus(setup.settleTimes().after()).isBefore(network.now()))
                 .forEach(payment -> named.add(Hash.fromHex(payment.txid())));
         if (!named.isEmpty()) {
             network.nodes().stream()

@@ -94,7 +94,7 @@ public final class DoubleSpends {
             return;
         }
         List<Transaction> conflicts = fresh.signConflicts(2);
-        if (liar.isByzantine() && random.nextBoolean()) {
+        if (liar.isByzantine() && random.nextInt(4) > 0) {
             List<VirtualNode> payers = honestVoters().stream().limit(network.members().quorum() - 1).toList();
             network.nodes().forEach(node -> node.submit(conflicts.get(payers.contains(node) ? 0 : 1)));
             // Sometimes a single voter gets the quorum of claims, and so nobody could have a certificate.

@@ -64,7 +64,7 @@ public enum Feature {
     NEW_RULES(0),
     /** Such a chain activates the later rule sets; see {@link Activation}. */
     ACTIVATION(50),
-    /** Faults strike while voters are paused for a closing block; see {@link Closings}. */
+    /** Faults strike while voters are paused for a closing block; see {@link PausedVoters}. */
     CLOSINGS(50),
     /** The faulty voter proposes closing blocks with one flaw each. */
     CLOSING_LEADER(20),

@@ -20,7 +20,10 @@ public final class GeneratedSetup {
     /** Uptimes after which a node agrees to the next rule set. With the longer ones, it activates amid the faults. */
     private static final List<Integer> AGREE_AFTER_SECONDS = List.of(0, 0, 0, 8, 20);
 
-    /** The seconds after which a claim counts as frozen, and the blocks between two settlements. */
+    /**
+     * The seconds after which a claim counts as frozen, and the blocks between two settlements. An activation gets the
+     * longest time, so that it can meet payments that are too young to forget.
+     */
     private static final List<Integer> SETTLE_AFTER_SECONDS = List.of(4, 4, 20);
 
     private static final List<Integer> SETTLE_INTERVAL_BLOCKS = List.of(1, 2, 4, 60);
@@ -56,7 +59,10 @@ public final class GeneratedSetup {
                 network.blockInterval().equals(REAL_INTERVAL) && random.nextInt(3) == 0
                         ? SettleTimes.DEFAULT
                         : new SettleTimes(
-                                Duration.ofSeconds(any(SETTLE_AFTER_SECONDS)),
+                                Duration.ofSeconds(
+                                        features.contains(Feature.ACTIVATION)
+                                                ? SETTLE_AFTER_SECONDS.getLast()
+                                                : any(SETTLE_AFTER_SECONDS)),
                                 network.blockInterval().multipliedBy(any(SETTLE_INTERVAL_BLOCKS)));
     }
 

@@ -131,7 +131,7 @@ public final class Owners {
         }
         hasLostDisk = true;
         node.crash();
-        if (node.disk().rules().hasClaims() && random.nextInt(4) == 0) {
+        if (node.disk().rules().hasClaims() && random.nextInt(3) == 0) {
             network.time().sleep(network.blockInterval().multipliedBy(LONG_ABSENCE_BLOCKS));
             network.runUntil(() -> network.reached(network.due()), CATCH_UP);
         }
@@ -197,7 +197,7 @@ public final class Owners {
                 Optional.of(roles.liar())
                         .filter(node -> node.isByzantine() && voters.contains(node.publicKey()))
                         .filter(_ -> simulation.history().chain().rules().hasClaims() && !hasLostDisk)
-                        .filter(_ -> honest.size() >= Membership.LEAST && random.nextBoolean());
+                        .filter(_ -> honest.size() >= Membership.LEAST && random.nextInt(4) > 0);
         List<VirtualNode> survivors = honest.subList(0, liar.isPresent() ? Math.max(intact, Membership.LEAST) : intact);
         network.nodes().stream().filter(node -> !survivors.contains(node)).forEach(VirtualNode::crash);
         faults.end();

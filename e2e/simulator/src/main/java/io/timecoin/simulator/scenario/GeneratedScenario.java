@@ -27,7 +27,6 @@ import io.timecoin.simulator.forgery.FormerKeys;
 import io.timecoin.simulator.forgery.Withholder;
 import io.timecoin.simulator.generator.Activation;
 import io.timecoin.simulator.generator.Boundaries;
-import io.timecoin.simulator.generator.Closings;
 import io.timecoin.simulator.generator.DoubleSpends;
 import io.timecoin.simulator.generator.EarlyRequests;
 import io.timecoin.simulator.generator.Episodes;
@@ -37,6 +36,7 @@ import io.timecoin.simulator.generator.GeneratedChain;
 import io.timecoin.simulator.generator.GeneratedSetup;
 import io.timecoin.simulator.generator.Mishaps;
 import io.timecoin.simulator.generator.Owners;
+import io.timecoin.simulator.generator.PausedVoters;
 import io.timecoin.simulator.generator.Roles;
 import io.timecoin.simulator.generator.TimeLapse;
 import io.timecoin.simulator.generator.VoterProgress;
@@ -145,7 +145,7 @@ final class GeneratedScenario {
     private final VoterProgress progress;
     private final Episodes episodes;
     private final EarlyRequests early;
-    private final Closings closings;
+    private final PausedVoters closings;
     private final Activation activation;
     private final List<VirtualNode> fullNodes = new ArrayList<>();
 
@@ -189,7 +189,7 @@ final class GeneratedScenario {
         this.progress = new VoterProgress(simulation, network, fresh);
         this.episodes = new Episodes(simulation, network, random, setup, faults, owners, roles, progress);
         this.early = new EarlyRequests(simulation, network, random, faults, owners, features);
-        this.closings = new Closings(simulation, network, random, faults, owners, doubleSpends, fresh, roles);
+        this.closings = new PausedVoters(simulation, network, random, faults, owners, doubleSpends, fresh, roles);
         this.activation = new Activation(simulation, network, random, setup, faults, fresh);
         this.boundaries = new Boundaries(simulation, network, random, faults, owners, mishaps, roles, features);
         this.turnover =
@@ -504,7 +504,7 @@ final class GeneratedScenario {
         fresh.freeze();
         new FrozenCoins(simulation, network, spender).requireFreed(setup.settleTimes());
         network.startAll();
-        if (has(Feature.LOST_DISK) && random.nextBoolean() && owners.loseDisk()) {
+        if (has(Feature.LOST_DISK) && owners.loseDisk()) {
             progress.requireApprovals();
         }
         if (has(Feature.SEAT_UNDER_LOAD) && registrar.hasCoins()) {

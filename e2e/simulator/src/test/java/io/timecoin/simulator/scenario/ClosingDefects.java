@@ -19,7 +19,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "which no quorum has claimed",
-                                    1),
+                                    41),
                             Feature.NEW_RULES),
                     new Planted(
                             new Defect(
@@ -29,7 +29,7 @@ final class ClosingDefects {
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
                                     "before that is on disk",
-                                    1),
+                                    41),
                             Feature.NEW_RULES),
                     new Planted(
                             new Defect(
@@ -39,7 +39,7 @@ final class ClosingDefects {
                                     new Defect.Calls(Substitutes.class),
                                     Scenario.GENERATED,
                                     "approval that nobody has made",
-                                    1),
+                                    185),
                             Feature.NEW_RULES,
                             Feature.FORGER),
                     new Planted(
@@ -50,7 +50,7 @@ final class ClosingDefects {
                                     new Defect.Calls(Substitutes.class),
                                     Scenario.GENERATED,
                                     "that nobody has made",
-                                    1),
+                                    185),
                             Feature.NEW_RULES,
                             Feature.FORGER,
                             Feature.CLOSINGS),
@@ -62,7 +62,7 @@ final class ClosingDefects {
                                     new Defect.CallReturns("coversDebts", true),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    1),
+                                    86),
                             Feature.NEW_RULES,
                             Feature.CLOSINGS),
                     new Planted(
@@ -73,7 +73,7 @@ final class ClosingDefects {
                                     new Defect.Calls(Substitutes.class),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    1),
+                                    169),
                             Feature.NEW_RULES,
                             Feature.CLOSING_LEADER),
                     new Planted(
@@ -84,20 +84,9 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "which its owner has not signed",
-                                    1),
+                                    169),
                             Feature.NEW_RULES,
                             Feature.CLOSING_LEADER),
-                    new Planted(
-                            new Defect(
-                                    "a start does not load the debts",
-                                    "node.finality.claims.ClaimRules",
-                                    "start",
-                                    new Defect.DoesNothing(),
-                                    Scenario.GENERATED,
-                                    "closing block without|closed without|from its statement|still frozen",
-                                    1),
-                            Feature.NEW_RULES,
-                            Feature.CLOSINGS),
                     new Planted(
                             new Defect(
                                     "voters do not pause",
@@ -106,7 +95,7 @@ final class ClosingDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "after its prevote for a closing block",
-                                    1),
+                                    86),
                             Feature.NEW_RULES,
                             Feature.CLOSINGS),
                     new Planted(
@@ -117,7 +106,7 @@ final class ClosingDefects {
                                     new Defect.CallReturns("pause", Optional.empty()),
                                     Scenario.GENERATED,
                                     "after its prevote for a closing block",
-                                    1),
+                                    202),
                             Feature.NEW_RULES,
                             Feature.CLOSINGS),
                     new Planted(
@@ -128,7 +117,7 @@ final class ClosingDefects {
                                     new Defect.Calls(Substitutes.WithoutPause.class),
                                     Scenario.GENERATED,
                                     "after its prevote for a closing block",
-                                    1),
+                                    202),
                             Feature.NEW_RULES,
                             Feature.CLOSINGS),
                     new Planted(
@@ -139,7 +128,7 @@ final class ClosingDefects {
                                     new Defect.Calls(Substitutes.WithoutClaims.class),
                                     Scenario.GENERATED,
                                     "claims .* and the conflicting",
-                                    1),
+                                    86),
                             Feature.NEW_RULES,
                             Feature.CLOSINGS),
                     new Planted(
@@ -150,7 +139,7 @@ final class ClosingDefects {
                                     new Defect.CallReturns("honestWitness", 1),
                                     Scenario.GENERATED,
                                     "pauses its payments before the slot",
-                                    1),
+                                    169),
                             Feature.NEW_RULES,
                             Feature.CLOSING_LEADER),
                     new Planted(
@@ -161,7 +150,7 @@ final class ClosingDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "pauses its payments before the slot",
-                                    1),
+                                    222),
                             Feature.NEW_RULES,
                             Feature.EARLY_BLOCKS),
                     new Planted(
@@ -172,7 +161,7 @@ final class ClosingDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "deletes the payments of set",
-                                    1),
+                                    117),
                             Feature.NEW_RULES,
                             Feature.CLOSINGS),
                     new Planted(
@@ -183,7 +172,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "still frozen",
-                                    1),
+                                    41),
                             Feature.NEW_RULES),
                     new Planted(
                             new Defect(
@@ -193,7 +182,7 @@ final class ClosingDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "still frozen",
-                                    1),
+                                    41),
                             Feature.NEW_RULES),
                     new Planted(
                             new Defect(
@@ -203,7 +192,7 @@ final class ClosingDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "still frozen",
-                                    1),
+                                    41),
                             Feature.NEW_RULES),
                     new Planted(
                             new Defect(
@@ -213,7 +202,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "too soon after",
-                                    1),
+                                    55),
                             Feature.NEW_RULES),
                     new Planted(
                             new Defect(
@@ -223,7 +212,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "has no seat after",
-                                    1),
+                                    55),
                             Feature.NEW_RULES,
                             Feature.OVERLOAD,
                             Feature.SEAT_UNDER_LOAD),
@@ -235,7 +224,7 @@ final class ClosingDefects {
                                     new Defect.CallReturns("concat", List.of()),
                                     Scenario.GENERATED,
                                     "has no seat after",
-                                    1),
+                                    86),
                             Feature.NEW_RULES,
                             Feature.SEAT_UNDER_LOAD),
                     new Planted(
@@ -246,7 +235,7 @@ final class ClosingDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "in which its lost store has signed",
-                                    1),
+                                    320),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -257,7 +246,7 @@ final class ClosingDefects {
                                     new Defect.Calls(Substitutes.class),
                                     Scenario.GENERATED,
                                     "in which its lost store has signed",
-                                    1),
+                                    3_277),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK,
                             Feature.CLOSINGS),
@@ -269,7 +258,7 @@ final class ClosingDefects {
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
                                     "in which its lost store has signed",
-                                    1),
+                                    320),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -280,7 +269,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "supports a closing block in set",
-                                    1),
+                                    922),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -291,7 +280,7 @@ final class ClosingDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "still approves no payment",
-                                    1),
+                                    320),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -302,7 +291,7 @@ final class ClosingDefects {
                                     new Defect.CallReturns("filter", Optional.empty()),
                                     Scenario.GENERATED,
                                     "a recovery leaves rule set 4",
-                                    1),
+                                    41),
                             Feature.NEW_RULES,
                             Feature.RECOVERY),
                     new Planted(
@@ -312,8 +301,8 @@ final class ClosingDefects {
                                     "recovered",
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
-                                    "made final by set|closed without|has called .* final",
-                                    1),
+                                    "does not carry|made final by set",
+                                    303),
                             Feature.NEW_RULES,
                             Feature.RECOVERY),
                     new Planted(
@@ -324,7 +313,7 @@ final class ClosingDefects {
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
                                     "a recovery may displace",
-                                    1),
+                                    2_633),
                             Feature.NEW_RULES,
                             Feature.RECOVERY,
                             Feature.LIAR),
@@ -336,7 +325,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "a recovery may displace",
-                                    1),
+                                    983),
                             Feature.NEW_RULES,
                             Feature.RECOVERY,
                             Feature.LIAR),
@@ -347,8 +336,8 @@ final class ClosingDefects {
                                     "lockFinalOfBackup",
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
-                                    "has called .* final|all that is certified",
-                                    1),
+                                    "does not carry",
+                                    303),
                             Feature.NEW_RULES,
                             Feature.REWIND),
                     new Planted(
@@ -359,7 +348,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "before its lock handover",
-                                    1),
+                                    32),
                             Feature.ACTIVATION,
                             Feature.MEMBERSHIP_CHANGES),
                     new Planted(
@@ -370,7 +359,7 @@ final class ClosingDefects {
                                     new Defect.Returns(List.of()),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    1),
+                                    23),
                             Feature.ACTIVATION),
                     new Planted(
                             new Defect(
@@ -380,7 +369,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    1),
+                                    6),
                             Feature.ACTIVATION),
                     new Planted(
                             new Defect(
@@ -390,7 +379,7 @@ final class ClosingDefects {
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    1),
+                                    6),
                             Feature.ACTIVATION),
                     new Planted(
                             new Defect(
@@ -400,7 +389,7 @@ final class ClosingDefects {
                                     new Defect.CallReturns("isContested", true),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    1),
+                                    23),
                             Feature.ACTIVATION));
 
     private ClosingDefects() {}

@@ -19,7 +19,7 @@ import java.util.Set;
  * Lets faults strike while voters are paused for a closing block. At random moments they would hardly ever, because the
  * pause lasts milliseconds.
  */
-public final class Closings {
+public final class PausedVoters {
     private enum Fault {
         RESTART,
         REPAIR,
@@ -48,7 +48,7 @@ public final class Closings {
     private final FreshPayments fresh;
     private final Roles roles;
 
-    public Closings(
+    public PausedVoters(
             Simulation simulation,
             VirtualNetwork network,
             Random random,
