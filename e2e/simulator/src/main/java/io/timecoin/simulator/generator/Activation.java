@@ -33,6 +33,9 @@ public final class Activation {
     private static final Duration STEP = Duration.ofMillis(200);
     private static final Duration FAULT = Duration.ofSeconds(8);
 
+    /** Longer than a payment takes to grow old, unless the run has the real waiting times. */
+    private static final Duration AGEING = Duration.ofSeconds(22);
+
     private final Simulation simulation;
     private final VirtualNetwork network;
     private final Random random;
@@ -99,7 +102,8 @@ public final class Activation {
         faults.lose(
                 (from, _, message) ->
                         from == voter && (message instanceof TransactionBroadcast || message instanceof FinalityProofs),
-                FAULT.multipliedBy(2));
+                AGEING.plus(FAULT));
+        network.run(AGEING);
     }
 
     private void finalizeUpgrade() {

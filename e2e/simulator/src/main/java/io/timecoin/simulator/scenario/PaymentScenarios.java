@@ -85,6 +85,7 @@ final class PaymentScenarios {
         VirtualNetwork network = simulation.network(4, Spender.allocations());
         VirtualNode shop = network.add("shop");
         VirtualNode liar = network.node(3);
+        liar.corrupt((message, _) -> List.of(message));
         Spender spender = new Spender(network, simulation.random(), false);
         network.startAll();
         network.run(Duration.ofSeconds(4));

@@ -235,7 +235,7 @@ final class ClosingDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "in which its lost store has signed",
-                                    320),
+                                    922),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -359,7 +359,7 @@ final class ClosingDefects {
                                     new Defect.Returns(List.of()),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    23),
+                                    62),
                             Feature.ACTIVATION),
                     new Planted(
                             new Defect(
@@ -389,7 +389,7 @@ final class ClosingDefects {
                                     new Defect.CallReturns("isContested", true),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    23),
+                                    62),
                             Feature.ACTIVATION));
 
     private ClosingDefects() {}

@@ -122,9 +122,10 @@ class ScenarioTest {
         EffectDigest second = new EffectDigest();
         EffectDigest other = new EffectDigest();
 
-        scenario.run(new Simulation(7, List.of(first)));
-        scenario.run(new Simulation(7, List.of(second)));
-        scenario.run(new Simulation(8, List.of(other)));
+        // These seeds generate short runs.
+        scenario.run(new Simulation(169, List.of(first)));
+        scenario.run(new Simulation(169, List.of(second)));
+        scenario.run(new Simulation(141, List.of(other)));
 
         assertThat(second.value()).isEqualTo(first.value());
         assertThat(other.value()).isNotEqualTo(first.value());

@@ -35,7 +35,7 @@ public final class SeatDefects {
                             new Defect.IgnoresArgument(),
                             Scenario.SEVEN_SHRINK_TO_FOUR,
                             "do not propose to unseat",
-                            4),
+                            13),
                     new Defect(
                             "unseating to three",
                             "node.masternode.Motion",
