@@ -71,6 +71,11 @@
     <tests.jvm.timeout>1800</tests.jvm.timeout>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
+    <!--
+      Simulations run long enough for the optimizing compiler, if it inlines less and starts later: with its defaults,
+      compiling costs more than it saves.
+    -->
+    <simulations.jit>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -XX:Tier3InvocationThreshold=1000 -XX:Tier4InvocationThreshold=15000</simulations.jit>
     <!-- With the defaults, the JVM repeats full collections, to unload code and before its metaspace grows. -->
     <code.memory>-XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m</code.memory>
     <!-- A release publishes the libraries, and a bill of materials for each program. -->

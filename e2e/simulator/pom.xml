@@ -17,11 +17,6 @@
 
   <properties>
     <library.skip>true</library.skip>
-    <!--
-      With all their seeds, simulations run long enough for the optimizing compiler, if it inlines less and starts
-      later: with its defaults, compiling costs more than it saves.
-    -->
-    <simulations.jit>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -XX:Tier3InvocationThreshold=1000 -XX:Tier4InvocationThreshold=15000</simulations.jit>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
 
   <properties>
     <library.skip>true</library.skip>
+    <tests.jit>${simulations.jit}</tests.jit>
   </properties>
 
   <dependencies>
