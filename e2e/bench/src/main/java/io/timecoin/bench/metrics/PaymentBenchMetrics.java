@@ -13,7 +13,7 @@ public final class PaymentBenchMetrics {
             new BenchMetric("finality at 100 payments/s, p99", "ms")
                     .withJsonName("finality at the client at 100 a second, 99 %");
     public static final BenchMetric FINALITY_IN_ROUND_TRIPS =
-            new BenchMetric("median finality / round trip", TIMES, atMost(1.2));
+            new BenchMetric("median finality / round trip", TIMES, atMost(1.8));
     public static final BenchMetric SUSTAINED =
             new BenchMetric("peak throughput", "/s").withJsonName("final a second, as many as go");
     public static final BenchMetric FINALITY_SPREAD =

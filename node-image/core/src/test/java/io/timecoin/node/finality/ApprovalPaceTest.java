@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the batching of approvals at one of four masternodes, which is isolated and so reaches no quorum. */
 class ApprovalPaceTest {
@@ -46,6 +48,28 @@ class ApprovalPaceTest {
         finality.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), now);
         assertThat(approvesAfter(submit(payments.get(1), now.plusMillis(1)))).contains(Duration.ofMillis(4));
         assertThat(approvesAfter(submit(payments.get(2), now.plusMillis(2)))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 5", "24, 12", "100, 30"})
+    void aLargerBatchIsFollowedByALongerInterval(int votes, int millis) {
+        List<Transaction> payments = world.payments(votes + 1);
+        payments.subList(0, votes).forEach(payment -> submit(payment, now));
+        finality.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), now);
+
+        assertThat(approvesAfter(submit(payments.getLast(), now))).contains(Duration.ofMillis(millis));
+    }
+
+    @Test
+    void theIntervalIsShortAgainAfterOneSmallBatch() {
+        List<Transaction> payments = world.payments(102);
+        payments.subList(0, 100).forEach(payment -> submit(payment, now));
+        finality.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), now);
+        Instant later = now.plusSeconds(1);
+
+        assertThat(approvesAfter(submit(payments.get(100), later))).contains(Duration.ZERO);
+        finality.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), later);
+        assertThat(approvesAfter(submit(payments.get(101), later))).contains(Duration.ofMillis(5));
     }
 
     @Test

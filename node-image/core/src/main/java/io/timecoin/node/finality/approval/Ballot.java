@@ -20,10 +20,14 @@ final class Ballot {
         }
     }
 
+    int size() {
+        return approvals.size() + claims.size();
+    }
+
     /** Returns as few batches as hold all votes. */
     List<ApprovalBatch> sign(Hash chainId, long set, Signer signer) {
         List<ApprovalBatch> batches = new ArrayList<>();
-        for (int from = 0; from < approvals.size() + claims.size(); from += ApprovalBatch.MAX_TRANSACTIONS) {
+        for (int from = 0; from < size(); from += ApprovalBatch.MAX_TRANSACTIONS) {
             batches.add(
                     ApprovalBatch.sign(
                             chainId, set, window(approvals, from), window(claims, from - approvals.size()), signer));
