@@ -31,7 +31,7 @@ import io.timecoin.operator.controller.resources.NetworkPolicies;
 import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.controller.resources.Services;
 import io.timecoin.operator.controller.storage.VolumeLoss;
-import io.timecoin.operator.platform.ForgetList;
+import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -99,7 +99,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                                 network.getSpec().peers(),
                                 network.getSpec().endorse(),
                                 network.getSpec().acceptedRecoveries(),
-                                ForgetList.render(network.getSpec()),
+                                PaymentsToForget.render(network.getSpec()),
                                 hasHistory,
                                 masternodes,
                                 advertised),

@@ -9,7 +9,7 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.settings.HistoryMarker;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.operator.platform.EndorsementList;
-import io.timecoin.operator.platform.ForgetList;
+import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
@@ -70,7 +70,7 @@ public final class ConfigMaps {
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
-                .addToData(forgotten(ForgetList.render(network.getSpec())))
+                .addToData(forgotten(PaymentsToForget.render(network.getSpec())))
 .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
                 .build();
     }
@@ -80,7 +80,7 @@ public final class ConfigMaps {
      * block.
      */
     public static List<String> consents(ConfigMap peers) {
-        return Stream.of(EndorsementList.FILE, RecoveryList.FILE, HistoryMarker.FILE, ForgetList.FILE)
+        return Stream.of(EndorsementList.FILE, RecoveryList.FILE, HistoryMarker.FILE, PaymentsToForget.FILE)
                 .map(file -> peers.getData().getOrDefault(file, ""))
                 .toList();
     }
@@ -90,7 +90,7 @@ public final class ConfigMaps {
     }
 
     private static Map<String, String> forgotten(String list) {
- return list.isEmpty() ? Map.of() : Map.of(ForgetList.FILE, list);
+ return list.isEmpty() ? Map.of() : Map.of(PaymentsToForget.FILE, list);
  }
 
  /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */

@@ -6,8 +6,8 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.EndorsementList;
-import io.timecoin.operator.platform.ForgetList;
 import io.timecoin.operator.platform.NodeYaml;
+import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
@@ -100,8 +100,8 @@ public final class NodeFiles {
 
     /** Writes the list of payments to forget where nodes look for it. */
     public static void writeForgotten(NetworkFolder network, TimeNetworkSpec spec) {
-        String list = ForgetList.render(spec);
-        Path file = network.peers().resolveSibling(ForgetList.FILE);
+        String list = PaymentsToForget.render(spec);
+        Path file = network.peers().resolveSibling(PaymentsToForget.FILE);
         if (!list.isEmpty() || Files.exists(file)) {
             writeIfChanged(file, list);
         }

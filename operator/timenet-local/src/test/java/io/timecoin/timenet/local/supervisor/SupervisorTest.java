@@ -9,7 +9,7 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.operator.platform.EndorsementList;
-import io.timecoin.operator.platform.ForgetList;
+import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.FakeImages;
 import io.timecoin.timenet.local.TestFolders;
@@ -144,7 +144,7 @@ class SupervisorTest {
     @Test
     void thePaymentsToForgetReachTheNodesUntilTheyAreWithdrawn() {
         String txid = "ab".repeat(32);
-        Path list = network.peers().resolveSibling(ForgetList.FILE);
+        Path list = network.peers().resolveSibling(PaymentsToForget.FILE);
         want(
                 "hibernated: true\n  forgetPayments: [%s]\n  forgetPaymentsBefore: \"2026-11-01T12:00:00Z\""
                         .formatted(txid));

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
  * Renders {@code spec.forgetPayments} and {@code forgetPaymentsBefore}. Like the {@link EndorsementList}, nodes find it
  * next to the peer list and reload it, and images before 1.7.0 ignore it.
  */
-public final class ForgetList {
+public final class PaymentsToForget {
     /** The file name, in the directory of the peer list. */
     public static final String FILE = "forget.txt";
 
-    private ForgetList() {}
+    private PaymentsToForget() {}
 
     /** One transaction ID a line, and then the time; empty if the spec names nothing. */
     public static String render(TimeNetworkSpec spec) {
