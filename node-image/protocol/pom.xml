@@ -48,9 +48,10 @@
         <artifactId>japicmp-maven-plugin</artifactId>
         <configuration>
           <parameter>
-            <!-- Removed since the last release. The manual never showed it. -->
+            <!-- Removed since the last release. The manual never showed them. -->
             <excludes>
               <exclude>io.timecoin.node.masternode.AdmissionRule#admits(io.timecoin.node.masternode.MasternodeTier)</exclude>
+              <exclude>io.timecoin.node.chain.RuleSet#allowsLongChains()</exclude>
             </excludes>
           </parameter>
         </configuration>
