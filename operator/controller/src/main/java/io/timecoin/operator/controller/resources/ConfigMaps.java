@@ -46,7 +46,8 @@ public final class ConfigMaps {
     }
 
     /**
-     * The lists of peers, endorsed masternodes, accepted recoveries and forgotten payments; nodes reload them when they change.
+     * The lists of peers, endorsed masternodes, accepted recoveries and forgotten payments; nodes reload them when they
+     * change.
      *
      * @param hasHistory whether to add the {@link HistoryMarker}
      */
@@ -71,13 +72,13 @@ public final class ConfigMaps {
                 .addToData(EndorsementList.FILE, EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
                 .addToData(forgotten(PaymentsToForget.render(network.getSpec())))
-.addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
+                .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
                 .build();
     }
 
     /**
-     * Returns the files of the {@link #peers} ConfigMap that decide how a node votes on seats, recoveries, rule set 4 and the first
-     * block.
+     * Returns the files of the {@link #peers} ConfigMap that decide how a node votes on seats, recoveries, rule set 4
+     * and the first block.
      */
     public static List<String> consents(ConfigMap peers) {
         return Stream.of(EndorsementList.FILE, RecoveryList.FILE, HistoryMarker.FILE, PaymentsToForget.FILE)
@@ -90,10 +91,10 @@ public final class ConfigMaps {
     }
 
     private static Map<String, String> forgotten(String list) {
- return list.isEmpty() ? Map.of() : Map.of(PaymentsToForget.FILE, list);
- }
+        return list.isEmpty() ? Map.of() : Map.of(PaymentsToForget.FILE, list);
+    }
 
- /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */
+    /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */
     public static ConfigMap withAdvertised(ConfigMap peers, List<PeerList.Entry> advertised) {
         return advertised.isEmpty()
                 ? peers

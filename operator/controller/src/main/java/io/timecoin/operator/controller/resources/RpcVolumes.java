@@ -12,9 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Builds the volumes for the RPC Secrets. They are mounted at the node's default paths, so no setting names them.
- */
+/** Builds the volumes for the RPC Secrets. They are mounted at the node's default paths, so no setting names them. */
 public final class RpcVolumes {
     /** Volume with the client tokens. */
     public static final String CLIENT_TOKENS = "time-rpc-clients";
