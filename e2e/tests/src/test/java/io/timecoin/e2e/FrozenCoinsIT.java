@@ -86,23 +86,27 @@ class FrozenCoinsIT {
         Rivals old = spendTwice(5 * TIME);
         assertThat(old.balance().at("/unspendable/0").has("free_at")).as("locks of rule set 3 never end").isFalse();
 
+        // Each further double spend could keep the activation waiting until it is named too.
+        Stream<String> load = Stream.concat(Stream.of(Load.arguments(5)), Stream.of("--double-spends=0"));
         Load.during(
-                timenet.start(Load.arguments(5)),
+                timenet.start(load.toArray(String[]::new)),
                 () -> {
                     assertThat(apply(List.of(), false)).contains("RolloutComplete");
                     activateAfterForgetting(old.txids());
                     replaceAVoter(old.txids());
                 });
-        assertThat(cli(wallet, "wallet", "resend")).isEqualTo(old.own().txid() + "  final");
+        assertThat(cli(wallet, at(voters().getFirst(), "wallet", "resend"))).isEqualTo(old.own().txid() + "  final");
         assertRefused(old.other());
 
-        Path backup = Files.copy(wallet, timenet.file("backup"));
+        Path backup = Files.copy(wallet, timenet.file("older-wallet"));
         Rivals recent = spendTwice(10 * TIME);
         assertThat(Instant.parse(recent.balance().at("/unspendable/0/free_at").asText()))
                 .isAfter(Instant.ofEpochSecond(recent.own().timestamp()));
         payAgainFromTheBackup(backup, recent);
 
-        assertThat(json(wallet, "wallet", "pending")).as("the wallet's own rival has failed").isEmpty();
+        assertThat(json(wallet, at(voters().getFirst(), "wallet", "pending")))
+                .as("the wallet's own rival has failed")
+                .isEmpty();
         assertThat(json(wallet, "wallet", "balance", "--gap=20").path("unspendable")).isEmpty();
     }
 
@@ -149,11 +153,11 @@ class FrozenCoinsIT {
                                                 .isEmpty()));
         timenet.run("faucet", cli(backup, "wallet", "addresses").lines().findFirst().orElseThrow(), "11").succeeded();
 
-        String txid = cli(backup, "send", SHOP.toString(), "10", "--id=order-2");
+        String txid = cli(backup, at(voters().getFirst(), "send", SHOP.toString(), "10", "--id=order-2"));
 
         assertRefused(rivals.own());
         assertRefused(rivals.other());
-        assertThat(timenet.cli("finality", txid)).startsWith("final: ");
+        assertThat(timenet.cli(at(voters().getFirst(), "finality", txid))).startsWith("final: ");
         try (RpcClient node = client(voters().getFirst())) {
             assertThat(node.call(Calls.unspent(List.of(SHOP), 0, Optional.empty())))
                     .extracting(Results.Unspent::units)
