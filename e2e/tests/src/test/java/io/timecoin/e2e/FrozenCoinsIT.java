@@ -49,9 +49,12 @@ class FrozenCoinsIT {
     private static final Address SHOP = Address.parse("TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b");
     private static final long TIME = TxOutput.UNITS_PER_TIME;
 
-    /** Only these differ from the defaults. */
+    /**
+     * Only these differ from the defaults. A coin stays frozen for longer than the split takes, so that the voters hear
+     * of both rivals before the closing block; otherwise one of them becomes final by itself.
+     */
     private static final String WAITING_TIMES =
-            "[{name: TIME_NEW_RULES_AFTER, value: 1s}, {name: TIME_SETTLE_AFTER, value: 20s}, {name: TIME_SETTLE_INTERVAL, value: 1m}]";
+            "[{name: TIME_NEW_RULES_AFTER, value: 1s}, {name: TIME_SETTLE_AFTER, value: 2m}, {name: TIME_SETTLE_INTERVAL, value: 1m}]";
 
     /**
      * Two payments to the shop from one coin.
