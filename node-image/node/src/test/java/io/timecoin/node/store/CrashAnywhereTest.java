@@ -126,6 +126,28 @@ class CrashAnywhereTest {
         assertThat(refused).as("some flips must hit data").isPositive();
     }
 
+    /** RocksDB itself would never return from such a file. */
+    @Test
+    void aRecordWithTheTypeOfARecycledFileIsRefused() throws IOException {
+        Path written = written();
+        List<Path> logs =
+                files(written.resolve("chain")).stream()
+                        .map(Path::getFileName)
+                        .filter(name -> name.toString().matches("MANIFEST-.*|.*\\.log"))
+                        .toList();
+        assertThat(logs).hasSize(2);
+        for (Path name : logs) {
+            Path damaged = copy(written, "recycled-" + name);
+            Path file = damaged.resolve("chain").resolve(name);
+            byte[] content = Files.readAllBytes(file);
+            int second = 7 + Byte.toUnsignedInt(content[4]) + 256 * Byte.toUnsignedInt(content[5]);
+            content[second + 6] = 5;
+            Files.write(file, content);
+
+            assertThat(heightUnlessRefused(damaged)).as(name.toString()).isEmpty();
+        }
+    }
+
     @Test
     void aMissingFileIsNeverTakenForANewStore() throws IOException {
         Path written = written();
