@@ -22,6 +22,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,9 @@ import java.util.function.Consumer;
 public final class ManifestLoader {
     /** The size limit in bytes; a cluster rejects objects of even half this size. */
     private static final int MAX_SIZE = 4 << 20;
+
+    /** A refusal names no more, because the descriptions of a large manifest's problems would not fit the heap. */
+    private static final int MAX_PROBLEMS = 1_000;
 
     /** Shared, because it parses the CRD and compiles its rules, and one command may use several loaders. */
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();
@@ -218,8 +222,15 @@ public final class ManifestLoader {
     private static TimeNetwork accepted(String source, CheckResult result) {
         return switch (result) {
             case CheckResult.Accepted accepted -> accepted.network();
-            case CheckResult.Refused refused ->
-                    throw CommandException.refused(source, refused.problems().stream().map(Problem::toString).toList());
+            case CheckResult.Refused refused -> throw CommandException.refused(source, described(refused.problems()));
         };
+    }
+
+    private static List<String> described(List<Problem> problems) {
+        List<String> lines = new ArrayList<>(problems.stream().limit(MAX_PROBLEMS).map(Problem::toString).toList());
+        if (problems.size() > MAX_PROBLEMS) {
+            lines.add("and " + (problems.size() - MAX_PROBLEMS) + " more problems");
+        }
+        return lines;
     }
 }
