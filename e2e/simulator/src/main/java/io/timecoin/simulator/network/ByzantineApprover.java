@@ -66,7 +66,8 @@ public record ByzantineApprover(Signer signer, Hash chainId, List<Transaction> b
         return FinalityWire.toWire(
                 honest.claims().isEmpty()
                         ? ApprovalBatch.sign(chainId, honest.set(), txids(), signer)
-                        : ApprovalBatch.sign(chainId, honest.set(), honest.claims(), txids(), signer));
+                        : ApprovalBatch.sign(
+                                chainId, honest.set(), /* txids= */ honest.claims(), /* claims= */ txids(), signer));
     }
 
     private Message heartbeat(HeartbeatBroadcast honest) {
