@@ -45,6 +45,12 @@ abstract class FaultScenarios {
     void allGoOnWithOneHash() {
         awaitBlocks(nodes, 2);
         Eventually.await("one hash at one height", () -> Node.agree(nodes));
+        // Two voters without their locks would stop payments until a recovery, so the next fault must wait.
+        Eventually.await("every voter to approve payments", () -> nodes.stream().allMatch(FaultScenarios::approves));
+    }
+
+    private static boolean approves(Node node) {
+        return node.status().filter(status -> status.payments().approves()).isPresent();
     }
 
     @Test
@@ -144,10 +150,6 @@ abstract class FaultScenarios {
             NodeProcess.run("umount", data.toString());
             timenet.run("start", "gold-0").succeeded();
         }
-        // Its disk is new again, and the following tests need it as a voter that has its data.
-        Eventually.await(
-                "gold-0 to approve payments again",
-                () -> nodes.getFirst().status().filter(status -> status.payments().approves()).isPresent());
     }
 
     private boolean mounts(String... command) {

@@ -1,5 +1,7 @@
 package io.timecoin.e2e;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
 class LocalChainIT {
+    /** The faults cost a voter its locks twice, and by default the second loss would keep it mute for an hour. */
+    private static final String FREQUENT_SETTLES = "env: [{name: TIME_SETTLE_INTERVAL, value: 10s}]";
+
     private final Timenet timenet;
 
     LocalChainIT(@TempDir Path folder) {
@@ -22,8 +27,10 @@ class LocalChainIT {
     }
 
     @BeforeAll
-    void bringUp() {
-        timenet.up().succeeded();
+    void bringUp() throws IOException {
+        String manifest =
+                Files.readString(timenet.testnet()).replace("replicas: 1}", "replicas: 1, " + FREQUENT_SETTLES + "}");
+        timenet.up(Files.writeString(timenet.file("network.yaml"), manifest)).succeeded();
     }
 
     @AfterAll
