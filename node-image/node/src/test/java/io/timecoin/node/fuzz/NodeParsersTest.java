@@ -14,23 +14,33 @@ import io.timecoin.node.app.config.KeyFile;
 import io.timecoin.node.app.config.ListenAddress;
 import io.timecoin.node.app.config.PeerEntries;
 import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.certificate.recovery.RecoverySignature;
 import io.timecoin.node.certificate.recovery.SignedStatement;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PrivateKeyText;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.api.ClosingPause;
+import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
@@ -44,6 +54,7 @@ import io.timecoin.node.status.JoinString;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.node.store.codec.CertificatePage;
 import io.timecoin.node.store.codec.JournalCodec;
+import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.text.TextDecoder;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.PassOn;
@@ -69,6 +80,11 @@ class NodeParsersTest extends ParsersContract {
                 binary("output", Bincode::decodeUtxo),
                 binary("finality certificate", FinalityCertificate::fromBytes),
                 binary("page of certificates", CertificatePage::decode),
+                binary("claims of a quorum", ClaimCertificate::fromBytes),
+                binary("page of claims", CertificatePage::decodeClaims),
+                binary("closing pause", ClosingPause::fromBytes, new ClosingPause(2, 7).toBytes()),
+                binary("lock", LedgerCodec::toLock, LedgerCodec.lock(new OutputLock(Hash.fromHex(HEX), 1, 2, false))),
+                binary("terms of a block", NodeParsersTest::readTerms, Bytes.utf8("masternode/3 " + HEX + " settle")),
                 binary("journal", JournalCodec::decode),
                 binary("consensus record", ConsensusRecord::fromBytes),
                 binary("evidence", Evidence::fromBytes),
@@ -118,9 +134,24 @@ class NodeParsersTest extends ParsersContract {
                         .refusingWith(ConfigException.class),
                 file("endorsements", hidden("io.timecoin.node.app.config.EndorsementsFile", "read"), "- " + HEX + "\n")
                         .refusingWith(ConfigException.class),
+                file(
+                                "payments to forget",
+                                hidden("io.timecoin.node.app.config.ForgetFile", "read"),
+                                HEX + " # a\nbefore 2025-12-01T00:00:00Z\n")
+                        .refusingWith(ConfigException.class),
                 file("key file", KeyFile::read, PrivateKeyText.format(Bytes.fromHex(HEX)))
                         .refusingWith(ConfigException.class),
                 tlsKey());
+    }
+
+    private static void readTerms(Bytes script) {
+        Transaction coinbase = new Transaction(1, List.of(), List.of(new TxOutput(0, script)), 0, 0);
+        for (RuleSet rules : RuleSet.values()) {
+            BlockHeader header = new BlockHeader(rules.number(), 1, Hash.ZERO, Hash.ZERO, 0, 0);
+            Block block = new Block(header, List.of(coinbase), List.of());
+            var _ = BlockTerms.of(block);
+            var _ = BlockTerms.membershipOf(block);
+        }
     }
 
     private static Genesis genesis() {
