@@ -33,6 +33,7 @@ final class OpenConnections {
         this.unfinished =
                 new SharedByteLimit(
                         settings.maxUnfinishedBytes(),
+                        settings.maxUnfinishedBytes(),
                         this::isPooled,
                         System::nanoTime,
                         givingWay("unfinished lines", settings.maxUnfinishedBytes(), PeerConnection::giveUpLine));
@@ -40,6 +41,9 @@ final class OpenConnections {
         this.unread =
                 new SharedByteLimit(
                         settings.maxAnswerBytes(),
+                        // Three full blocks in CBOR. A voter that hoards more must not cost a syncing peer its
+                        // connection.
+                        settings.maxAnswerBytes() / 2,
                         this::isPooled,
                         System::nanoTime,
                         givingWay(

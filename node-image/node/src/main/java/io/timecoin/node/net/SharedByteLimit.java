@@ -38,16 +38,24 @@ final class SharedByteLimit {
 
     private final SortedMap<ConnectionId, Holding> held = new TreeMap<>();
     private final long max;
+    private final long maxOfOne;
     private final Predicate<ConnectionId> isPooled;
     private final LongSupplier nanoTime;
     private final Consumer<ConnectionId> giveWay;
     private long total;
 
     /**
+     * @param maxOfOne a connection that holds more gives way first, even before the pool
      * @param giveWay makes a connection release its bytes
      */
-    SharedByteLimit(long max, Predicate<ConnectionId> isPooled, LongSupplier nanoTime, Consumer<ConnectionId> giveWay) {
+    SharedByteLimit(
+            long max,
+            long maxOfOne,
+            Predicate<ConnectionId> isPooled,
+            LongSupplier nanoTime,
+            Consumer<ConnectionId> giveWay) {
         this.max = max;
+        this.maxOfOne = maxOfOne;
         this.isPooled = isPooled;
         this.nanoTime = nanoTime;
         this.giveWay = giveWay;
@@ -72,7 +80,8 @@ final class SharedByteLimit {
     private Holding costliest() {
         List<Holding> pooled = held.values().stream().filter(one -> isPooled.test(one.holder())).toList();
         boolean isPoolLarge = pooled.stream().mapToLong(Holding::bytes).sum() > max / POOL_PART;
-        List<Holding> among = isPoolLarge ? pooled : List.copyOf(held.values());
+        boolean isOneTooLarge = held.values().stream().anyMatch(one -> one.bytes() > maxOfOne);
+        List<Holding> among = isPoolLarge && !isOneTooLarge ? pooled : List.copyOf(held.values());
         Holding largest = Collections.max(among, Comparator.comparingLong(Holding::bytes));
         if (largest.bytes() > max / BLOCK_PART) {
             return largest;

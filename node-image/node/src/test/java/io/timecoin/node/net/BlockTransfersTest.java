@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.net.RecordingListener.Heard.Closed;
 import io.timecoin.node.net.RecordingListener.Heard.Opened;
 import io.timecoin.node.net.RecordingListener.Heard.Received;
 import io.timecoin.node.net.RecordingListener.Heard.Refused;
@@ -136,11 +137,33 @@ class BlockTransfersTest extends ListeningNetwork {
         assertThat(whole).isGreaterThanOrEqualTo(5).isEqualTo(PEERS - skipped);
     }
 
+    /** Answers with payments need no room, so a voter that does not read can collect any number. */
+    @Test
+    void aVoterThatHoardsAnswersIsDroppedAndNotThePeersThatSync() throws Exception {
+        ConnectionId voter = dialAsVoter();
+        List<ConnectionId> syncing =
+                List.of(dialWithLimit(WireLimits.UNTRUSTED_LINE_BYTES), dialWithLimit(WireLimits.UNTRUSTED_LINE_BYTES));
+        // Broadcasts are charged to nobody. These fill the kernel's buffers, which could take a whole answer.
+        network.sendAll(peers.keySet(), BLOCK);
+        network.sendAll(peers.keySet(), BLOCK);
+        syncing.forEach(peer -> network.send(peer, BLOCK));
+
+        for (long sent = 0; sent < settings().maxAnswerBytes(); sent += AnswerAccounts.ANSWER_BYTES) {
+            network.send(voter, BLOCK);
+        }
+
+        assertThat(heard.next(Closed.class).id()).isEqualTo(voter);
+    }
+
     private ConnectionId dialAsVoter() throws Exception {
+        return dialWithLimit(WireLimits.LINE_BYTES);
+    }
+
+    private ConnectionId dialWithLimit(int lineBytes) throws Exception {
         Socket peer = dial();
         ConnectionId id = heard.next(Opened.class).id();
         peers.put(id, peer);
-        network.handshakeDone(id, WireLimits.LINE_BYTES, Encoding.CBOR);
+        network.handshakeDone(id, lineBytes, Encoding.CBOR);
         CountDownLatch applied = new CountDownLatch(1);
         network.batch(applied::countDown);
         applied.await();

@@ -18,7 +18,7 @@ class SharedByteLimitTest {
 
     private final List<ConnectionId> dropped = new ArrayList<>();
     private long nanos;
-    private final SharedByteLimit limit = new SharedByteLimit(MAX, _ -> false, () -> nanos, dropped::add);
+    private final SharedByteLimit limit = new SharedByteLimit(MAX, MAX, _ -> false, () -> nanos, dropped::add);
 
     @Test
     void peersThatEachKeepLessThanABlockGiveWayToABlockInTransit() {
@@ -86,7 +86,7 @@ class SharedByteLimitTest {
 
     @Test
     void aVoterWhoseFewVotesWaitDoesNotGiveWayToBlocks() {
-        SharedByteLimit wide = new SharedByteLimit(100 * MAX, _ -> false, () -> nanos, dropped::add);
+        SharedByteLimit wide = new SharedByteLimit(100 * MAX, 100 * MAX, _ -> false, () -> nanos, dropped::add);
         wide.set(HONEST, 1);
         nanos += Duration.ofSeconds(1).toNanos();
 
