@@ -54,7 +54,7 @@ class VirtualLinksContractTest extends TransportContract {
             switch (action) {
                 case NodeAction.Dial(PeerAddress to) -> network.dial(host, to);
                 case NodeAction.Send(var to, var message) -> to.forEach(id -> network.links.send(host, id, message));
-                case NodeAction.HandshakeDone(var id, _, var encoding) -> network.links.handshakeDone(id, encoding);
+                case NodeAction.HandshakeDone(var id, _, var encoding, _) -> network.links.handshakeDone(id, encoding);
                 case NodeAction.Close(var id, _, _) -> network.links.close(id);
                 case NodeAction.ChargeWasted _ -> {}
                 case NodeAction.Encrypt _ -> throw new AssertionError("encryption is not simulated");

@@ -39,7 +39,10 @@ record PeerEffectHandler(
     void setMessageLimit(ConnectionId connection, PeerInfo peer, int bytes) {
         step.add(
                 new NodeAction.HandshakeDone(
-                        connection, bytes, peer.hasCapability(Capability.COMPACT) ? Encoding.CBOR : Encoding.JSON));
+                        connection,
+                        bytes,
+                        peer.hasCapability(Capability.COMPACT) ? Encoding.CBOR : Encoding.JSON,
+                        peer.nodeId()));
     }
 
     private void perform(PeerEffect effect) {

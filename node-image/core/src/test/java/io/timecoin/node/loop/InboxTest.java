@@ -135,7 +135,7 @@ class InboxTest {
     private void connect(ConnectionId id, int lineBytes) {
         inbox.add(opened(id));
         handle(1, Duration.ZERO);
-        inbox.performed(new NodeAction.HandshakeDone(id, lineBytes, Encoding.CBOR));
+        inbox.performed(new NodeAction.HandshakeDone(id, lineBytes, Encoding.CBOR, Optional.empty()));
     }
 
     private static NodeEvent from(ConnectionId id, Message message) {

@@ -11,6 +11,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.peers.api.PathMonitor;
@@ -169,12 +170,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Applies the message size limit, in bytes, and the encoding that the handshake negotiated. */
-    void allowLines(int bytes, Encoding agreed) {
+    /** Applies the message size limit, in bytes, the encoding and the key that the handshake established. */
+    void allowLines(int bytes, Encoding agreed, Optional<NodeId> key) {
         encoding = agreed;
         held = false;
         lines.allowLines(bytes);
         account.setPooled(!WireLimits.allowsBlocks(bytes));
+        if (!account.isPooled()) {
+            key.ifPresent(account::chargeTo);
+        }
         answers.classify(account.isPooled(), agreed);
         resumeReading();
     }

@@ -13,6 +13,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.ChannelMatchers;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.peers.api.PathMonitor;
@@ -204,9 +205,10 @@ public final class PeerNetwork {
      *
      * @param lineBytes the size limit of messages from the peer
      * @param encoding the encoding of messages to the peer
+     * @param key the identity that the peer has proved; a reference node has none
      */
-    public void handshakeDone(ConnectionId connection, int lineBytes, Encoding encoding) {
-        onLoop(() -> connections.find(connection).ifPresent(peer -> peer.allowLines(lineBytes, encoding)));
+    public void handshakeDone(ConnectionId connection, int lineBytes, Encoding encoding, Optional<NodeId> key) {
+        onLoop(() -> connections.find(connection).ifPresent(peer -> peer.allowLines(lineBytes, encoding, key)));
     }
 
     /** Charges a peer of the pool for a long payment that was of no use, and whose line and heap had this size. */

@@ -1,6 +1,7 @@
 package io.timecoin.node.net;
 
 import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.FinalityMessage;
@@ -9,7 +10,9 @@ import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.TransactionMessage;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,14 +52,17 @@ public final class ReadAccounts {
     /** The lines of a handshake, encrypted or not, and one to spare. A connection that sends more joins the pool. */
     private static final int HANDSHAKE_LINES = 4;
 
-    /** What one account, or the pool, may make the I/O thread read, build and encode: about a quarter of its time. */
-    static final long BYTES_PER_SECOND = 32L << 20;
+    /**
+     * What one account, or the pool, may make the I/O thread read, build and encode: a full block a second. With their
+     * handling and their garbage, those bytes take up to a fifth of a core.
+     */
+    static final long BYTES_PER_SECOND = 16L << 20;
 
-    /** How far ahead of that rate it may be: enough for several full blocks. */
+    /** How far ahead of that rate it may be, so that two full blocks delay no vote. */
     private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** What any message costs that thread. */
-    private static final int MIN_WORK_BYTES = 2 * 1024;
+    private static final int MIN_WORK_BYTES = 1024;
 
     /** The report of a refused line is not charged in heap, so only its rate bounds it. */
     private static final int REFUSED_LINE_BYTES = 64 * 1024;
@@ -82,6 +88,9 @@ public final class ReadAccounts {
     /** A second pool, in which nothing is answered with blocks, so that a voter soon gets to prove its key. */
     private final Group handshakes;
 
+    /** The rates of the keys that have their own accounts, so that a new connection cancels no debt. */
+    private final Map<NodeId, Rate> ratesOfKeys = new HashMap<>();
+
     ReadAccounts(Scheduler thread) {
         this.thread = thread;
         reserve = new Group(RESERVE_BYTES);
@@ -101,6 +110,13 @@ public final class ReadAccounts {
     /** Limits work to {@link #BYTES_PER_SECOND}. */
     private final class Rate {
         private long paidAt = thread.nanoTime();
+
+        /** The open connections that share it as the rate of their key. */
+        private int connections;
+
+        boolean isNeeded() {
+            return connections > 0 || paidAt - thread.nanoTime() > 0;
+        }
 
         void charge(long bytes) {
             long now = thread.nanoTime();
@@ -190,7 +206,8 @@ public final class ReadAccounts {
     final class Account {
         private final Runnable resume;
         private final AtomicLong held = new AtomicLong();
-        private final Rate rate = new Rate();
+        private Rate rate = new Rate();
+        private boolean hasRateOfKey;
         private Group group = handshakes;
         private int handshakeLines;
         private boolean hasQueuedRequest;
@@ -224,6 +241,16 @@ public final class ReadAccounts {
                 group.waiting.remove(this);
                 group = next;
                 had = group.floor;
+            }
+        }
+
+        /** Charges its work to the key that the peer has proved, whose other connections share that rate. */
+        void chargeTo(NodeId key) {
+            if (!hasRateOfKey) {
+                hasRateOfKey = true;
+                ratesOfKeys.values().removeIf(other -> !other.isNeeded());
+                rate = ratesOfKeys.computeIfAbsent(key, _ -> new Rate());
+                rate.connections++;
             }
         }
 
@@ -354,6 +381,10 @@ public final class ReadAccounts {
         /** Its unhandled messages stay charged to its group until they are released. */
         void close() {
             group.waiting.remove(this);
+            if (hasRateOfKey) {
+                hasRateOfKey = false;
+                rate.connections--;
+            }
         }
     }
 

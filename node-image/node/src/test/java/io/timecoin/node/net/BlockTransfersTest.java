@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -163,7 +164,7 @@ class BlockTransfersTest extends ListeningNetwork {
         Socket peer = dial();
         ConnectionId id = heard.next(Opened.class).id();
         peers.put(id, peer);
-        network.handshakeDone(id, lineBytes, Encoding.CBOR);
+        network.handshakeDone(id, lineBytes, Encoding.CBOR, Optional.empty());
         CountDownLatch applied = new CountDownLatch(1);
         network.batch(applied::countDown);
         applied.await();

@@ -230,9 +230,9 @@ class EncryptedSocketsTest {
         Encrypted there = ofOther.next(Encrypted.class);
         assertThat(here.binding()).isEqualTo(there.binding());
 
-        other.handshakeDone(in.id(), WireLimits.LINE_BYTES, Encoding.JSON);
+        other.handshakeDone(in.id(), WireLimits.LINE_BYTES, Encoding.JSON, Optional.empty());
         other.send(in.id(), READY);
-        one.handshakeDone(out.id(), WireLimits.LINE_BYTES, Encoding.JSON);
+        one.handshakeDone(out.id(), WireLimits.LINE_BYTES, Encoding.JSON, Optional.empty());
         one.send(out.id(), READY);
         // A message received after handshakeDone proves that the call has taken effect.
         assertThat(ofOne.nextMessage()).isEqualTo(READY);

@@ -188,8 +188,8 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
                 Socket unknown = dial(smallAddress)) {
             ConnectionId voterId = heard.next(Opened.class).id();
             ConnectionId unknownId = heard.next(Opened.class).id();
-            small.handshakeDone(voterId, WireLimits.LINE_BYTES, Encoding.JSON);
-            small.handshakeDone(unknownId, WireLimits.UNTRUSTED_LINE_BYTES, Encoding.JSON);
+            small.handshakeDone(voterId, WireLimits.LINE_BYTES, Encoding.JSON, Optional.empty());
+            small.handshakeDone(unknownId, WireLimits.UNTRUSTED_LINE_BYTES, Encoding.JSON, Optional.empty());
 
             write(voter, PING + "\n" + "x".repeat(MAX_UNFINISHED_BYTES * 2 / 3));
             heard.nextMessage();
@@ -256,7 +256,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
             ids.add(id);
             write(peer, PING + "\n");
             heard.nextMessage();
-            small.handshakeDone(id, WireLimits.LINE_BYTES, Encoding.JSON);
+            small.handshakeDone(id, WireLimits.LINE_BYTES, Encoding.JSON, Optional.empty());
             write(peer, "x".repeat(MAX_UNFINISHED_BYTES * share / 12));
         }
 

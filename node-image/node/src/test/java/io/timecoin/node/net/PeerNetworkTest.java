@@ -25,6 +25,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Sending and receiving lines, and opening and closing connections. */
@@ -115,7 +116,7 @@ class PeerNetworkTest extends ListeningNetwork {
             Opened opened = heard.next(Opened.class);
             assertThat(heard.nextMessage()).isEqualTo(new Ping(1, 2));
 
-            network.handshakeDone(opened.id(), WireLimits.LINE_BYTES, Encoding.JSON);
+            network.handshakeDone(opened.id(), WireLimits.LINE_BYTES, Encoding.JSON, Optional.empty());
 
             assertThat(heard.nextMessage()).isEqualTo(new PeersResponse(addresses));
         }
@@ -164,7 +165,7 @@ class PeerNetworkTest extends ListeningNetwork {
                 Socket newer = dial()) {
             ConnectionId first = heard.next(Opened.class).id();
             ConnectionId second = heard.next(Opened.class).id();
-            network.handshakeDone(second, WireLimits.LINE_BYTES, Encoding.CBOR);
+            network.handshakeDone(second, WireLimits.LINE_BYTES, Encoding.CBOR, Optional.empty());
 
             network.sendAll(List.of(first, second), new Ping(1, 2));
 

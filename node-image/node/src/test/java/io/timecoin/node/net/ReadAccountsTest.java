@@ -3,6 +3,10 @@ package io.timecoin.node.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.wire.BlockMessage.GetBlocks;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.Message;
@@ -242,6 +246,32 @@ class ReadAccountsTest {
         voter.account.setPooled(false);
 
         assertThat(voter.account.mayRead(VOTE_LINE)).isTrue();
+    }
+
+    @ParameterizedTest(name = "the old connection has closed: {0}")
+    @ValueSource(booleans = {false, true})
+    void aVoterThatReconnectsStillOwesItsWork(boolean hasClosed) {
+        Peer old = voter("old", 1);
+        voter("bystander", 2);
+        old.account.chargeWork(3 * ReadAccounts.BYTES_PER_SECOND);
+        if (hasClosed) {
+            old.account.close();
+        }
+
+        voter("another key", 3).send(VOTE_LINE, VOTE_LINE);
+        voter("again", 1).send(VOTE_LINE, VOTE_LINE);
+        assertThat(read).containsExactly("another key");
+
+        nanos += TimeUnit.SECONDS.toNanos(1);
+        runDueTasks();
+
+        assertThat(read).containsExactly("another key", "again");
+    }
+
+    private Peer voter(String name, int key) {
+        Peer voter = new Peer(name, false);
+        voter.account.chargeTo(NodeId.of(new PublicKey(Sha256.hash(Bytes.utf8("key " + key)).bytes())));
+        return voter;
     }
 
     @Test

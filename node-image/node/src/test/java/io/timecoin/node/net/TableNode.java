@@ -175,7 +175,7 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
             case PeerEffect.Close close -> network.close(close.connection());
             case PeerEffect.Arm arm -> arm(arm);
             case PeerEffect.PeerReady ready ->
-                    network.handshakeDone(ready.connection(), WireLimits.LINE_BYTES, Encoding.JSON);
+                    network.handshakeDone(ready.connection(), WireLimits.LINE_BYTES, Encoding.JSON, Optional.empty());
             case PeerEffect.PeerGone _, PeerEffect.Deliver _, PeerReport _ -> {}
         }
     }

@@ -3,6 +3,7 @@ package io.timecoin.node.core.event;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.peers.api.CloseReason;
@@ -52,8 +53,11 @@ public sealed interface NodeAction extends NodeEffect
      *
      * @param lineBytes the maximum length of a message; lower for peers that have no reason to send full blocks
      * @param encoding the encoding of messages to the peer from now on
+     * @param key the identity that the peer has proved, whose account outlives the connection; a reference node has
+     *     none
      */
-    record HandshakeDone(ConnectionId connection, int lineBytes, Encoding encoding) implements NetworkAction {}
+    record HandshakeDone(ConnectionId connection, int lineBytes, Encoding encoding, Optional<NodeId> key)
+            implements NetworkAction {}
 
     /**
      * Slows down a peer of the pool whose long payment was of no use (protocol.md, Accounts).

@@ -20,6 +20,7 @@ import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.WireLimits;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ public abstract class TransportContract {
         }
 
         void handshakeDone(Encoding encoding) {
-            host.perform(new HandshakeDone(id(), WireLimits.LINE_BYTES, encoding));
+            host.perform(new HandshakeDone(id(), WireLimits.LINE_BYTES, encoding, Optional.empty()));
         }
 
         void close() {

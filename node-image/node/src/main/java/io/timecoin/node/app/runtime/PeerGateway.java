@@ -96,8 +96,8 @@ final class PeerGateway implements PeerNetworkListener {
             case NodeAction.Send(var to, var message) -> network.sendAll(to, message);
             case NodeAction.Dial(var address) -> network.dial(address);
             case NodeAction.Encrypt(var connection, var last) -> network.encrypt(connection, last);
-            case NodeAction.HandshakeDone(var connection, int lineBytes, var encoding) ->
-                    network.handshakeDone(connection, lineBytes, encoding);
+            case NodeAction.HandshakeDone(var connection, int lineBytes, var encoding, var key) ->
+                    network.handshakeDone(connection, lineBytes, encoding, key);
             case NodeAction.ChargeWasted(var connection, long bytes) -> network.chargeWasted(connection, bytes);
             case NodeAction.Close(var connection, _, _) -> network.close(connection);
         }
