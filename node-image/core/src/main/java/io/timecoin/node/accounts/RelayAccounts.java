@@ -20,20 +20,20 @@ import java.util.Optional;
  * other short messages have their own, so that no block or approval displaces them.
  */
 public final class RelayAccounts {
-    /** In heap: a full block every few seconds, and a seventh of what a subscriber reads of this node. */
-    static final long BYTES_PER_SECOND = 3L << 20;
+    /** In heap: a full block in seven seconds, and a seventh of what a subscriber reads of this node. */
+    static final long BYTES_PER_SECOND = 3L << 19;
 
-    /** How far ahead of that rate an account may be: two full blocks. */
+    /** How far ahead of that rate an account may be: a full block. */
     static final Duration BURST = Duration.ofSeconds(8);
 
     /** What a sender may pass on of the long messages of all other authors, as a multiple of one account. */
     static final int FORWARDED = 3;
 
     /** What any long message costs a subscriber, which verifies its signature. */
-    private static final long MIN_BYTES = 2 * 1024;
+    private static final long MIN_BYTES = 1024;
 
     /** The charge of a short message, of which an honest voter signs a few each second. */
-    private static final long SHORT_BYTES = 16 * 1024;
+    private static final long SHORT_BYTES = 8 * 1024;
 
     /** More than a node uses that relays for a third of the largest set. */
     private static final int ACCOUNTS = 8_192;

@@ -19,8 +19,6 @@ import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
-import io.timecoin.node.wire.codec.HeapMeter;
-import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -57,7 +55,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private final OpenConnections connections;
     private final NetworkSettings settings;
-    private final MessageCodec codec;
+    private final LineParser parser;
     private final PeerNetworkListener listener;
     private final OutboundQueue queue;
     private final ReadAccounts.Account account;
@@ -77,6 +75,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     /** Whether a complete line waits for its account. */
     private boolean waits;
 
+    /** Whether a long line is with the parser's thread. Later lines wait, so that the messages keep their order. */
+    private boolean isParsing;
+
     private String endReason = "closed by the peer";
 
     PeerConnection(
@@ -86,7 +87,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             Channel channel,
             OpenConnections connections,
             NetworkSettings settings,
-            MessageCodec codec,
+            LineParser parser,
             PeerNetworkListener listener) {
         this.id = id;
         this.direction = direction;
@@ -94,7 +95,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         this.connections = connections;
         this.settings = settings;
-        this.codec = codec;
+        this.parser = parser;
         this.listener = listener;
         this.account = connections.accounts().open(this::resumeReading);
         this.answers =
@@ -120,7 +121,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean mayRead(int lineBytes) {
-        boolean mustWait = state == State.OPEN && (requests.holdsBackLines() || !account.mayRead(lineBytes));
+        boolean mustWait =
+                state == State.OPEN && (isParsing || requests.holdsBackLines() || !account.mayRead(lineBytes));
         if (mustWait != waits) {
             waits = mustWait;
             updateAutoRead();
@@ -285,21 +287,47 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void onLine(byte[] line) {
-        long started = System.nanoTime();
-        HeapMeter heap = new HeapMeter(line.length);
-        Parsed parsed = codec.parse(line, heap);
-        connections.stats().addParsing(System.nanoTime() - started);
-        switch (parsed) {
-            case Parsed.Ok(Message message) -> deliver(message, account.charge(message, line.length, heap.bytes()));
+        if (line.length <= LineParser.FOREGROUND_BYTES) {
+            onParsed(parser.parse(line));
+            return;
+        }
+        isParsing = true;
+        Runnable release = account.takeParser();
+        var _ =
+                parser.parseInBackground(line)
+                        .thenAcceptAsync(this::onParsed, channel.eventLoop())
+                        .whenCompleteAsync((_, failure) -> afterLongLine(release, failure), channel.eventLoop());
+    }
+
+    private void afterLongLine(Runnable release, @Nullable Throwable failure) {
+        // First, so that those who waited for the parser get it before this peer's next line.
+        release.run();
+        isParsing = false;
+        if (failure == null) {
+            resumeReading();
+        } else {
+            channel.pipeline().fireExceptionCaught(failure);
+        }
+    }
+
+    /** The line is charged even if its connection has ended meanwhile. */
+    private void onParsed(LineParser.Result line) {
+        switch (line.parsed()) {
+            case Parsed.Ok(Message message) ->
+                    deliver(message, account.charge(message, line.lineBytes(), line.heapBytes()));
             case Parsed.Refused(LineFault fault, String detail) -> {
-                account.chargeRefused(line.length, heap.bytes());
-                listener.lineRefused(id, fault, detail);
+                account.chargeRefused(line.lineBytes(), line.heapBytes());
+                if (state == State.OPEN) {
+                    listener.lineRefused(id, fault, detail);
+                }
             }
         }
     }
 
     private void deliver(Message message, Runnable release) {
-        if (ReadAccounts.isLargeRequest(message)) {
+        if (state != State.OPEN) {
+            release.run();
+        } else if (ReadAccounts.isLargeRequest(message)) {
             requests.add(message, release);
         } else {
             listener.messageReceived(id, message, release);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -67,18 +68,27 @@ public final class PeerNetwork {
                     false);
 
     private final OpenConnections connections;
+    private final LineParser parser;
     private final FutureTask<LinkEncryption> encryption = new FutureTask<>(LinkEncryption::create);
     private final ChannelGroup channels = new DefaultChannelGroup(loop);
     private long lastConnection;
 
     /** Creates a network that has no connections and is not listening yet. */
     public PeerNetwork(NetworkSettings settings, MessageCodec codec, PeerNetworkListener listener) {
+        this(settings, codec, listener, LineParser.newThread());
+    }
+
+    /**
+     * @param background parses long lines
+     */
+    PeerNetwork(NetworkSettings settings, MessageCodec codec, PeerNetworkListener listener, Executor background) {
         this.settings = settings;
         this.codec = codec;
         this.listener = listener;
         this.connections =
                 new OpenConnections(
                         settings, new ReadAccounts(new IoThread()), new AnswerAccounts(this::onLoop), listener);
+        this.parser = new LineParser(codec, connections.stats(), background);
         long interval = PathMonitor.CHECK_INTERVAL.toMillis();
         // With a fixed delay, so that a starved thread does not run the checks it missed in a
         // burst.
@@ -287,7 +297,7 @@ public final class PeerNetwork {
                         channel,
                         connections,
                         settings,
-                        codec,
+                        parser,
                         listener)
                 .install();
     }

@@ -8,14 +8,13 @@ import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.GenesisMessage;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.TransactionMessage;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a connection's next line is parsed, so that no peer takes more than its share of the heap and of the I/O
@@ -111,11 +110,11 @@ public final class ReadAccounts {
     private final class Rate {
         private long paidAt = thread.nanoTime();
 
-        /** The open connections that share it as the rate of their key. */
-        private int connections;
+        /** The open connections of its key, and their lines that are yet to be charged. */
+        private int users;
 
         boolean isNeeded() {
-            return connections > 0 || paidAt - thread.nanoTime() > 0;
+            return users > 0 || paidAt - thread.nanoTime() > 0;
         }
 
         void charge(long bytes) {
@@ -145,6 +144,9 @@ public final class ReadAccounts {
          */
         long floor;
 
+        /** Whether one of its lines is with the parser's thread. The heap has room for no second one. */
+        boolean isParsing;
+
         private boolean isServing;
         private boolean isTimerSet;
 
@@ -153,7 +155,18 @@ public final class ReadAccounts {
         }
 
         boolean admits() {
-            return (isServing || waiting.isEmpty()) && hasRoom();
+            return (isServing || next() == null) && hasRoom();
+        }
+
+        /** Returns the account whose turn it is, passing over those that wait for the parser. */
+        private @Nullable Account next() {
+            Account next = null;
+            for (Account account : waiting) {
+                if (!(account.needsParser && isParsing) && (next == null || account.turn < next.turn)) {
+                    next = account;
+                }
+            }
+            return next;
         }
 
         boolean isIdle() {
@@ -169,9 +182,9 @@ public final class ReadAccounts {
             setTimer();
         }
 
-        /** While the heap is taken, {@link #release} ends the wait instead. */
+        /** While the heap or the parser is taken, its release ends the wait instead. */
         private void setTimer() {
-            if (!isTimerSet && !waiting.isEmpty() && held.get() < limit) {
+            if (!isTimerSet && next() != null && held.get() < limit) {
                 isTimerSet = true;
                 thread.after(
                         Math.max(0, rate.nanosToWait()),
@@ -191,8 +204,7 @@ public final class ReadAccounts {
 
         private void serve() {
             isServing = true;
-            while (!waiting.isEmpty() && hasRoom()) {
-                Account next = Collections.min(waiting, Comparator.comparingLong(account -> account.turn));
+            for (Account next = next(); next != null && hasRoom(); next = next()) {
                 waiting.remove(next);
                 floor = Math.max(floor, next.turn);
                 next.resume.run();
@@ -220,6 +232,9 @@ public final class ReadAccounts {
          * while.
          */
         private long turn;
+
+        /** Whether its next line is long enough for the parser's thread. */
+        private boolean needsParser;
 
         private boolean isTimerSet;
 
@@ -250,7 +265,7 @@ public final class ReadAccounts {
                 hasRateOfKey = true;
                 ratesOfKeys.values().removeIf(other -> !other.isNeeded());
                 rate = ratesOfKeys.computeIfAbsent(key, _ -> new Rate());
-                rate.connections++;
+                rate.users++;
             }
         }
 
@@ -273,7 +288,10 @@ public final class ReadAccounts {
                 }
                 isFull = false;
             }
-            return isWithinRate() && (!usesGroup(lineBytes) || takesTurn(group.admits(), lineBytes));
+            needsParser = lineBytes > LineParser.FOREGROUND_BYTES;
+            return isWithinRate()
+                    && (!usesGroup(lineBytes)
+                            || takesTurn(group.admits() && !(needsParser && group.isParsing), lineBytes));
         }
 
         /** Like {@link #mayRead}, for work that leaves nothing on the heap. */
@@ -322,6 +340,22 @@ public final class ReadAccounts {
 
         private boolean usesGroup(int lineBytes) {
             return isPooled() || lineBytes > SHORT_LINE_BYTES;
+        }
+
+        /**
+         * Takes the parser's thread for a line that {@link #mayRead} has admitted, and returns the callback that frees
+         * it. Run that on the I/O thread, after the line has been charged.
+         */
+        Runnable takeParser() {
+            Group shared = group;
+            Rate owed = rate;
+            shared.isParsing = true;
+            owed.users++;
+            return () -> {
+                owed.users--;
+                shared.isParsing = false;
+                shared.serve();
+            };
         }
 
         /** Charges a parsed message, and returns the callback that releases it, which any thread may run once. */
@@ -383,7 +417,7 @@ public final class ReadAccounts {
             group.waiting.remove(this);
             if (hasRateOfKey) {
                 hasRateOfKey = false;
-                rate.connections--;
+                rate.users--;
             }
         }
     }

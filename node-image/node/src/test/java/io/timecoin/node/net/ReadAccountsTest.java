@@ -99,6 +99,20 @@ class ReadAccountsTest {
     }
 
     @Test
+    void onlyTheLongestLinesWaitForTheParser() {
+        Runnable release = new Peer("parsed", false).account.takeParser();
+        new Peer("block", false).send(LineParser.FOREGROUND_BYTES + 1, LONG_LINE);
+        new Peer("compact proposal", false).send(LineParser.FOREGROUND_BYTES, LONG_LINE);
+        new Peer("vote", false).send(VOTE_LINE, VOTE_LINE);
+        assertThat(read).containsExactly("compact proposal", "vote");
+        assertThat(tasks).as("timers, which would spin").isEmpty();
+
+        release.run();
+
+        assertThat(read).containsExactly("compact proposal", "vote", "block");
+    }
+
+    @Test
     void aFullPoolStopsNoVoterAndThenServesTheModestPeerFirst() {
         Peer flood =
                 new Peer("flood", true)

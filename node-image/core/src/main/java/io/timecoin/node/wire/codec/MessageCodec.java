@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import io.timecoin.node.crypto.Bytes;
@@ -15,7 +16,6 @@ import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -87,7 +87,8 @@ public final class MessageCodec {
 
     /** Encodes a message, without framing. */
     public byte[] encode(Message message, Encoding encoding) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        // It grows in chunks. A doubling array would take 32 MB for a full block in JSON.
+        ByteArrayBuilder bytes = new ByteArrayBuilder();
         try (JsonGenerator out = factory(encoding).createGenerator(bytes)) {
             MESSAGE.write(out, message);
         } catch (IOException e) {
