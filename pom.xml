@@ -11,6 +11,7 @@
   <name>TIME Coin masternode networks</name>
 
   <modules>
+    <module>node-image/text</module>
     <module>crds</module>
     <module>node-image/protocol</module>
     <module>node-image/core</module>
@@ -144,6 +145,11 @@
         <version>${fabric8.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.timecoin</groupId>
+        <artifactId>time-text</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.timecoin</groupId>

@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-text</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
     </dependency>

@@ -21,6 +21,10 @@
       <artifactId>time-protocol</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-text</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -2,6 +2,7 @@ package io.timecoin.crds.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
+import io.timecoin.api.text.Spelling;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,9 +50,10 @@ final class SchemaMessages {
     }
 
     private static String unknownField(String name, JsonNode schema) {
-        return FieldSpelling.nearest(name, fieldNames(schema))
-                .map(meant -> "unknown field; did you mean " + meant + "?")
-                .orElseGet(() -> "unknown field; known here: " + knownFields(schema));
+        List<String> meant = Spelling.closest(name, fieldNames(schema));
+        return meant.isEmpty()
+                ? "unknown field; known here: " + knownFields(schema)
+                : "unknown field; did you mean " + String.join(" or ", meant) + "?";
     }
 
     private static boolean isMalformedEvenIfQuoted(JsonNode value, JsonNode schema) {

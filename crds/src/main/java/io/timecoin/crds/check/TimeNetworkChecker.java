@@ -3,6 +3,7 @@ package io.timecoin.crds.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.api.text.YamlText;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.UnreadableField;
@@ -40,11 +41,20 @@ public final class TimeNetworkChecker {
     }
 
     private CheckResult check(String text, JsonNode old) {
+        List<JsonNode> documents;
         try {
-            return check(YamlReader.read(text), old);
-        } catch (YamlReader.UnreadableException e) {
-            return new CheckResult.Refused(List.of(new Problem(FieldPath.ROOT, String.valueOf(e.getMessage()))));
+            documents = YamlText.read(text.replaceAll("\r\n?", "\n"), YamlText.Values.TYPES);
+        } catch (IllegalArgumentException e) {
+            return unreadable(String.valueOf(e.getMessage()));
         }
+        return switch (documents.size()) {
+            case 0 -> unreadable("the file is empty: it must hold a TimeNetwork");
+            case 1 -> check(documents.getFirst(), old);
+            default ->
+                    unreadable(
+                            "the file holds %s documents: it must hold one TimeNetwork and nothing else"
+                                    .formatted(documents.size()));
+        };
     }
 
     private CheckResult check(JsonNode document, JsonNode old) {
@@ -57,6 +67,10 @@ public final class TimeNetworkChecker {
             problems = celCheck.check(complete, Defaulting.apply(old, definition));
         }
         return problems.isEmpty() ? convert(complete) : new CheckResult.Refused(problems);
+    }
+
+    private static CheckResult unreadable(String reason) {
+        return new CheckResult.Refused(List.of(new Problem(FieldPath.ROOT, reason)));
     }
 
     /** Stricter than an API server, which stores values that no operator can read. */

@@ -2,9 +2,8 @@ package io.timecoin.crds.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import java.math.BigDecimal;
+import io.timecoin.api.text.Durations;
 import java.time.Duration;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -23,7 +22,6 @@ public record TimeSpan(Duration duration) {
 
     private static final long MAX_NUMBER = 999_999;
     private static final Pattern FORM = Pattern.compile(PATTERN);
-    private static final Pattern PART = Pattern.compile("([0-9.]+) ?(ms|s|m|h)");
 
     public TimeSpan {
         if (duration.isNegative()) {
@@ -43,18 +41,7 @@ public record TimeSpan(Duration duration) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is not a duration: write numbers and ms, s, m or h, such as 10m or 1m30s");
         }
-        return new TimeSpan(PART.matcher(text).results().map(TimeSpan::part).reduce(Duration.ZERO, Duration::plus));
-    }
-
-    private static Duration part(MatchResult part) {
-        long unit =
-                switch (part.group(2)) {
-                    case "ms" -> 1;
-                    case "s" -> 1_000;
-                    case "m" -> 60_000;
-                    default -> 3_600_000;
-                };
-        return Duration.ofMillis(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)).longValue());
+        return new TimeSpan(Durations.parse(text));
     }
 
     public static TimeSpan ofSeconds(long seconds) {

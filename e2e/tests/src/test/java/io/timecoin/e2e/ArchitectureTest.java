@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Enforces the layers of docs/design/architecture.md on the main classes of all modules. */
 class ArchitectureTest {
+    private static final String TEXT = "node-image/text";
     private static final String CRDS = "crds";
     private static final String PROTOCOL = "node-image/protocol";
     private static final String CORE = "node-image/core";
@@ -54,31 +55,32 @@ class ArchitectureTest {
 
     private static final Map<String, Set<String>> MAY_USE =
             Map.ofEntries(
-                    entry(CRDS, Set.of()),
+                    entry(TEXT, Set.of()),
+                    entry(CRDS, Set.of(TEXT)),
                     entry(PROTOCOL, Set.of()),
                     entry("operator/testcontainers", Set.of()),
                     entry(CORE, Set.of(PROTOCOL)),
-                    entry(API, Set.of(PROTOCOL)),
-                    entry(NODE, Set.of(PROTOCOL, CORE, API)),
-                    entry(WALLET, Set.of(PROTOCOL, API)),
+                    entry(API, Set.of(TEXT, PROTOCOL)),
+                    entry(NODE, Set.of(TEXT, PROTOCOL, CORE, API)),
+                    entry(WALLET, Set.of(TEXT, PROTOCOL, API)),
                     entry(ROLLOUT, Set.of(CRDS, PROTOCOL)),
-                    entry(PLATFORM, Set.of(CRDS, PROTOCOL, API, WALLET, ROLLOUT)),
-                    entry(CONSOLE, Set.of(CRDS, PROTOCOL, API, ROLLOUT, PLATFORM)),
-                    entry("operator/controller", Set.of(CRDS, PROTOCOL, API, WALLET, ROLLOUT, PLATFORM, CONSOLE)),
-                    entry(CLI_SUPPORT, Set.of(PROTOCOL, API, WALLET)),
-                    entry(TIME_CLI, Set.of(PROTOCOL, API, WALLET, CLI_SUPPORT)),
-                    entry(SHARED, Set.of(CRDS, PROTOCOL, API, WALLET, CLI_SUPPORT, ROLLOUT, PLATFORM)),
+                    entry(PLATFORM, Set.of(TEXT, CRDS, PROTOCOL, API, WALLET, ROLLOUT)),
+                    entry(CONSOLE, Set.of(TEXT, CRDS, PROTOCOL, API, ROLLOUT, PLATFORM)),
+                    entry("operator/controller", Set.of(TEXT, CRDS, PROTOCOL, API, WALLET, ROLLOUT, PLATFORM, CONSOLE)),
+                    entry(CLI_SUPPORT, Set.of(TEXT, PROTOCOL, API, WALLET)),
+                    entry(TIME_CLI, Set.of(TEXT, PROTOCOL, API, WALLET, CLI_SUPPORT)),
+                    entry(SHARED, Set.of(TEXT, CRDS, PROTOCOL, API, WALLET, CLI_SUPPORT, ROLLOUT, PLATFORM)),
                     entry(LOCAL, sharedAnd(CONSOLE)),
                     entry(TESTNET, sharedAnd(CONSOLE, LOCAL)),
                     entry(IMAGES, sharedAnd(TESTNET)),
                     entry(CLUSTER, sharedAnd(CONSOLE, IMAGES)),
                     entry(CHECK, sharedAnd(LOCAL, IMAGES, CLUSTER)),
                     entry(TIMENET, sharedAnd(CONSOLE, LOCAL, TESTNET, IMAGES, CLUSTER, CHECK)),
-                    entry(SIMULATOR, Set.of(CRDS, PROTOCOL, CORE, API, ROLLOUT)),
+                    entry(SIMULATOR, Set.of(TEXT, CRDS, PROTOCOL, CORE, API, ROLLOUT)),
                     entry(BENCH, sharedAnd(CORE, NODE, CONSOLE, LOCAL, CLUSTER, TIMENET, SIMULATOR)),
                     entry(
                             "operator/release",
-                            Set.of(CRDS, API, NODE, CLI_SUPPORT, TIME_CLI, SHARED, TESTNET, IMAGES, TIMENET)));
+                            Set.of(TEXT, CRDS, API, NODE, CLI_SUPPORT, TIME_CLI, SHARED, TESTNET, IMAGES, TIMENET)));
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
@@ -206,7 +208,7 @@ class ArchitectureTest {
     /** The module that the parts of timenet share, the layers below it, and these. */
     private static Set<String> sharedAnd(String... others) {
         return Stream.concat(
-                        Stream.of(SHARED, CRDS, PROTOCOL, API, WALLET, CLI_SUPPORT, ROLLOUT, PLATFORM),
+                        Stream.of(SHARED, TEXT, CRDS, PROTOCOL, API, WALLET, CLI_SUPPORT, ROLLOUT, PLATFORM),
                         Stream.of(others))
                 .collect(Collectors.toSet());
     }

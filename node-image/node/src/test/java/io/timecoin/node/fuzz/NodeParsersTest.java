@@ -7,6 +7,7 @@ import static io.timecoin.parsers.Parser.text;
 
 import io.timecoin.api.JoinLine;
 import io.timecoin.api.WalletCalls;
+import io.timecoin.api.text.Durations;
 import io.timecoin.api.text.YamlText;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.app.config.ConfigException;
@@ -122,7 +123,7 @@ class NodeParsersTest extends ParsersContract {
                 text("genesis", Genesis::parse, genesis().toJson()),
                 text("request target", hidden("io.timecoin.node.rpc.http.RequestTarget", "parse"), "/a/%2Fb?c=1&d=%20"),
                 text("origin", hidden("io.timecoin.node.rpc.http.Origin", "parse"), "https://[::1]:8080"),
-                text("duration", hidden("io.timecoin.node.app.config.Durations", "parse"), "1h30m10s600ms"),
+                text("duration", Durations::parsePositive, "1h30m10s600ms"),
                 text(
                         "known peer",
                         hidden("io.timecoin.node.app.runtime.KnownPeersFile", "parse"),

@@ -2,6 +2,7 @@ package io.timecoin.node.app.config;
 
 import io.timecoin.api.ApiMethod;
 import io.timecoin.api.OpenRpc;
+import io.timecoin.api.text.Durations;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.consensus.Timeouts;
@@ -104,12 +105,12 @@ public final class ConfigReader {
                         given(Setting.GENESIS_HASH, ConfigReader::hash),
                         value(Setting.GENESIS_FILE, this::path),
                         value(Setting.KEY_FILE, this::path),
-                        value(Setting.STOP_TIMEOUT, Durations::parse),
-                        value(Setting.NEW_RULES_AFTER, Durations::parse),
-                        value(Setting.UNSEAT_AFTER, Durations::parse),
+                        value(Setting.STOP_TIMEOUT, Durations::parsePositive),
+                        value(Setting.NEW_RULES_AFTER, Durations::parsePositive),
+                        value(Setting.UNSEAT_AFTER, Durations::parsePositive),
                         new SettleTimes(
-                                value(Setting.SETTLE_AFTER, Durations::parse),
-                                value(Setting.SETTLE_INTERVAL, Durations::parse)),
+                                value(Setting.SETTLE_AFTER, Durations::parsePositive),
+                                value(Setting.SETTLE_INTERVAL, Durations::parsePositive)),
                         given(Setting.P2P_LISTEN, ListenAddress::parse)
                                 .orElse(new ListenAddress("0.0.0.0", network.p2pPort())),
                         given(Setting.P2P_ADVERTISE, AddressSettings::parse),
@@ -197,10 +198,10 @@ public final class ConfigReader {
     private NodeConfig.PeerTimes peerTimes() {
         NodeConfig.PeerTimes times =
                 new NodeConfig.PeerTimes(
-                        value(Setting.HANDSHAKE_TIMEOUT, Durations::parse),
-                        value(Setting.DIAL_BACKOFF_INITIAL, Durations::parse),
-                        value(Setting.DIAL_BACKOFF_MAX, Durations::parse),
-                        value(Setting.PING_INTERVAL, Durations::parse));
+                        value(Setting.HANDSHAKE_TIMEOUT, Durations::parsePositive),
+                        value(Setting.DIAL_BACKOFF_INITIAL, Durations::parsePositive),
+                        value(Setting.DIAL_BACKOFF_MAX, Durations::parsePositive),
+                        value(Setting.PING_INTERVAL, Durations::parsePositive));
         if (times.dialBackoffInitial().compareTo(times.dialBackoffMax()) > 0) {
             problems.add(Setting.DIAL_BACKOFF_INITIAL.key(), "is longer than " + Setting.DIAL_BACKOFF_MAX.key());
         }
@@ -210,11 +211,11 @@ public final class ConfigReader {
     private Timeouts consensusTimes() {
         Timeouts times =
                 new Timeouts(
-                        value(Setting.CONSENSUS_PROPOSE, Durations::parse),
-                        value(Setting.CONSENSUS_PREVOTE, Durations::parse),
-                        value(Setting.CONSENSUS_PRECOMMIT, Durations::parse),
-                        value(Setting.CONSENSUS_MAX, Durations::parse),
-                        value(Setting.CONSENSUS_RESEND, Durations::parse));
+                        value(Setting.CONSENSUS_PROPOSE, Durations::parsePositive),
+                        value(Setting.CONSENSUS_PREVOTE, Durations::parsePositive),
+                        value(Setting.CONSENSUS_PRECOMMIT, Durations::parsePositive),
+                        value(Setting.CONSENSUS_MAX, Durations::parsePositive),
+                        value(Setting.CONSENSUS_RESEND, Durations::parsePositive));
         if (times.propose().compareTo(times.ceiling()) > 0) {
             problems.add(Setting.CONSENSUS_PROPOSE.key(), "is longer than " + Setting.CONSENSUS_MAX.key());
         }

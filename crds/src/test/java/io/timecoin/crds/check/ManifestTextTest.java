@@ -1,21 +1,36 @@
 package io.timecoin.crds.check;
 
+import static io.timecoin.crds.check.Documents.accepted;
 import static io.timecoin.crds.check.Documents.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Input that is not exactly one YAML document. */
-class YamlReaderTest {
+/** How the checker reads the text of a manifest, which must be exactly one YAML document. */
+class ManifestTextTest {
 
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();
+    private static final String ALIASED =
+            """
+            apiVersion: time-coin.io/v1alpha1
+            kind: TimeNetwork
+            metadata: {name: testnet}
+            spec:
+              image: time-node:1.7.0
+              chain: {network: Testnet}
+              masternodes:
+                - {name: gold, tier: Gold, replicas: &count 3}
+                - {name: free, tier: Free, replicas: *count}
+            """;
 
     @Test
     void aSyntaxErrorNamesLineAndColumn() {
         assertThat(problems(CHECKER.check("kind: TimeNetwork\nspec: {image: [\n")))
                 .singleElement()
                 .asString()
-                .startsWith("line 2, column 16: while parsing a flow node, expected the node content");
+                .startsWith("line 3, column 1: expected the node content");
     }
 
     @Test
@@ -40,11 +55,17 @@ class YamlReaderTest {
     }
 
     @Test
-    void anAliasIsRefused() {
-        assertThat(problems(CHECKER.check("spec:\n  image: &i time-node:1.0.0\n  other: *i\n")))
-                .singleElement()
-                .asString()
-                .startsWith("line 3, column 10: aliases (*name) are not supported");
+    void anAliasHasTheValueOfItsAnchor() {
+        assertThat(accepted(CHECKER.check(ALIASED)).getSpec().masternodes())
+                .extracting(pool -> pool.replicas())
+                .containsExactly(3, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\r\n", "\r"})
+    void aByteOrderMarkAndOtherLineEndingsChangeNothing(String ending) {
+        assertThat(accepted(CHECKER.check("\uFEFF" + ALIASED.replace("\n", ending))).getSpec())
+                .isEqualTo(accepted(CHECKER.check(ALIASED)).getSpec());
     }
 
     @Test
@@ -57,9 +78,7 @@ class YamlReaderTest {
     @Test
     void aControlCharacterIsRefused() {
         assertThat(problems(CHECKER.check("kind: Time\u0001Network\n")))
-                .singleElement()
-                .asString()
-                .contains("special characters are not allowed");
+                .containsExactly("line 1, column 11: the control character U+0001 is not allowed");
     }
 
     @Test

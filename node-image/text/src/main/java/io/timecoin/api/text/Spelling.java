@@ -17,12 +17,14 @@ public final class Spelling {
     /** From this length, a word may have two mistakes and not one. */
     private static final int LONG_WORD = 7;
 
+    private static final int MAX_EDITS = 2;
+
     private Spelling() {}
 
     /** Returns the closest names, or else those that begin with the word; none if no name is close. */
     public static List<String> closest(String typed, Collection<String> names) {
         String word = plain(typed);
-        int allowed = word.length() >= LONG_WORD ? 2 : 1;
+        int allowed = word.length() >= LONG_WORD ? MAX_EDITS : 1;
         int least = names.stream().mapToInt(name -> distance(word, plain(name))).min().orElse(0);
         return names.stream()
                 .filter(name ->
@@ -37,17 +39,22 @@ public final class Spelling {
     /** Returns the first name that differs only in case, or by one wrong, missing, extra or swapped letter. */
     public static Optional<String> withinOneEdit(String typed, Collection<String> names) {
         return names.stream()
-                .filter(name -> Math.abs(name.length() - typed.length()) <= 1)
                 .filter(name -> distance(typed.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT)) <= 1)
                 .findFirst();
     }
 
     private static String plain(String word) {
-        return word.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+        return word.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 
-    /** The optimal string alignment distance: insertions, deletions, substitutions and swaps of neighbours. */
+    /**
+     * The optimal string alignment distance: insertions, deletions, substitutions and swaps of neighbours. It is exact
+     * only up to {@link #MAX_EDITS}, so that a word of any length is cheap.
+     */
     private static int distance(String a, String b) {
+        if (Math.abs(a.length() - b.length()) > MAX_EDITS) {
+            return MAX_EDITS + 1;
+        }
         int[][] cost = new int[a.length() + 1][];
         cost[0] = IntStream.rangeClosed(0, b.length()).toArray();
         for (int i = 1; i <= a.length(); i++) {

@@ -1,4 +1,4 @@
-package io.timecoin.node.app.config;
+package io.timecoin.api.text;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -6,7 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Parses Kubernetes-style durations: {@code 600ms}, {@code 10s}, {@code 1m30s}, {@code 1.5 h}. */
-final class Durations {
+public final class Durations {
     private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:[.][0-9]{1,3})?) ?(ms|s|m|h) ?");
 
     private static final Pattern FORM = Pattern.compile("(" + PART + ")+");
@@ -14,15 +14,20 @@ final class Durations {
     private Durations() {}
 
     /**
-     * Parses a positive duration, truncated to milliseconds.
+     * Parses a duration, truncated to milliseconds.
      *
      * @throws IllegalArgumentException for any other text; the message shows the expected format
      */
-    static Duration parse(String text) {
+    public static Duration parse(String text) {
         if (!FORM.matcher(text).matches()) {
             throw new IllegalArgumentException("\"" + text + "\" is not a duration such as 600ms, 10s, 1m30s or 1h");
         }
-        Duration length = PART.matcher(text).results().map(Durations::part).reduce(Duration.ZERO, Duration::plus);
+        return PART.matcher(text).results().map(Durations::part).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Like {@link #parse}, but also refuses zero. */
+    public static Duration parsePositive(String text) {
+        Duration length = parse(text);
         if (length.isZero()) {
             throw new IllegalArgumentException("\"" + text + "\" is not longer than zero");
         }
