@@ -169,6 +169,12 @@
       </dependency>
       <dependency>
         <groupId>io.timecoin</groupId>
+        <artifactId>time-node-core</artifactId>
+        <version>${project.version}</version>
+        <classifier>simulated</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.timecoin</groupId>
         <artifactId>time-protocol</artifactId>
         <version>${project.version}</version>
       </dependency>

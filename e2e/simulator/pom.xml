@@ -26,6 +26,11 @@
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>
+      <artifactId>time-node-core</artifactId>
+      <classifier>simulated</classifier>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
       <artifactId>time-api</artifactId>
     </dependency>
     <dependency>

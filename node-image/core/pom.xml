@@ -64,6 +64,28 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
+          <!-- Stubs for signatures and storage stay out of the node. The simulator needs them without the tests. -->
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <excludes>
+                <exclude>io/timecoin/node/simulated/**</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>simulated</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>simulated</classifier>
+              <outputDirectory>${project.build.directory}/fixtures</outputDirectory>
+              <includes>
+                <include>io/timecoin/node/simulated/**</include>
+              </includes>
+            </configuration>
+          </execution>
           <execution>
             <id>test-fixtures</id>
             <goals>

@@ -80,6 +80,12 @@
     <dependency>
       <groupId>io.timecoin</groupId>
       <artifactId>time-node-core</artifactId>
+      <classifier>simulated</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-node-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -21,12 +21,15 @@ import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.PeerEffect;
 import io.timecoin.node.status.NodeStatus;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the layers of docs/design/architecture.md on the main classes of all modules. */
@@ -132,6 +135,19 @@ class ArchitectureTest {
                     .as(program)
                     .isNotEmpty()
                     .noneMatch(jar -> jar.matches("(kubernetes|jib|cel|time-crds|timenet)-.*"));
+        }
+    }
+
+    @Test
+    void theNodeShipsNoSimulatedSignaturesOrStorage() throws IOException {
+        Path lib = Path.of("../..", NODE, "target", "lib");
+        assertThat(StateFiles.names(lib)).isNotEmpty();
+        for (String name : StateFiles.names(lib)) {
+            try (ZipFile jar = new ZipFile(lib.resolve(name).toFile())) {
+                assertThat(jar.stream().map(ZipEntry::getName))
+                        .as(name)
+                        .noneMatch(file -> file.startsWith("io/timecoin/node/simulated/"));
+            }
         }
     }
 

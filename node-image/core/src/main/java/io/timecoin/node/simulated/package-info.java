@@ -1,4 +1,4 @@
-/** Test doubles for signatures and storage, for simulations and tests. A real node never uses them. */
+/** Test doubles for signatures and storage, in a jar of their own: for simulations and tests, never for a node. */
 @NullMarked
 package io.timecoin.node.simulated;
 
