@@ -16,8 +16,6 @@ import java.util.Set;
 
 /** Lists the spendable coins of addresses through a node's RPC. */
 public record NodeCoins(RpcClient node) {
-    private static final int INVALID_PARAMETER = -32_602;
-
     /**
      * Returns all coins of an address that no final or pending transaction spends.
      *
@@ -40,8 +38,8 @@ public record NodeCoins(RpcClient node) {
     public List<Coin> enough(Address owner, int minConfirmations, long amount, Set<OutPoint> skip)
             throws RpcException, InterruptedException {
         LargestCoins found = new LargestCoins();
-        List<Unspent> page = firstPage(owner, minConfirmations);
         int size = LargestCoins.FIRST_PAGE;
+        List<Unspent> page = node.call(Calls.unspent(List.of(owner), minConfirmations, Optional.empty(), size));
         found.addAll(spendable(page, skip));
         while (page.size() >= size && !found.cover(amount)) {
             page = page(owner, minConfirmations, Optional.of(page.getLast()));
@@ -58,28 +56,8 @@ public record NodeCoins(RpcClient node) {
                 .toList();
     }
 
-    private List<Unspent> firstPage(Address owner, int confirmations) throws RpcException, InterruptedException {
-        try {
-            return node.call(Calls.unspent(List.of(owner), confirmations, Optional.empty(), LargestCoins.FIRST_PAGE));
-        } catch (RpcException e) {
-            if (e.code() == INVALID_PARAMETER) {
-                // A node of version 1.0 takes no page size.
-                return page(owner, confirmations, Optional.empty());
-            }
-            throw e;
-        }
-    }
-
     private List<Unspent> page(Address owner, int confirmations, Optional<Unspent> last)
             throws RpcException, InterruptedException {
-        try {
-            return node.call(Calls.unspent(List.of(owner), confirmations, last.map(Unspent::outpoint)));
-        } catch (RpcException e) {
-            if (last.isPresent() && e.code() == INVALID_PARAMETER) {
-                // A node of version 1.0 shows one page only.
-                return List.of();
-            }
-            throw e;
-        }
+        return node.call(Calls.unspent(List.of(owner), confirmations, last.map(Unspent::outpoint)));
     }
 }

@@ -149,9 +149,7 @@ public final class Registrar {
         });
     }
 
-    /**
-     * Returns what the funding key can spend, in units; empty if the node is too old to tell without listing the coins.
-     */
+    /** Returns what the funding key can spend, in units; empty if {@code rpc.methods} leaves the summary out. */
     private Optional<Long> balance() throws RpcException, InterruptedException {
         return node.callIfSupported(WalletCalls.summary(List.of(owner)))
                 .map(summary -> summary.addresses().getFirst().spendable().units());

@@ -55,7 +55,6 @@ class FaucetTest {
 
     private String manifest = TestNetworks.YAML;
     private int coins = 50_000;
-    private boolean knowsPages = true;
 
     @Test
     void aLargeFundingKeyIsReadOnlyUntilItsCoinsSuffice() throws IOException {
@@ -73,16 +72,6 @@ class FaucetTest {
         assertThat(pay(ADDRESS, "5000")).hasMessageContaining("insufficient funds");
 
         assertThat(listed).hasValue(coins);
-    }
-
-    @Test
-    void aNodeThatKnowsNoPagesIsAskedForItsOnlyOne() throws IOException {
-        knowsPages = false;
-        coins = 10;
-
-        pay(ADDRESS, "5");
-
-        assertThat(terminal.interruptNotice().orElseThrow()).contains("may have been sent");
     }
 
     @Test
@@ -121,12 +110,9 @@ class FaucetTest {
         }
     }
 
-    private JsonNode call(String method, JsonNode parameters) throws IOException, JsonRpcStub.Refusal {
+    private JsonNode call(String method, JsonNode parameters) throws IOException {
         if (method.equals("getgenesis")) {
             return JSON.createObjectNode().set("settings", JSON.readTree(GENESIS.toJson()));
-        }
-        if (parameters.has(3) && !knowsPages) {
-            throw new JsonRpcStub.Refusal("{\"code\": -32602, \"message\": \"too many\"}");
         }
         ArrayNode page = JSON.createArrayNode();
         while (page.size() < parameters.path(3).asInt(Calls.UNSPENT_PAGE) && listed.get() < coins) {
