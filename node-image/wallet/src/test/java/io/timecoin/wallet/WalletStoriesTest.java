@@ -24,18 +24,22 @@ class WalletStoriesTest {
 
     /** A wallet that leaves out one question to its node, and assumes the harmless answer. */
     enum Defect {
-        IGNORES_BLOCKS(WalletStory.PAID_TWICE),
-        IGNORES_PRUNING(WalletStory.PAID_TWICE),
-        IGNORES_PARTS(WalletStory.PAID_TWICE),
-        IGNORES_FREED_COINS(WalletStory.PAID_TWICE),
-        IGNORES_RIVALS(WalletStory.PAID_TWICE),
-        IGNORES_OUTAGES(WalletStory.COIN_LOST),
-        IGNORES_NEWER_ADDRESSES(WalletStory.WRONG_FIGURE);
+        IGNORES_BLOCKS(WalletStory.PAID_TWICE, 0),
+        IGNORES_PRUNING(WalletStory.PAID_TWICE, 1),
+        IGNORES_PARTS(WalletStory.PAID_TWICE, 0),
+        IGNORES_FREED_COINS(WalletStory.PAID_TWICE, 3),
+        IGNORES_RIVALS(WalletStory.PAID_TWICE, 9),
+        IGNORES_OUTAGES(WalletStory.COIN_LOST, 0),
+        IGNORES_NEWER_ADDRESSES(WalletStory.WRONG_FIGURE, 0);
 
         private final String invariant;
 
-        Defect(String invariant) {
+        /** A story that is known to catch it. The search begins there, and goes on if the stories have changed. */
+        private final int firstSeed;
+
+        Defect(String invariant, int firstSeed) {
             this.invariant = invariant;
+            this.firstSeed = firstSeed;
         }
 
         WalletNode plantedIn(MemoryNode node) {
@@ -97,8 +101,8 @@ class WalletStoriesTest {
     void eachInvariantCatchesItsDefect(Defect defect, @TempDir Path folder) {
         assertThatThrownBy(
                         () -> {
-                            for (int seed = 0; seed < SEEDS; seed++) {
-                                new WalletStory(seed, folder, defect::plantedIn).run();
+                            for (int i = 0; i < SEEDS; i++) {
+                                new WalletStory((defect.firstSeed + i) % SEEDS, folder, defect::plantedIn).run();
                             }
                         })
                 .isInstanceOf(AssertionError.class)
