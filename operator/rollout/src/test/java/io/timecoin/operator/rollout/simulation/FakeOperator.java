@@ -41,6 +41,7 @@ public final class FakeOperator {
     private final FakeNetwork network;
     private final String owner;
     private Optional<TimeNetworkSpec> spec = Optional.empty();
+    private String specRevision = "";
     private String storedJson = write(TimeNetworkStatus.builder().build());
     private TimeNetworkStatus stored = parse(storedJson);
     private int storedVersion;
@@ -124,7 +125,10 @@ public final class FakeOperator {
     }
 
     public Decision decide(TimeNetwork resource, Read read) {
-        spec = Optional.of(resource.getSpec());
+        if (!spec.equals(Optional.of(resource.getSpec()))) {
+            spec = Optional.of(resource.getSpec());
+            specRevision = Revision.of(resource.getSpec()).id();
+        }
         return Rollout.decide(resource, read.observed(), read.status(), read.now());
     }
 
@@ -140,7 +144,7 @@ public final class FakeOperator {
         }
         storedVersion++;
         events.addAll(decision.events());
-        halts.decided(spec.orElseThrow(), read.now());
+        halts.decided(spec.orElseThrow(), specRevision, read.now());
         if (decision.events().stream().anyMatch(FakeOperator::endsRollout)) {
             halts.end();
         }
@@ -281,7 +285,7 @@ public final class FakeOperator {
         if (!isInWave(read, name)) {
             violations.add(name + " was replaced without a stored intent");
         }
-        boolean isReturn = !revision.equals(Revision.of(spec.orElseThrow()).id());
+        boolean isReturn = !revision.equals(specRevision);
         boolean isExempt = isReturn ? halts.allowAnyReturn() : halts.allowAnyChange();
         if (!isExempt && network.isLive(owner + name) && network.live() <= network.quorum().votes()) {
             violations.add(name + " was taken although quorum could not spare it");

@@ -2,7 +2,6 @@ package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
-import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -55,9 +54,8 @@ final class Halts {
         }
     }
 
-    /** Notes that a decision on this spec was stored, from the look at {@code readAt}. */
-    void decided(TimeNetworkSpec spec, Instant readAt) {
-        String wanted = Revision.of(spec).id();
+    /** Notes that a decision on this spec and its revision was stored, from the look at {@code readAt}. */
+    void decided(TimeNetworkSpec spec, String wanted, Instant readAt) {
         if (!wanted.equals(revision)) {
             revision = wanted;
             end();

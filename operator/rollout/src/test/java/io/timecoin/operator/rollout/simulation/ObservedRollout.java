@@ -4,7 +4,6 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.PreflightResult;
-import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -94,7 +93,7 @@ final class ObservedRollout {
     }
 
     private boolean isCurrent() {
-        return scenario.rollout().revision().equals(Revision.of(scenario.spec()).id());
+        return scenario.rollout().revision().equals(scenario.revision());
     }
 
     private void observe() {
@@ -105,7 +104,7 @@ final class ObservedRollout {
 
     /** Names the masternodes that have the spec's revision, unless that is the one that they began with. */
     List<String> changed() {
-        String revision = Revision.of(scenario.spec()).id();
+        String revision = scenario.revision();
         boolean isFirst = scenario.status().history().getLast().revision().equals(revision);
         return network.nodes().stream()
                 .filter(node -> !isFirst && node.assigned.equals(revision))
