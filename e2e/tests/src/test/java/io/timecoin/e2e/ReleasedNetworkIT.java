@@ -42,7 +42,18 @@ class ReleasedNetworkIT {
         timenet = new Timenet(folder);
     }
 
+    /**
+     * The sample has the first release, the last one whose revisions lack the hashes of their fields, and the previous
+     * one. Unit tests open the stores and the wallet of every release.
+     */
     static List<Stored> releases() {
+        List<String> sample = List.of("1.0.0", "1.2.0", PreviousRelease.VERSION);
+        return everyRelease().stream()
+                .filter(stored -> !Boolean.getBoolean("matrices.sampled") || sample.contains(stored.version()))
+                .toList();
+    }
+
+    private static List<Stored> everyRelease() {
         return List.of(
                 new Stored(
                         "a6201c6",

@@ -102,7 +102,8 @@ class TestCommandTest {
 
     @Test
     void slowKeepsTheBuildAndLintsEverything() throws Exception {
-        assertThat(test("--slow").output()).startsWith("mvn -B -ntp -T 1.5C -Pslow,lint -Dbuilds.first=true verify\n");
+        assertThat(test("--slow").output())
+                .startsWith("mvn -B -ntp -T 1.5C -Pslow,lint -Dbuilds.first=true -Dmatrices.sampled=true verify\n");
     }
 
     @Test

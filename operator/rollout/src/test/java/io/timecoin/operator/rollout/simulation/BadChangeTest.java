@@ -15,11 +15,12 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,19 +34,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BadChangeTest {
     private static final Duration ON_TIME = Duration.ofSeconds(1);
 
-    static Stream<Arguments> everyBadImage() {
-        return Stream.of(everyBadImageOn("2s", false), everyBadImageOn("10m", false), everyBadImageOn("10m", true))
-                .flatMap(cases -> cases);
+    private record Timing(String interval, boolean isEarly) {}
+
+    private static final List<Timing> TIMINGS =
+            List.of(new Timing("2s", false), new Timing("10m", false), new Timing("10m", true));
+
+    static List<Arguments> everyBadImage() {
+        List<Arguments> cases = new ArrayList<>();
+        int image = 0;
+        for (Behaviour kind : EnumSet.complementOf(EnumSet.of(Behaviour.GOOD))) {
+            image++;
+            for (int size : List.of(4, 7)) {
+                for (int away = 0; away <= size / 3; away++) {
+                    for (Timing timing : timings(image + size + away)) {
+                        cases.add(Arguments.of(timing.interval(), timing.isEarly(), size, away, kind));
+                    }
+                }
+            }
+        }
+        return cases;
     }
 
-    private static Stream<Arguments> everyBadImageOn(String interval, boolean isEarly) {
-        return Stream.of(Behaviour.values())
-                .filter(kind -> kind != Behaviour.GOOD)
-                .flatMap(kind ->
-                        Stream.of(4, 7)
-                                .flatMap(size ->
-                                        IntStream.rangeClosed(0, size / 3)
-                                                .mapToObj(away -> Arguments.of(interval, isEarly, size, away, kind))));
+    /** In the sample the timings take turns, so that each still meets every image and every size with its absences. */
+    private static List<Timing> timings(int turn) {
+        return Boolean.getBoolean("matrices.sampled") ? List.of(TIMINGS.get(turn % TIMINGS.size())) : TIMINGS;
     }
 
     @Tag("slow")

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 @ParameterizedClass(name = "early: {0}")
-@ValueSource(booleans = {true, false})
+@MethodSource("timings")
 class ProofTest {
     /** A block on time is seen within a step of the scenario. */
     private static final Duration ON_TIME = Duration.ofSeconds(30);
@@ -41,6 +42,11 @@ class ProofTest {
 
     ProofTest(boolean isEarly) {
         this.isEarly = isEarly;
+    }
+
+    /** The sample has the default of a mainnet. The generated stories of every push have early blocks too. */
+    static List<Boolean> timings() {
+        return Boolean.getBoolean("matrices.sampled") ? List.of(false) : List.of(true, false);
     }
 
     @ParameterizedTest
