@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.SubmissionOutcome.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -77,6 +79,18 @@ class WaitingPaymentsTest extends ScriptedPayers {
         assertThat(pending()).hasSize(2);
         tick(Duration.ofSeconds(31));
         assertThat(pending()).isEmpty();
+    }
+
+    @Test
+    void theLoserOfADoubleSpendDoesNotReturnOnceTheWinnerIsInABlock() {
+        Transaction loser = world.padded(Utxo.createdBy(parent).getFirst(), STAKE / 2, 500);
+        take(world.commit(NOW, parent));
+        accept(loser);
+        take(world.commit(NOW, world.paymentAfter(parent)));
+
+        assertThat(gossip(loser)).doesNotHaveAnyElementsOfTypes(FinalityEffect.Notify.class);
+        assertThat(pending()).isEmpty();
+        assertThat(refusal(loser)).contains(Reason.UNKNOWN_INPUT);
     }
 
     private Transaction claimOnFutureCoin() {

@@ -45,7 +45,9 @@ import io.timecoin.node.store.query.UtxoSetSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -78,6 +80,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     private volatile RuleSet rules = RuleSet.FIRST;
     private volatile CountDownLatch finish = new CountDownLatch(0);
     private final MemoryFinalityStore store = new MemoryFinalityStore();
+    private final Map<OutPoint, UtxoState> spent = new HashMap<>();
     private final Finality finality =
             new Finality(
                     this,
@@ -107,6 +110,11 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     /** Stores a locked payment that is not in the mempool. */
     public void storeLocked(Transaction payment) {
         store.saveLocks(payment, NOW.getEpochSecond());
+    }
+
+    /** Records that a block has spent the coin with this payment. */
+    public void markSpent(OutPoint coin, Hash spender) {
+        spent.put(coin, new UtxoState.Confirmed(spender, 1, NOW.getEpochSecond()));
     }
 
     /** Replaces the rewards with a masternode's collateral. */
@@ -275,7 +283,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
 
     @Override
     public Optional<UtxoState> spent(OutPoint outpoint) {
-        return Optional.empty();
+        return Optional.ofNullable(spent.get(outpoint));
     }
 
     @Override

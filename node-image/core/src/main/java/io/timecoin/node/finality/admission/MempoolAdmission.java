@@ -176,6 +176,11 @@ public final class MempoolAdmission {
         Transaction transaction = candidate.transaction();
         return switch (rules.under(chain.rules()).checkInputs(transaction, outputs::availableOrPending)) {
             case Valid _ -> Optional.empty();
+            case Invalid invalid
+                    when invalid.code() == Violation.UNKNOWN_INPUT
+                            && candidate.source() != CLIENT
+                            && waitsInVain(transaction) ->
+                    conflict("one of its inputs is spent, or has never existed");
             case Invalid invalid ->
                     invalid.code() == Violation.UNKNOWN_INPUT
                                     && mayBeOrphan(candidate)
@@ -183,6 +188,18 @@ public final class MempoolAdmission {
                             ? Optional.empty()
                             : Optional.of(rejection(invalid));
         };
+    }
+
+    /**
+     * Whether the parent of the first unknown input is in a block already, as for the loser of a double spend. Further
+     * inputs are not looked up, because the payment has cost its sender nothing.
+     */
+    private boolean waitsInVain(Transaction transaction) {
+        return transaction.spends().stream()
+                .filter(spend -> outputs.availableOrPending(spend).isEmpty())
+                .findFirst()
+                .filter(spend -> store.isInBlock(spend.txid()))
+                .isPresent();
     }
 
     private boolean mayBeOrphan(Candidate candidate) {

@@ -75,7 +75,12 @@ record TransactionMethods(NodeQuery node) {
                         finality.contents().pending(txid).isPresent()
                                 ? Optional.empty()
                                 : finality.contents().known(txid).map(MempoolView.Known::transaction));
-        return stored.filter(_ -> node.ledger().location(txid).isEmpty());
+        return stored.filter(payment -> node.ledger().location(txid).isEmpty() && !hasLost(payment));
+    }
+
+    /** After a restore or a recovery, the store may keep the loser of a double spend beyond the winner's block. */
+    private boolean hasLost(Transaction payment) {
+        return payment.spends().stream().anyMatch(coin -> node.ledger().spent(coin).isPresent());
     }
 
     private Block blockAt(long height) throws CallException, InterruptedException {

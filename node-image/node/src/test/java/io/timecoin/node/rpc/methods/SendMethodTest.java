@@ -84,6 +84,16 @@ class SendMethodTest {
     }
 
     @Test
+    void aStoredPaymentIsNotReturnedOnceABlockHasSpentItsCoin() throws Exception {
+        Transaction loser = pay(FakeMoney.COIN, 99 * TIME);
+        node.ledger().storeLocked(loser);
+        node.ledger().markSpent(FakeMoney.COIN, pay(FakeMoney.COIN, 98 * TIME).txid());
+
+        assertThat(ask("getrawtransaction", "\"" + loser.txid() + "\"").at("/error/data/reason").asText())
+                .isEqualTo("NOT_FOUND");
+    }
+
+    @Test
     void theMempoolIsListedByRecipient() throws Exception {
         Transaction payment = pay(FakeMoney.COIN, 99 * TIME);
         send(payment, "null");
