@@ -2,6 +2,7 @@ package io.timecoin.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.simulator.scenario.ClosingDefects;
 import io.timecoin.simulator.scenario.Defect;
 import io.timecoin.simulator.scenario.DefectiveBuild;
 import io.timecoin.simulator.scenario.OutageDefects;
@@ -13,11 +14,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The scenarios about seats, recovery and outages fail when the defect that they are about is planted. */
+/**
+ * The scenarios about seats, recovery, outages and closing blocks fail when the defect that they are about is planted.
+ */
 @Tag("slow")
 class ScenarioDefectsTest {
     static final List<Defect> ALL =
-            Stream.of(SeatDefects.ALL, RecoveryDefects.ALL, OutageDefects.ALL).flatMap(List::stream).toList();
+            Stream.of(SeatDefects.ALL, RecoveryDefects.ALL, OutageDefects.ALL, ClosingDefects.SCRIPTED)
+                    .flatMap(List::stream)
+                    .toList();
 
     /** Seeds within which a scenario must find its defect. */
     private static final int SEEDS = 10;

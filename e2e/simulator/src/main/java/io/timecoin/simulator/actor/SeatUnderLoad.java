@@ -8,6 +8,7 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.finality.api.Capacity;
+import io.timecoin.node.status.Seats;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.check.Situation;
 import io.timecoin.simulator.network.VirtualNetwork;
@@ -83,21 +84,34 @@ public final class SeatUnderLoad {
                 fillsBlocks ? (int) Math.ceilDiv(capacity.maxBlockBytes(), PAYMENTS_PER_SLOT / 2 * OUTPUT_BYTES) : 1;
         network.conditions().latency(LATENCY.dividedBy(2), LATENCY);
         for (int block = 0; block < LOADED_BLOCKS; block++) {
-            loadNextSlot(outputs);
+            network.runUntilBeforeSlot(LEAD);
+            loadSlot(outputs);
         }
         network.nodes().forEach(node -> node.endorse(newcomer));
+        List<List<String>> waits = new ArrayList<>();
         for (int block = 0; block < SEATED_WITHIN_BLOCKS && !registrar.isMember(newcomer); block++) {
-            loadNextSlot(outputs);
+            network.runUntilBeforeSlot(LEAD);
+            waits.add(obstacles(newcomer));
+            loadSlot(outputs);
         }
         simulation.require(
                 registrar.isMember(newcomer),
-                "%s has no seat after %d blocks under load".formatted(newcomer, SEATED_WITHIN_BLOCKS));
+                "%s has no seat after %d blocks under load; at their slots it waited for %s"
+                        .formatted(newcomer, SEATED_WITHIN_BLOCKS, waits));
         network.conditions().resetLatency();
         simulation.reached(fillsBlocks ? Situation.SEAT_WITH_FULL_BLOCKS : Situation.SEAT_UNDER_LOAD);
     }
 
-    private void loadNextSlot(int outputs) {
-        network.runUntilBeforeSlot(LEAD);
+    private List<String> obstacles(VirtualNode newcomer) {
+        return network.up().stream()
+                .flatMap(node -> node.status().seats().standbys().stream())
+                .filter(standby -> standby.nodeId().equals(newcomer.id().toHex()))
+                .map(Seats.Standby::waitsFor)
+                .distinct()
+                .toList();
+    }
+
+    private void loadSlot(int outputs) {
         long height = network.height() + 1;
         Utxo frozen = coins.remove();
         for (VirtualNode node : network.up()) {

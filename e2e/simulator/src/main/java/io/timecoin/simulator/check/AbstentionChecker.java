@@ -8,11 +8,14 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks the limit of what a lost disk excuses (consensus.md, Persist before send): a key that finds a signature of its
@@ -36,6 +39,12 @@ final class AbstentionChecker implements Checker {
     /** The highest voter set in which a lost store of each key had signed. */
     private final Map<VirtualNode, Long> lostSets = new HashMap<>();
 
+    /** The nodes whose new store has recorded the loss. No repair may make them forget it. */
+    private final Set<VirtualNode> aware = new HashSet<>();
+
+    /** The keys that have lost a disk or been repaired. */
+    private final Set<PublicKey> damaged = new HashSet<>();
+
     AbstentionChecker(NetworkHistory history) {
         this.history = history;
     }
@@ -43,18 +52,26 @@ final class AbstentionChecker implements Checker {
     /** Call this before the history forgets what the key has signed. */
     void lostDisk(VirtualNode node) {
         signedBefore.put(node, 0L);
+        aware.remove(node);
+        damaged.add(node.publicKey());
         lostSets.merge(node, history.of(node).highestSet(), Math::max);
     }
 
     /** A repair may replace the block that the key has found. */
     void repaired(VirtualNode node) {
         signedBefore.replace(node, 0L);
+        damaged.add(node.publicKey());
+    }
+
+    boolean mayLackLocks(PublicKey key) {
+        return damaged.contains(key);
     }
 
     /** A rewind ends every abstention. */
     void rewind() {
         signedBefore.clear();
         lostSets.clear();
+        aware.clear();
     }
 
     @Override
@@ -72,6 +89,8 @@ final class AbstentionChecker implements Checker {
             committed(node, commit.block().certificate());
         } else if (effect instanceof Write.LocksLost(long through) && through == 0) {
             requireLocks(node, history.chain().setAfter(history.of(node).height()), "counts its locks as complete");
+        } else if (effect instanceof Write.LocksLost) {
+            aware.add(node);
         } else if (effect instanceof NodeAction.Send(_, TransactionApprovals approvals)
                 && approvals.voter().equals(node.publicKey())) {
             if (ClaimChecker.isRequest(approvals)) {
@@ -94,7 +113,7 @@ final class AbstentionChecker implements Checker {
     void requireLocks(VirtualNode node, long set, String verb) {
         require(
                 !history.chain().hasClaims(set)
-                        || signedBefore.getOrDefault(node, 0L) == 0
+                        || (signedBefore.getOrDefault(node, 0L) == 0 && !aware.contains(node))
                         || lostSets.getOrDefault(node, -1L) < set,
                 "%s %s in set %d, in which its lost store has signed",
                 node,

@@ -79,7 +79,8 @@ final class ClaimChecker implements Checker {
                         claim.transaction().txid());
                 claimed(node, claim.transaction(), claim.set());
             }
-            case Write.Approve approval -> approval.claims().ifPresent(quorum -> checkQuorum(node, quorum));
+            case Write.Approve approval ->
+                    approval.claims().ifPresent(quorum -> checkQuorum(node, approval.transaction(), quorum));
             case NodeAction.Send(_, TransactionApprovals batch) when batch.voter().equals(node.publicKey()) ->
                     claimsIn(batch).forEach(txid -> sent(node, txid, batch.set()));
             case NodeEffect _ -> {}
@@ -87,10 +88,11 @@ final class ClaimChecker implements Checker {
     }
 
     /** A signature that verifies may still have been made for something else, such as another set. */
-    private void checkQuorum(VirtualNode node, ClaimCertificate quorum) {
+    private void checkQuorum(VirtualNode node, Transaction payment, ClaimCertificate quorum) {
         for (Approval claim : quorum.claims()) {
-            if (claim.voter().equals(node.publicKey())) {
-                payments.claimed(claim.voter(), quorum.txid(), quorum.set());
+            if (claim.voter().equals(node.publicKey())
+                    && !payments.hasClaimed(claim.voter(), quorum.txid(), quorum.set())) {
+                claimed(node, payment, quorum.set());
             }
             require(
                     history.quorums().isFaulty(claim.voter())

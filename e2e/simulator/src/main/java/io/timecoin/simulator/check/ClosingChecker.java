@@ -55,7 +55,7 @@ final class ClosingChecker implements Checker {
 
     private final Set<Hash> settling = new HashSet<>();
 
-    /** The voter sets in which a voter has said that it has lost its locks. */
+    /** The voter sets in which a voter has said that it has lost its locks, and was faulty or had a reason. */
     private final Set<Long> askedIn = new HashSet<>();
 
     private long checkedHeight;
@@ -94,7 +94,7 @@ final class ClosingChecker implements Checker {
             case Write.Commit _ when chain.height() > checkedHeight -> {
                 checkedHeight = chain.height();
                 if (chain.closesAt(checkedHeight)) {
-                    payments.closed(oldLocks.takeForgotten());
+                    payments.closed(oldLocks.forgottenBy(chain.at(checkedHeight).block()));
                 }
             }
             case Write.Pause(ClosingPause pause) ->
@@ -126,7 +126,9 @@ final class ClosingChecker implements Checker {
             case CompactProposal compact -> note(compact.outline().block(), compact::txids);
             case BlockProposal proposal -> note(proposal.block());
             case BlockResponse(Block block) -> note(block);
-            case TransactionApprovals batch when batch.claims().contains(SettleRequest.LOST_LOCKS.txid()) ->
+            case TransactionApprovals batch
+                    when batch.claims().contains(SettleRequest.LOST_LOCKS.txid())
+                            && (history.quorums().isFaulty(batch.voter()) || abstentions.mayLackLocks(batch.voter())) ->
                     askedIn.add(batch.set());
             case Message _ -> {}
         }
@@ -176,7 +178,7 @@ final class ClosingChecker implements Checker {
                     height,
                     Stream.concat(history.of(node).approvedThrough(set), owed),
                     Set.copyOf(content),
-                    payment -> oldLocks.mayOmit(node, payment));
+                    payment -> oldLocks.mayOmit(node, block, payment));
         }
         history.of(node).supportedClosing(height, set, content);
     }

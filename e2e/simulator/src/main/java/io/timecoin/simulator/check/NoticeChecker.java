@@ -11,6 +11,7 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.simulator.history.DecidedChain;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
@@ -32,6 +33,9 @@ final class NoticeChecker implements Checker {
     /** The payments that each node's current process has announced as confirmed. */
     private final Map<VirtualNode, Set<Hash>> confirmed = new HashMap<>();
 
+    /** The coins that those payments spend. */
+    private final Map<VirtualNode, Set<OutPoint>> spent = new HashMap<>();
+
     /** What is final for each node that a rewind has left on the dropped branch, until it is repaired. */
     private final Map<VirtualNode, Map<OutPoint, Hash>> finalSpendsOfLeft = new HashMap<>();
 
@@ -52,6 +56,7 @@ final class NoticeChecker implements Checker {
     @Override
     public void started(VirtualNode node) {
         confirmed.remove(node);
+        spent.remove(node);
     }
 
     /** A start announces nothing, and a query finds the final payments that it has loaded. */
@@ -91,9 +96,16 @@ final class NoticeChecker implements Checker {
         }
 
         Set<Hash> inBlocks = confirmed.computeIfAbsent(node, _ -> new HashSet<>());
+        Set<OutPoint> spentInBlocks = spent.computeIfAbsent(node, _ -> new HashSet<>());
         switch (notice) {
             case FinalityNotice.Accepted(Transaction payment) -> {
                 require(!inBlocks.contains(payment.txid()), "%s admits %s again after its block", node, payment.txid());
+                // A node without all blocks cannot always tell a spent coin from one that is yet to come.
+                require(
+                        node.disk().lowest() > 1 || !spentInBlocks.contains(payment.spends().getFirst()),
+                        "%s admits %s, which has lost to a payment in a block",
+                        node,
+                        payment.txid());
                 // With the certificate of an ended set, it is final without a further notice.
                 node.core()
                         .finality()
@@ -104,6 +116,7 @@ final class NoticeChecker implements Checker {
             }
             case FinalityNotice.Confirmed(Transaction payment, _) -> {
                 inBlocks.add(payment.txid());
+                spentInBlocks.addAll(payment.spends());
                 checkFinal(node, payment);
             }
             case FinalityNotice.Finalized(Transaction payment, _, _) -> {
@@ -133,6 +146,14 @@ final class NoticeChecker implements Checker {
                     payment.txid());
             return false;
         }
+        DecidedChain chain = history.chain();
+        require(
+                !history.payments().isForgotten(payment.txid())
+                        || chain.heightOf(payment.txid()).isPresent()
+                        || !chain.hasClaims(chain.setAfter(history.of(node).height())),
+                "%s calls %s final after the activation has forgotten it",
+                node,
+                payment.txid());
         if (!node.isByzantine()) {
             history.finals().calledFinal(node, payment.txid());
         }

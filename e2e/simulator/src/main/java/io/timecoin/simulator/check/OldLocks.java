@@ -28,7 +28,8 @@ final class OldLocks implements Checker {
     /** The earliest time at which any node's clock saw each payment locked. */
     private final Map<Hash, Instant> lockedAt = new HashMap<>();
 
-    private final Set<Hash> forgotten = new HashSet<>();
+    /** The payments that voters have forgotten by their prevotes for each block. */
+    private final Map<Hash, Set<Hash>> forgotten = new HashMap<>();
 
     OldLocks(NetworkHistory history, ScheduleChecker schedule) {
         this.history = history;
@@ -58,14 +59,15 @@ final class OldLocks implements Checker {
     }
 
     /** Whether the node may support an activation that lacks a payment which it has locked. */
-    boolean mayOmit(VirtualNode node, Transaction payment) {
+    boolean mayOmit(VirtualNode node, Hash block, Transaction payment) {
         if (conflictsOf(payment).anyMatch(other -> !payments.certifiedIn(other).isEmpty())
                 && payments.certifiedIn(payment.txid()).isEmpty()) {
             return true;
         }
-        boolean mayOmit = mayForget(node, payment) || parentsOf(payment).anyMatch(parent -> mayOmit(node, parent));
+        boolean mayOmit =
+                mayForget(node, payment) || parentsOf(payment).anyMatch(parent -> mayOmit(node, block, parent));
         if (mayOmit) {
-            forgotten.add(payment.txid());
+            forgotten.computeIfAbsent(block, _ -> new HashSet<>()).add(payment.txid());
         }
         return mayOmit;
     }
@@ -93,10 +95,8 @@ final class OldLocks implements Checker {
                 .flatMap(parent -> payments.find(parent).stream());
     }
 
-    /** Returns the payments that voters have forgotten by their prevotes since the last call. */
-    Set<Hash> takeForgotten() {
-        Set<Hash> taken = Set.copyOf(forgotten);
-        forgotten.clear();
-        return taken;
+    /** Returns the payments that the voters of this block have forgotten. An attempt that failed forgets nothing. */
+    Set<Hash> forgottenBy(Hash block) {
+        return forgotten.getOrDefault(block, Set.of());
     }
 }

@@ -20,6 +20,7 @@ public final class TimeLapse {
 
     /**
      * A voter takes a sleep for an outage, and asks to settle only half a minute after the next probes have ended it.
+     * It seats nobody before the next heartbeats either.
      */
     private static final Duration BEFORE_SETTLING = Duration.ofSeconds(110);
 

@@ -161,12 +161,14 @@ public final class PaymentHistory {
     }
 
     /**
-     * A voter that lags can miss a payment once a later set has put it or an ancestor into a block, because reports no
-     * longer list that one. The quorum that approved it again has locked the payment (finality.md, When a lock is
-     * absent).
+     * Under rule sets 1 to 3, a voter that lags can miss a payment once a later set has put it or an ancestor into a
+     * block, because reports no longer list that one. The quorum that approved it again has locked the payment
+     * (old-locks.md, Lock handover).
      */
     public boolean isOwedTo(Binding bound, long set, long head) {
-        return bound.set() < set && !chain.decides(bound.payment(), head) && !isContinuedByLaterSet(bound);
+        return bound.set() < set
+                && !chain.decides(bound.payment(), head)
+                && (chain.hasClaims(set) || !isContinuedByLaterSet(bound));
     }
 
     private boolean isContinuedByLaterSet(Binding bound) {

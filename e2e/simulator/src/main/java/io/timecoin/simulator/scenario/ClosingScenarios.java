@@ -1,9 +1,16 @@
 package io.timecoin.simulator.scenario;
 
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.Capacity;
+import io.timecoin.node.finality.api.SettleTimes;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.status.Seats;
+import io.timecoin.node.wire.FinalityMessage;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.TransactionMessage;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.SeatUnderLoad;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
@@ -15,6 +22,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Defines scenarios in which dead locks under rule set 4 hold neither a coin nor a seat for good. */
 final class ClosingScenarios {
@@ -24,6 +33,13 @@ final class ClosingScenarios {
 
     /** Blocks of about twenty payments, and a mempool of six such blocks. */
     private static final Capacity SMALL = new Capacity(5_000, 5_000, 120, 30_000);
+
+    private static final int BEYOND_SMALL_BLOCK = 25;
+
+    /** The budget holds seven payments, and the largest block ten times as many. */
+    private static final Capacity LOW_BUDGET = new Capacity(2_000, 20_000, 500, 120_000);
+
+    private static final int BEYOND_LOW_BUDGET = 12;
 
     private ClosingScenarios() {}
 
@@ -74,16 +90,166 @@ final class ClosingScenarios {
 
     /** A newcomer gets a seat while every block is full, and leaves more dead locks. */
     static void seatWithFullBlocks(Simulation simulation) {
-        List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
-        coins.addAll(SeatUnderLoad.allocations());
-        VirtualNetwork network = simulation.network(4, Duration.ofSeconds(20), AdmissionRule.ENDORSED, coins);
-        VirtualNode newcomer = network.add("newcomer");
-        network.nodes().forEach(node -> node.config().configure(SMALL));
-        network.nodes().subList(0, 4).forEach(network::start);
+        VirtualNetwork network = withNewcomer(simulation, Duration.ofSeconds(20), SMALL, SeatUnderLoad.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
-
         new SeatUnderLoad(simulation, network, spender, new SimulatedRegistrar(network, simulation.random(), spender))
-                .requireSeat(newcomer, SMALL);
+                .requireSeat(network.nodes().getLast(), SMALL);
         PaymentScenarios.settle(simulation, network, spender);
+    }
+
+    /**
+     * More payments are final than the block budget holds, and the first leader is down. The next block still closes.
+     */
+    static void closingBeyondTheBudget(Simulation simulation) {
+        VirtualNetwork network = withNewcomer(simulation, VirtualNetwork.BLOCK_INTERVAL, LOW_BUDGET, List.of());
+        Spender spender = new Spender(network, simulation.random(), false);
+        VirtualNode newcomer = registerNewcomer(simulation, network, spender);
+        long closing = network.height() + 2;
+        network.awaitHeight(SOON, closing - 1, "a block");
+
+        List<Transaction> payments = Stream.generate(spender::pay).limit(BEYOND_LOW_BUDGET).toList();
+        payments.forEach(spender::submit);
+        network.run(Duration.ofSeconds(1));
+        simulation.require(
+                payments.stream().filter(spender::isFinal).mapToLong(Bincode::size).sum() > LOW_BUDGET.minBlockBytes(),
+                "the final payments do not exceed the budget");
+        network.nodes().forEach(node -> node.endorse(newcomer));
+        network.nextLeader().crash();
+
+        network.awaitHeight(SOON, closing, "a block without the first leader");
+        simulation.require(
+                simulation.history().chain().votersAt(closing + 1).contains(newcomer.publicKey()),
+                "the next block does not seat the newcomer");
+    }
+
+    /** Two of four voters want a seat that never comes, and so keep draining. Dead claims keep no payment out. */
+    static void deadClaimsWhileDraining(Simulation simulation) {
+        VirtualNetwork network = withNewcomer(simulation, Duration.ofSeconds(20), SMALL, FreshPayments.allocations());
+        Spender spender = new Spender(network, simulation.random(), false);
+        VirtualNode newcomer = registerNewcomer(simulation, network, spender);
+        List<VirtualNode> draining = network.nodes().subList(0, 2);
+        draining.forEach(node -> node.endorse(newcomer));
+        network.poll(
+                SOON,
+                () -> draining.stream().allMatch(node -> node.status().rules().locks().closing()),
+                "two voters drain");
+
+        FreshPayments payer = new FreshPayments(network, spender);
+        for (int coin = 0; coin < BEYOND_SMALL_BLOCK; coin++) {
+            payer.freeze();
+        }
+        network.run(Duration.ofSeconds(1));
+        Transaction payment = spender.pay();
+        network.poll(
+                Duration.ofMinutes(1),
+                () -> {
+                    spender.submit(payment);
+                    return spender.isFinal(payment);
+                },
+                "a payment is final beside dead claims");
+    }
+
+    /** Returns four running voters, and a last node that has not started. */
+    private static VirtualNetwork withNewcomer(
+            Simulation simulation, Duration interval, Capacity capacity, List<Genesis.Allocation> furtherCoins) {
+        List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
+        coins.addAll(furtherCoins);
+        VirtualNetwork network = simulation.network(4, interval, AdmissionRule.ENDORSED, coins);
+        network.add("newcomer");
+        network.nodes().forEach(node -> node.config().configure(capacity));
+        network.nodes().subList(0, 4).forEach(network::start);
+        return network;
+    }
+
+    /** Makes the last node a standby that lacks only its endorsements. */
+    private static VirtualNode registerNewcomer(Simulation simulation, VirtualNetwork network, Spender spender) {
+        VirtualNode newcomer = network.nodes().getLast();
+        network.start(newcomer);
+        new SimulatedRegistrar(network, simulation.random(), spender).register(newcomer);
+        network.poll(
+                Duration.ofMinutes(3),
+                () ->
+                        network.nodes().subList(0, 4).stream()
+                                .allMatch(voter ->
+                                        voter.status().seats().standbys().stream().anyMatch(Seats.Standby::atHead)),
+                "the newcomer is a standby at the head");
+        return newcomer;
+    }
+
+    /**
+     * A faulty voter has completed a certificate for a shop alone, and the owners have the activation of rule set 4
+     * forget the payment. The shop no longer calls it final, and the conflicting transaction gets into a block.
+     */
+    static void forgottenCertificate(Simulation simulation) {
+        VirtualNetwork network =
+                simulation.network(4, AdmissionRule.CLOSED, RuleSet.THIRD, FreshPayments.allocations());
+        List<VirtualNode> voters = network.nodes();
+        VirtualNode liar = voters.getLast();
+        VirtualNode shop = network.add("shop");
+        liar.corrupt((message, _) -> List.of(message), _ -> {});
+        network.nodes().forEach(node -> node.config().postponeActivation());
+        settleSoon(network);
+        QuorumLossScenarios.running(simulation, network);
+        network.conditions().drop((from, _, message) -> from == shop && isAboutPayments(message));
+
+        Spender spender = new Spender(network, simulation.random(), false);
+        List<Transaction> conflicts = new FreshPayments(network, spender).signConflicts(2);
+        Transaction paid = conflicts.getFirst();
+        Transaction other = conflicts.getLast();
+        List.of(shop, voters.get(0), voters.get(1)).forEach(node -> node.submit(paid));
+        List.of(voters.get(2), liar).forEach(node -> node.submit(other));
+        network.sendApproval(liar, shop, List.of(paid.txid()));
+        network.await(SOON, () -> shop.disk().isFinal(paid.txid()), "the shop has a certificate");
+
+        network.nodes().forEach(VirtualNode::finalizeUpgrade);
+        voters.forEach(voter -> voter.forget(Set.of(paid.txid(), other.txid())));
+        network.poll(
+                Duration.ofMinutes(2),
+                () -> network.nodes().stream().allMatch(node -> node.disk().rules().hasClaims()),
+                "rule set 4 activates");
+        shop.submit(paid);
+        network.run(Duration.ofSeconds(1));
+        voters.forEach(voter -> voter.submit(other));
+        network.await(SOON, () -> network.allHaveInBlocks(List.of(other.txid())), "the freed coin is spent");
+    }
+
+    /**
+     * A voter loses its disk in the set after a closing block. It first meets two resynced voters, with which it is a
+     * quorum without blocks. That old closing block must not end its silence, and a new one must.
+     */
+    static void lostDiskAmongRepaired(Simulation simulation) {
+        VirtualNetwork network = simulation.network(4, FreshPayments.allocations());
+        Spender spender = new Spender(network, simulation.random(), false);
+        FreshPayments payer = new FreshPayments(network, spender);
+        settleSoon(network);
+        QuorumLossScenarios.running(simulation, network);
+        payer.freeze();
+        network.poll(Duration.ofMinutes(1), () -> network.lowest().disk().membership().number() > 0, "the set closes");
+        network.run(SOON);
+
+        VirtualNode forgetful = network.node(0);
+        network.crashAll();
+        simulation.loseDisk(forgetful);
+        simulation.forgetVotes(forgetful);
+        network.nodes().subList(1, 3).forEach(simulation::resetBlocks);
+        network.nodes().subList(0, 3).forEach(network::start);
+        network.await(SOON, () -> forgetful.disk().record().isPresent(), "the voter signs at the first height");
+
+        network.startAll();
+        network.awaitSchedule(Duration.ofMinutes(1), "all catch up");
+        network.poll(
+                Duration.ofMinutes(2),
+                () -> forgetful.core().finality().obstacles().isEmpty(),
+                "the voter approves again");
+    }
+
+    /** Lets the nodes, which have not started, take a claim for frozen after a few blocks. */
+    static void settleSoon(VirtualNetwork network) {
+        SettleTimes times = new SettleTimes(Duration.ofSeconds(4), SettleTimes.DEFAULT.interval());
+        network.nodes().forEach(node -> node.config().configure(node.config().rules().withSettleTimes(times)));
+    }
+
+    static boolean isAboutPayments(Message message) {
+        return message instanceof TransactionMessage || message instanceof FinalityMessage;
     }
 }

@@ -1,6 +1,7 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
+import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
@@ -115,6 +116,79 @@ final class PaymentRecoveryScenarios {
         survivors.recover();
         spender.stop();
         survivors.awaitInBlocks(certified);
+    }
+
+    /**
+     * A faulty voter can complete the certificate of a payment that only one survivor knows. That survivor restarts,
+     * signs a record, and is lost too. The second record must carry the payment, although no statement lists it.
+     */
+    static void knownToALostSurvivor(Simulation simulation) {
+        VirtualNetwork network = simulation.network(4, Treasury.allocations());
+        VirtualNode knowing = network.node(0);
+        VirtualNode unaware = network.node(1);
+        VirtualNode lost = network.node(2);
+        VirtualNode liar = network.node(3);
+        liar.corrupt((message, _) -> List.of(message), _ -> {});
+        QuorumLossScenarios.running(simulation, network);
+        network.conditions()
+                .drop((_, to, message) -> (to == unaware || to == liar) && ClosingScenarios.isAboutPayments(message));
+        Transaction payment = new Treasury(network).pay(1, 1);
+        for (VirtualNode voter : List.of(knowing, lost)) {
+            voter.submit(payment);
+            network.sendClaim(liar, voter, List.of(payment.txid()));
+        }
+        network.run(APPROVAL_TIME);
+        simulation.require(
+                simulation.history().payments().bindingSpend(payment.spends().getFirst()).isPresent(),
+                "the approvals are not as planned");
+        network.remove(lost);
+
+        SurvivorGroup first = new SurvivorGroup(simulation, network, network.nodes());
+        first.declare();
+        network.restart(knowing);
+        first.sign(first.declare());
+        network.remove(knowing);
+        network.run(APPROVAL_TIME);
+        network.conditions().stopDropping();
+
+        SurvivorGroup second = new SurvivorGroup(simulation, network, network.nodes());
+        second.recover();
+        second.awaitInBlocks(List.of(payment.txid()));
+    }
+
+    /**
+     * One survivor alone has approved a payment, and has missed the closing block that freed its coin. Its statement
+     * lists the payment, which must not take the coin again.
+     */
+    static void survivorOfAClosedSet(Simulation simulation) {
+        VirtualNetwork network = simulation.network(4, Treasury.allocations());
+        VirtualNode lagging = network.node(0);
+        ClosingScenarios.settleSoon(network);
+        QuorumLossScenarios.running(simulation, network);
+        network.conditions().drop((from, _, message) -> from == lagging && ClosingScenarios.isAboutPayments(message));
+        Transaction ended = new Treasury(network).pay(1, 1);
+        Transaction replacement = new Treasury(network).pay(1, 2);
+        submit(network, ended, 0, 1, 2);
+        submit(network, replacement, 3);
+        network.run(APPROVAL_TIME);
+        network.partition(Set.of(lagging));
+        network.await(
+                Duration.ofMinutes(1),
+                () -> network.node(1).disk().membership().number() > 0,
+                "the others close the set");
+        network.nodes().subList(2, 4).forEach(network::remove);
+
+        SurvivorGroup survivors = new SurvivorGroup(simulation, network, network.nodes());
+        RecoveryRecord record = survivors.declare();
+        simulation.require(
+                record.statements().stream().anyMatch(signed -> !signed.statement().locks().isEmpty()),
+                "no survivor lists the payment");
+        network.heal();
+        network.run(OBSERVATION_TIME);
+        network.conditions().stopDropping();
+        survivors.recover(record);
+        submit(network, replacement, 0, 1);
+        survivors.awaitInBlocks(List.of(replacement.txid()));
     }
 
     /** Under rule set 4, no two voters lock conflicting spends. */

@@ -8,7 +8,60 @@ import java.util.Optional;
  * A defect for each rule of claims and closing blocks (finality.md), with a seed of the generator that finds it.
  * Several checkers may see a defect first, so each violation is a regular expression.
  */
-final class ClosingDefects {
+public final class ClosingDefects {
+    /** The defects that take too many coincidences for a generated run, each with a scenario that arranges those. */
+    public static final List<Defect> SCRIPTED =
+            List.of(
+                    new Defect(
+                            "the block budget limits a closing block",
+                            "node.core.finality.FinalityDriver",
+                            "closingBytes",
+                            new Defect.Calls(Substitutes.class),
+                            Scenario.CLOSING_BEYOND_THE_BUDGET,
+                            "does not seat the newcomer"),
+                    new Defect(
+                            "dead claims count while a voter drains",
+                            "node.finality.admission.Drain",
+                            "hasRoomFor",
+                            new Defect.CallReturns("isRunning", true),
+                            Scenario.DEAD_CLAIMS_WHILE_DRAINING,
+                            "final beside dead claims"),
+                    new Defect(
+                            "a certificate outlasts its closed set",
+                            "node.finality.store.BufferedStore",
+                            "counts",
+                            new Defect.CallReturns("firstOpenSet", 0L),
+                            Scenario.FORGOTTEN_CERTIFICATE,
+                            "after the activation has forgotten it"),
+                    new Defect(
+                            "repaired voters date a lost disk",
+                            "node.core.consensus.DoubleSignProtection",
+                            "refutesQuorum",
+                            new Defect.Returns(false),
+                            Scenario.LOST_DISK_AMONG_REPAIRED,
+                            "its lost store has signed"),
+                    new Defect(
+                            "a start loads no debts",
+                            "node.finality.claims.ClaimRules",
+                            "load",
+                            new Defect.CallReturns("isApproved", false),
+                            Scenario.KNOWN_TO_A_LOST_SURVIVOR,
+                            "from its statement"),
+                    new Defect(
+                            "a recovery ignores enclosed records",
+                            "node.certificate.recovery.StatedDebts",
+                            "<init>",
+                            new Defect.CallReturns("signedRecord", Optional.empty()),
+                            Scenario.KNOWN_TO_A_LOST_SURVIVOR,
+                            "does not carry"),
+                    new Defect(
+                            "a recovery carries the approvals of closed sets",
+                            "node.certificate.recovery.StatedDebts",
+                            "isOpen",
+                            new Defect.Returns(true),
+                            Scenario.SURVIVOR_OF_A_CLOSED_SET,
+                            "final payments are in blocks"));
+
     static final List<Planted> ALL =
             List.of(
                     new Planted(
@@ -250,6 +303,28 @@ final class ClosingDefects {
                             Feature.NEW_RULES,
                             Feature.LOST_DISK,
                             Feature.CLOSINGS),
+                    new Planted(
+                            new Defect(
+                                    "a repair forgets the lost disk",
+                                    "node.simulated.MemoryFinalityStore",
+                                    "keepOnlySigningState",
+                                    new Defect.Calls(Substitutes.WithoutLoss.class),
+                                    Scenario.GENERATED,
+                                    "in which its lost store has signed",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.LOST_DISK,
+                            Feature.REPAIRS),
+                    new Planted(
+                            new Defect(
+                                    "a voter asks to settle without having lost its locks",
+                                    "node.finality.claims.Settlement",
+                                    "askIfDue",
+                                    new Defect.CallReturns("needsClosing", true),
+                                    Scenario.GENERATED,
+                                    "too soon after",
+                                    55),
+                            Feature.NEW_RULES),
                     new Planted(
                             new Defect(
                                     "only recent blocks show a lost disk",

@@ -159,6 +159,15 @@ class GeneratedScenarioTest {
                                     "as pending")),
                     new Planted(
                             new Defect(
+                                    "the loser of a double spend waits for its parent",
+                                    "node.finality.admission.MempoolAdmission",
+                                    "waitsInVain",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "has lost to a payment in a block"),
+                            Feature.LATE_CONFLICTS),
+                    new Planted(
+                            new Defect(
                                     "a voter never approves again after a lost disk",
                                     "node.core.consensus.Abstention",
                                     "afterLoss",

@@ -32,6 +32,10 @@ public final class Substitutes {
                 || finality.state().lockedTransactions().noneMatch(debt -> Collections.disjoint(debt.spends(), spent));
     }
 
+    public static long closingBytes(FinalityDriver finality) {
+        return finality.blockBytes();
+    }
+
     public static long locksLostThrough(long height) {
         return height;
     }
@@ -42,6 +46,15 @@ public final class Substitutes {
 
         public static void keepOnlySigningState(MemoryFinalityStore store) {
             store.pause(new ClosingPause(0, 0));
+        }
+    }
+
+    /** A repair that does not copy the mark of a lost disk. */
+    public static final class WithoutLoss {
+        private WithoutLoss() {}
+
+        public static void keepOnlySigningState(MemoryFinalityStore store) {
+            store.locksLost(0);
         }
     }
 
