@@ -107,9 +107,14 @@ public final class TimeLapse {
     }
 
     public void liveThroughTenMinutes() {
-        isAwake = true;
-        network.run(STRETCHES.getFirst().length());
-        isAwake = false;
+        stayAwakeDuring(() -> network.run(STRETCHES.getFirst().length()));
         simulation.reached(Situation.QUIET_TEN_MINUTES);
+    }
+
+    /** Skips no time between slots while the episode lasts. */
+    public void stayAwakeDuring(Runnable episode) {
+        isAwake = true;
+        episode.run();
+        isAwake = false;
     }
 }

@@ -508,9 +508,18 @@ final class GeneratedScenario {
             progress.requireApprovals();
         }
         if (has(Feature.SEAT_UNDER_LOAD) && registrar.hasCoins()) {
-            new SeatUnderLoad(simulation, network, spender, registrar)
-                    .requireSeat(setup.add("under load"), setup.capacity());
+            if (has(Feature.OVERLOAD)) {
+                // A voter that wakes lacks the newcomer's heartbeat, so it would stop draining before every block.
+                time.stayAwakeDuring(this::requireSeatUnderLoad);
+            } else {
+                requireSeatUnderLoad();
+            }
         }
+    }
+
+    private void requireSeatUnderLoad() {
+        new SeatUnderLoad(simulation, network, spender, registrar)
+                .requireSeat(setup.add("under load"), setup.capacity());
     }
 
     private boolean has(Feature feature) {
