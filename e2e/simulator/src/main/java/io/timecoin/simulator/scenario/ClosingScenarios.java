@@ -215,7 +215,8 @@ final class ClosingScenarios {
 
     /**
      * A voter loses its disk in the set after a closing block. It first meets two resynced voters, with which it is a
-     * quorum without blocks. That old closing block must not end its silence, and a new one must.
+     * quorum without blocks. That old closing block must not end its silence, nor must a resync of its own, and a new
+     * closing block must.
      */
     static void lostDiskAmongRepaired(Simulation simulation) {
         VirtualNetwork network = simulation.network(4, FreshPayments.allocations());
@@ -225,6 +226,7 @@ final class ClosingScenarios {
         QuorumLossScenarios.running(simulation, network);
         payer.freeze();
         network.poll(Duration.ofMinutes(1), () -> network.lowest().disk().membership().number() > 0, "the set closes");
+        payer.submitTo(network.nodes());
         network.run(SOON);
 
         VirtualNode forgetful = network.node(0);
@@ -235,12 +237,21 @@ final class ClosingScenarios {
         network.nodes().subList(0, 3).forEach(network::start);
         network.await(SOON, () -> forgetful.disk().record().isPresent(), "the voter signs at the first height");
 
+        network.conditions().drop((from, _, message) -> from == forgetful && isAboutPayments(message));
         network.startAll();
         network.awaitSchedule(Duration.ofMinutes(1), "all catch up");
+        network.run(SOON);
+        forgetful.crash();
+        simulation.resetBlocks(forgetful);
+        network.start(forgetful);
+        network.conditions().stopDropping();
+
         network.poll(
                 Duration.ofMinutes(2),
                 () -> forgetful.core().finality().obstacles().isEmpty(),
                 "the voter approves again");
+        Transaction payment = payer.submitTo(List.of(forgetful));
+        network.await(SOON, () -> spender.isFinal(payment), "its payment is final");
     }
 
     /** Lets the nodes, which have not started, take a claim for frozen after a few blocks. */

@@ -41,6 +41,13 @@ public final class ClosingDefects {
                             Scenario.LOST_DISK_AMONG_REPAIRED,
                             "its lost store has signed"),
                     new Defect(
+                            "a repair forgets the lost disk",
+                            "node.simulated.MemoryFinalityStore",
+                            "keepOnlySigningState",
+                            new Defect.Calls(Substitutes.WithoutLoss.class),
+                            Scenario.LOST_DISK_AMONG_REPAIRED,
+                            "in which its lost store has signed"),
+                    new Defect(
                             "a start loads no debts",
                             "node.finality.claims.ClaimRules",
                             "load",
@@ -305,25 +312,13 @@ public final class ClosingDefects {
                             Feature.CLOSINGS),
                     new Planted(
                             new Defect(
-                                    "a repair forgets the lost disk",
-                                    "node.simulated.MemoryFinalityStore",
-                                    "keepOnlySigningState",
-                                    new Defect.Calls(Substitutes.WithoutLoss.class),
-                                    Scenario.GENERATED,
-                                    "in which its lost store has signed",
-                                    1),
-                            Feature.NEW_RULES,
-                            Feature.LOST_DISK,
-                            Feature.REPAIRS),
-                    new Planted(
-                            new Defect(
                                     "a voter asks to settle without having lost its locks",
                                     "node.finality.claims.Settlement",
                                     "askIfDue",
                                     new Defect.CallReturns("needsClosing", true),
                                     Scenario.GENERATED,
                                     "too soon after",
-                                    55),
+                                    117),
                             Feature.NEW_RULES),
                     new Planted(
                             new Defect(
@@ -333,7 +328,7 @@ public final class ClosingDefects {
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
                                     "in which its lost store has signed",
-                                    320),
+                                    922),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(

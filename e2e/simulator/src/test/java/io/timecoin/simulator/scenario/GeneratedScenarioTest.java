@@ -164,7 +164,8 @@ class GeneratedScenarioTest {
                                     "waitsInVain",
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
-                                    "has lost to a payment in a block"),
+                                    "has lost to a payment in a block",
+                                    17),
                             Feature.LATE_CONFLICTS),
                     new Planted(
                             new Defect(
