@@ -97,20 +97,20 @@ final class ClosingChecker implements Checker {
                     payments.closed(oldLocks.forgottenBy(chain.at(checkedHeight).block()));
                 }
             }
-            case Write.Pause(ClosingPause pause) ->
-                    require(
-                            schedule.hasBegun(pause.height()),
-                            "%s pauses its payments before the slot of block %d",
-                            node,
-                            pause.height());
             case NodeEffect _ -> {}
         }
     }
 
-    /** After a repair, a node commits old closing blocks again, and still owes the payments of later sets. */
     @Override
     public void made(VirtualNode node, NodeEffect effect) {
-        if (effect instanceof Write.ForgetPayments && history.isChecked(node)) {
+        if (effect instanceof Write.Pause(ClosingPause pause)) {
+            require(
+                    schedule.hasBegun(pause.height()) || schedule.mayFollowEarlyVoters(node, pause.height()),
+                    "%s pauses its payments before the slot of block %d",
+                    node,
+                    pause.height());
+        } else if (effect instanceof Write.ForgetPayments && history.isChecked(node)) {
+            // After a repair, a node commits old closing blocks again, and still owes the payments of later sets.
             KeyHistory key = history.of(node);
             require(
                     key.highestSet() < chain.setAfter(key.height()),

@@ -10,6 +10,7 @@ import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.history.PaymentHistory;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class OldLocks implements Checker {
     /** The payments that have reached any node, by their coins. */
     private final Map<OutPoint, Set<Hash>> spends = new HashMap<>();
 
-    /** The earliest time at which any node's clock saw each payment locked. */
+    /** The earliest time at which any node's clock saw each payment locked, in whole seconds as in a lock. */
     private final Map<Hash, Instant> lockedAt = new HashMap<>();
 
     /** The payments that voters have forgotten by their prevotes for each block. */
@@ -48,7 +49,10 @@ final class OldLocks implements Checker {
     public void performed(VirtualNode node, NodeEffect effect) {
         if (effect instanceof Write.Lock(Transaction payment, _)) {
             note(payment);
-            lockedAt.merge(payment.txid(), node.clock(), (one, other) -> one.isBefore(other) ? one : other);
+            lockedAt.merge(
+                    payment.txid(),
+                    node.clock().truncatedTo(ChronoUnit.SECONDS),
+                    (one, other) -> one.isBefore(other) ? one : other);
         }
     }
 

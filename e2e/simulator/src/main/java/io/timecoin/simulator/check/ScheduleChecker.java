@@ -8,14 +8,17 @@ import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -27,13 +30,13 @@ final class ScheduleChecker implements Checker {
     private static final int SLOTS_AHEAD = 2;
     private static final int SHORTEST_INTERVAL_SECONDS = 60;
 
-    /** Within a tick, the time that a slow node reads runs ahead of its virtual clock. */
-    private static final Duration LONGEST_TICK = Duration.ofSeconds(5);
-
     private final Genesis genesis;
     private final NetworkHistory history;
     private final Duration lead;
     private final Set<Long> requested = new HashSet<>();
+
+    /** The height that each process has last opened at its owner's request. */
+    private final Map<VirtualNode, Long> openedEarly = new HashMap<>();
 
     /** The latest time that any node's clock has shown. */
     private Instant latest = Instant.MIN;
@@ -55,9 +58,19 @@ final class ScheduleChecker implements Checker {
         return !genesis.slotTime(height).isAfter(latest);
     }
 
+    /** Whether other voters may have drawn the node into an early height, which it cannot tell from a slow clock. */
+    boolean mayFollowEarlyVoters(VirtualNode node, long height) {
+        return requested.contains(height) && openedEarly.getOrDefault(node, 0L) != height;
+    }
+
+    @Override
+    public void started(VirtualNode node) {
+        openedEarly.remove(node);
+    }
+
     @Override
     public void stepped(VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
-        Instant clock = node.clock().plus(LONGEST_TICK);
+        Instant clock = node.clockOfProcess();
         latest = clock.isAfter(latest) ? clock : latest;
         if (event instanceof NodeEvent.SlotRequested(long height)
                 && !genesis.slotTime(height).isAfter(clock.plus(lead))) {
@@ -70,7 +83,9 @@ final class ScheduleChecker implements Checker {
         if (!history.isChecked(node)) {
             return;
         }
-        if (effect instanceof NodeAction.Send(_, BlockVote vote)) {
+        if (effect instanceof NodeReport.SlotOpenedEarly(long height, _)) {
+            openedEarly.put(node, height);
+        } else if (effect instanceof NodeAction.Send(_, BlockVote vote)) {
             Instant slot = genesis.slotTime(vote.height());
             require(
                     hasBegun(vote.height())

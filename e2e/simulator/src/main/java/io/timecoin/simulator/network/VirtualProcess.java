@@ -61,6 +61,10 @@ final class VirtualProcess implements StateMachine {
         return core;
     }
 
+    Instant clock() {
+        return timeline.now();
+    }
+
     /** Whether it was killed in a tick whose time is still passing. */
     boolean isKilled() {
         return isKilled;

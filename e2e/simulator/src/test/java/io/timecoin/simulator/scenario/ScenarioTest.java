@@ -186,6 +186,30 @@ class ScenarioTest {
         run(Scenario.SEVEN_SHRINK_TO_FOUR, seed);
     }
 
+    /** A very slow voter reached its slot within a tick, and the checker had not read that voter's clock. */
+    @ParameterizedTest
+    @ValueSource(longs = 5_029)
+    @Tag("nightly")
+    void aSlotMayOpenWithinALongTick(long seed) {
+        run(Scenario.GENERATED, seed);
+    }
+
+    /** The voters slept between the slots, and stopped draining each time that they woke. */
+    @ParameterizedTest
+    @ValueSource(longs = 5_015)
+    @Tag("nightly")
+    void aSeatChangesWithFullBlocksAtTheRealInterval(long seed) {
+        run(Scenario.GENERATED, seed);
+    }
+
+    /** Two voters were asked for an early block, and drew a leader into that height which wanted a closing block. */
+    @ParameterizedTest
+    @ValueSource(longs = 5_145)
+    @Tag("nightly")
+    void aVoterThatFollowsIntoAnEarlyHeightMayPause(long seed) {
+        run(Scenario.GENERATED, seed);
+    }
+
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {
