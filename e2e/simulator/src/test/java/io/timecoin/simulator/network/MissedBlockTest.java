@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.certificate.recovery.RecoverySignature;
+import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.simulator.actor.SurvivorGroup;
 import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
@@ -59,6 +60,23 @@ class MissedBlockTest {
         network.conditions().stopDropping();
 
         network.await(SOON, () -> node.height() == 1, "it has the block");
+    }
+
+    /** Until it has heard a quorum, a voter lets no other stop. */
+    @Test
+    void aVotingVoterAsksAgainForHeightsThatWereLost() {
+        VirtualNetwork quick = simulation.network(4);
+        VirtualNode leaving = quick.node(1);
+        quick.startAll();
+        quick.run(SOON);
+        quick.conditions().drop((_, to, message) -> to == quick.node(0) && message instanceof ChainStatus);
+        quick.nodes().subList(1, 4).forEach(quick::restart);
+        quick.run(SOON);
+        quick.conditions().stopDropping();
+
+        leaving.requestShutdown(_ -> {});
+
+        quick.await(SOON, () -> !leaving.isUp(), "another voter stops");
     }
 
     @Test

@@ -249,12 +249,11 @@ public final class SyncDriver {
     }
 
     /**
-     * Asks again while the node waits for a quorum's heights or for a recovery. It then sends no votes that would get
-     * it an answer.
+     * Asks again while a voter lacks a quorum's heights, or the node waits for a recovery. Nothing else may get it an
+     * answer, and until then it lets no other voter stop.
      */
     private void repeatUnansweredQueries() {
-        boolean waits =
-                driver.suspended().isPresent() || (driver.abstention().needsQuorum() && !sync.hasQuorumResponded());
+        boolean waits = driver.suspended().isPresent() || (chain.members().contains(own) && !sync.hasQuorumResponded());
         if (waits && !sync.isQueryingHeights() && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
             List<SyncEffect> requests = sync.requestMissingStatuses();
             if (!requests.isEmpty()) {
