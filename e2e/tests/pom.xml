@@ -20,8 +20,8 @@
     <!-- The quick run has one integration test. -->
     <skipITs>false</skipITs>
     <integration-tests>**/FirstStepsIT.java</integration-tests>
-    <!-- Whether the run includes TestnetIT, whose image SharedBuilds then builds with the others. -->
-    <builds.testnet>false</builds.testnet>
+    <!-- Whether the run needs the releases and the testnet's image, which SharedBuilds then builds too. -->
+    <builds.everything>false</builds.everything>
   </properties>
 
   <dependencies>
@@ -94,7 +94,7 @@
           </includes>
           <systemPropertyVariables>
             <timenet.home>${maven.multiModuleProjectDirectory}</timenet.home>
-            <builds.testnet>${builds.testnet}</builds.testnet>
+            <builds.everything>${builds.everything}</builds.everything>
             <!--
               A test that times out must remove its networks before this JVM exits. Each of its waits has a timeout too.
             -->
@@ -114,7 +114,7 @@
       <!-- One test of each main job, and the only one of the local platform's stored state. -->
       <id>slow</id>
       <properties>
-        <integration-tests>**/TourIT.java,**/CheckIT.java,**/kubernetes/RolloutIT.java,**/kubernetes/UpgradeIT.java,**/ReleasedNetworkIT.java</integration-tests>
+        <integration-tests>**/TourIT.java,**/CheckIT.java,**/kubernetes/RolloutIT.java,**/ReleasedNetworkIT.java</integration-tests>
       </properties>
     </profile>
     <profile>
@@ -122,7 +122,7 @@
       <id>all</id>
       <properties>
         <integration-tests>**/*IT.java,!**/FirstStepsIT.java</integration-tests>
-        <builds.testnet>true</builds.testnet>
+        <builds.everything>true</builds.everything>
       </properties>
     </profile>
   </profiles>

@@ -22,18 +22,22 @@ public final class SharedBuilds implements BeforeAllCallback {
     }
 
     private SharedBuilds build() {
-        Command.atOnce(
-                List.of(
-                        SharedImages::ofNodes,
-                        SharedBuilds::buildArchives,
-                        CurrentRelease::get,
-                        PreviousRelease::buildIfAvailable));
+        if (Boolean.getBoolean("builds.everything")) {
+            Command.atOnce(
+                    List.of(
+                            SharedImages::ofNodes,
+                            SharedBuilds::buildArchivesWithTestnet,
+                            CurrentRelease::get,
+                            PreviousRelease::buildIfAvailable));
+        } else {
+            Command.atOnce(List.of(SharedImages::ofNodes, SharedImages::productArchives));
+        }
         return this;
     }
 
-    private static void buildArchives() {
+    private static void buildArchivesWithTestnet() {
         SharedImages.productArchives();
-        if (Boolean.getBoolean("builds.testnet") && DockerClientFactory.instance().isDockerAvailable()) {
+        if (DockerClientFactory.instance().isDockerAvailable()) {
             SharedImages.testnetArchive();
         }
     }
