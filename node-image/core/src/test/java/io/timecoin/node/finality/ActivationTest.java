@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.ForgetList;
 import io.timecoin.node.status.LockStatus;
+import io.timecoin.node.step.Slices;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -148,6 +150,34 @@ class ActivationTest extends ScriptedClaims {
 
         assertThat(tickAfter(OLD.plusSeconds(2))).contains(new FinalityEffect.Relay(payment));
         assertThat(approvals(flush())).contains(payment.txid());
+    }
+
+    @Test
+    void anOldLockIsResentAlthoughTheMempoolIsFull() {
+        sign(payment);
+        world.nextSlot = world.nextSlot.plus(Duration.ofHours(1));
+        Capacity real = Capacity.DEFAULT;
+        node =
+                world.restarted(
+                        Slices.DEFAULT,
+                        new Capacity(real.minBlockBytes(), real.maxBlockBytes(), 2, real.mempoolBytes()));
+        take(new FinalityEvent.Started());
+        world.payments(2).forEach(this::gossip);
+
+        take(new FinalityEvent.Intended(false, true));
+
+        assertThat(tickAfter(Duration.ofSeconds(2))).contains(new FinalityEffect.Relay(payment));
+        assertThat(mempool()).doesNotContain(payment);
+    }
+
+    @Test
+    void aLockThatAnotherVoterResendsKeepsItsAge() {
+        world.disk.saveLocks(payment, 1);
+        take(new FinalityEvent.Intended(false, true));
+
+        assertThat(approvals(sign(payment))).contains(payment.txid());
+
+        assertThat(world.disk.lock(payment.spends().getFirst()).orElseThrow().lockedAt()).isEqualTo(1);
     }
 
     @Test

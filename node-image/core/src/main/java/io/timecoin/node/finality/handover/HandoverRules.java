@@ -118,7 +118,8 @@ public final class HandoverRules implements LockRules {
     private void lock(PendingTransaction pending) {
         if (!pending.isApproved()) {
             // A start loads only recent locks, and must not take an unresolved one for recent.
-            if (pending.isLocked() || pending.isReturned()) {
+            // Nor may the activation, which forgets only old ones.
+            if (pending.isLocked() || pending.isReturned() || unresolved.isResending()) {
                 store.renewLocks(pending.transaction());
             } else {
                 store.saveLocks(pending.transaction());

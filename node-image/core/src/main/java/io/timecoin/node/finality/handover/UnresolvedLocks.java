@@ -103,6 +103,11 @@ final class UnresolvedLocks {
         mayActivate = may;
     }
 
+    /** Whether the voters are sending each other their old locks. */
+    boolean isResending() {
+        return mayActivate;
+    }
+
     void tick() {
         if (chain.rules().next().filter(RuleSet::hasClaims).isEmpty()) {
             return;
@@ -194,12 +199,16 @@ final class UnresolvedLocks {
         }
     }
 
-    /** A contested payment only tells the other side of its rival, and stays out of the mempool. */
+    /**
+     * A contested payment only tells the other side of its rival, and stays out of the mempool. So does one for which
+     * the mempool has no room.
+     */
     private void resend(Transaction payment) {
-        if (isContested(entryOf(payment)) || store.lockedAt(payment).isEmpty()) {
-            step.add(new FinalityEffect.Relay(payment));
-        } else {
+        if (!isContested(entryOf(payment)) && store.lockedAt(payment).isPresent()) {
             admit.accept(payment);
+        }
+        if (mempool.find(payment.txid()).isEmpty()) {
+            step.add(new FinalityEffect.Relay(payment));
         }
     }
 
