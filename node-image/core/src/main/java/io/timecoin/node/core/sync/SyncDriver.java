@@ -79,6 +79,7 @@ public final class SyncDriver {
     private final BackfillCheck backfilled;
     private final SyncProgress progress = new SyncProgress();
     private Instant polledAt = Instant.MIN;
+    private Instant quorumSeenAt = Instant.MIN;
 
     /** When the present timeout began, while the node lacks blocks. */
     private Optional<Mark> lacking = Optional.empty();
@@ -248,12 +249,24 @@ public final class SyncDriver {
         }
     }
 
+    /** Counting the peers at every step would cost each payment time, so a quorum that was seen lasts for a while. */
+    private boolean lacksQuorum() {
+        if (Cooldown.isRunning(quorumSeenAt, OVERDUE_AFTER, step.now()) && !driver.abstention().needsQuorum()) {
+            return false;
+        }
+        if (sync.hasQuorumResponded()) {
+            quorumSeenAt = step.now();
+            return false;
+        }
+        return chain.members().contains(own);
+    }
+
     /**
      * Asks again while a voter lacks a quorum's heights, or the node waits for a recovery. Nothing else may get it an
      * answer, and until then it lets no other voter stop.
      */
     private void repeatUnansweredQueries() {
-        boolean waits = driver.suspended().isPresent() || (chain.members().contains(own) && !sync.hasQuorumResponded());
+        boolean waits = driver.suspended().isPresent() || lacksQuorum();
         if (waits && !sync.isQueryingHeights() && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
             List<SyncEffect> requests = sync.requestMissingStatuses();
             if (!requests.isEmpty()) {
