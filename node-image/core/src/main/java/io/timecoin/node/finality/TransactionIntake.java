@@ -165,7 +165,9 @@ final class TransactionIntake {
     }
 
     private void noteSource(PendingTransaction pending, PaymentSource source) {
-        pending.setReturned(source.isGossip() && abandoned.contains(pending.txid()));
+        pending.setReturned(
+                source.isGossip()
+                        && (abandoned.contains(pending.txid()) || locks.get().hasGivenUp(pending.transaction())));
         if (source.isLocked()) {
             pending.restoreLock();
         }

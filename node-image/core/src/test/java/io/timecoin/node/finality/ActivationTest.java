@@ -2,12 +2,14 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.ForgetList;
+import io.timecoin.node.finality.closing.ClosingContent;
 import io.timecoin.node.status.LockStatus;
 import io.timecoin.node.step.Slices;
 import java.time.Duration;
@@ -171,9 +173,112 @@ class ActivationTest extends ScriptedClaims {
     }
 
     @Test
-    void aLockThatAnotherVoterResendsKeepsItsAge() {
+    void noOldLockIsResentWhileTheActivationIsBeingDecided() {
+        world.disk.saveLocks(payment, 1);
+        gossip(rival);
+        take(new FinalityEvent.Intended(false, true));
+        tickAfter(Duration.ofSeconds(2));
+        assertThat(tickAfter(Duration.ofSeconds(20))).contains(new FinalityEffect.Relay(payment));
+
+        take(new FinalityEvent.Paused());
+        tickAfter(Duration.ofSeconds(40));
+
+        assertThat(tickAfter(Duration.ofSeconds(60))).doesNotHaveAnyElementsOfTypes(FinalityEffect.Relay.class);
+    }
+
+    @Test
+    void oldLocksTakeTurnsInATenthOfTheMempool() {
+        List<Transaction> old = world.payments(5_001);
+        old.forEach(locked -> world.disk.saveLocks(locked, 1));
+        old.forEach(this::gossip);
+        gossip(payment);
+
+        tickAfter(Duration.ofSeconds(2));
+
+        assertThat(node.size().transactions()).isEqualTo(5_001);
+        assertThat(node.contents().pending(old.getFirst().txid())).isEmpty();
+        assertThat(node.contents().pending(payment.txid())).isPresent();
+    }
+
+    @Test
+    void besideManyRivalsNewPaymentsThatAreNotFinalShareThatTenth() {
+        List<Transaction> payments = world.payments(25_002);
+        for (Transaction old : payments.subList(0, 20_001)) {
+            world.disk.saveLocks(old, 1);
+            gossip(world.signed(old.spends(), 1, Fees.DUST));
+        }
+        show(payment, 0);
+        payments.subList(20_001, 25_002).forEach(this::gossip);
+
+        tickAfter(Duration.ofSeconds(2));
+
+        assertThat(node.size().transactions()).isEqualTo(5_001);
+        assertThat(node.isCertified(payment.txid())).isTrue();
+    }
+
+    @Test
+    void largeOldLocksTakeATenthOfTheMempoolsBytes() {
+        for (int i = 0; i < 3; i++) {
+            Transaction large = world.padded(world.newCoin(OneApprover.COIN), OneApprover.COIN / 2, 900_000);
+            world.disk.saveLocks(large, 1);
+            gossip(large);
+        }
+
+        tickAfter(Duration.ofSeconds(2));
+
+        assertThat(node.size().transactions()).isEqualTo(2);
+    }
+
+    @Test
+    void aResentLockLeavesTheMempoolSoonOnceItsRivalIsKnown() {
         world.disk.saveLocks(payment, 1);
         take(new FinalityEvent.Intended(false, true));
+        tickAfter(Duration.ofSeconds(2));
+        assertThat(mempool()).containsExactly(payment);
+        gossip(rival);
+
+        assertThat(tickAfter(Duration.ofSeconds(20))).contains(new FinalityEffect.Relay(payment));
+        tickAfter(Duration.ofSeconds(40));
+
+        assertThat(mempool()).isEmpty();
+    }
+
+    @Test
+    void moreDebtsThanTwoBlocksHoldAreNotLoaded() {
+        for (int i = 0; i < 9; i++) {
+            world.disk.saveLocks(world.padded(world.newCoin(OneApprover.COIN), OneApprover.COIN / 2, 900_000), 1);
+        }
+
+        assertThat(node.judge(world.closing())).isEqualTo(new ClosingContent.Judgement(false, List.of()));
+    }
+
+    @Test
+    void aPaymentIsADebtAgainOnceItsNameIsWithdrawn() {
+        world.disk.saveLocks(payment, 1);
+        gossip(rival);
+        name(payment, OLD);
+        assertThat(node.judge(world.closing()).coversDebts()).isTrue();
+
+        world.settle(node, new FinalityEvent.Named(ForgetList.NONE), NOW.plus(OLD));
+
+        assertThat(node.judge(world.closing()).coversDebts()).isFalse();
+        assertThat(node.stance(NOW).isAble()).isFalse();
+    }
+
+    @Test
+    void aLockThatAClientResendsDuringTheActivationKeepsItsAge() {
+        world.disk.saveLocks(payment, 1);
+        take(new FinalityEvent.Intended(false, true));
+
+        assertThat(approvedAfter(payment)).contains(payment.txid());
+
+        assertThat(world.disk.lock(payment.spends().getFirst()).orElseThrow().lockedAt()).isEqualTo(1);
+    }
+
+    /** The others may be resending already, for example while this voter has just restarted. */
+    @Test
+    void aLockThatAnotherVoterResendsKeepsItsAge() {
+        world.disk.saveLocks(payment, 1);
 
         assertThat(approvals(sign(payment))).contains(payment.txid());
 
@@ -184,7 +289,8 @@ class ActivationTest extends ScriptedClaims {
     void manyOldLocksAreReadInSlicesAndTheActivationWaitsForTheLast() {
         world.payments(2_001).forEach(old -> world.disk.saveLocks(old, 0));
 
-        restart();
+        node = world.restarted();
+        world.settle(node, new FinalityEvent.Started(), NOW.plus(OLD));
         assertThat(node.stance(NOW).isAble()).isFalse();
 
         tickAfter(OLD);

@@ -18,6 +18,9 @@ public interface LockRules {
     /** Restores the state from the store, after the mempool. */
     void start();
 
+    /** Whether its locks show that this node has given up on a payment that is not in the mempool. */
+    boolean hasGivenUp(Transaction payment);
+
     /** Whether this node may have something to sign for a valid payment that it has not signed yet. */
     boolean hasNewVotes(PendingTransaction pending);
 

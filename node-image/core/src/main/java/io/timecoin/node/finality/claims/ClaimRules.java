@@ -95,6 +95,12 @@ public final class ClaimRules implements LockRules {
         }
     }
 
+    /** A claim that has been abandoned for longer than this node remembers ends with its set. */
+    @Override
+    public boolean hasGivenUp(Transaction payment) {
+        return false;
+    }
+
     @Override
     public boolean hasNewVotes(PendingTransaction pending) {
         return !pending.isApproved() && (!pending.isSigned() || pending.claimQuorum().isPresent());

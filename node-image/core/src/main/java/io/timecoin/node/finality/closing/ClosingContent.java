@@ -36,8 +36,11 @@ public final class ClosingContent {
         }
     }
 
-    /** Before rule set 4 the debts are read from the disk, in any amount. More than this cannot be near one block. */
-    private static final long MAX_DEBT_BYTES = 8L * BlockRules.MAX_BLOCK_BYTES;
+    /**
+     * Before rule set 4 the debts are read from the disk, in any amount. More than this cannot be near one block, and
+     * selecting among them takes about four times their size in heap.
+     */
+    private static final long MAX_DEBT_BYTES = 2L * BlockRules.MAX_BLOCK_BYTES;
 
     private final FinalityChain chain;
     private final TransactionRules rules;

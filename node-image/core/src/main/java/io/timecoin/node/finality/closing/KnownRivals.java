@@ -22,7 +22,7 @@ public final class KnownRivals {
     /** About 3 MB of heap. A payment whose rival is forgotten is still dropped for its age. */
     private static final int MAX_PAYMENTS = 20_000;
 
-    /** The activation of rule set 4 must know a rival of each payment that it forgets, which takes up to 20 MB. */
+    /** The activation of rule set 4 must know a rival of each payment that it forgets, which takes up to 27 MB. */
     private static final int MAX_BEFORE_ACTIVATION = LockReport.MAX_REPORTED;
 
     private final TransactionRules rules;
@@ -70,6 +70,11 @@ public final class KnownRivals {
     /** Returns the first rival of a payment that this node has seen. */
     public Optional<Hash> of(Hash txid) {
         return Optional.ofNullable(rivals.get(txid));
+    }
+
+    /** Whether they take more heap than they can under rule set 4. */
+    public boolean areMany() {
+        return rivals.size() > MAX_PAYMENTS;
     }
 
     /** Forgets all rivals, because a closing block has freed their coins. */

@@ -39,6 +39,7 @@ public final class HandoverRules implements LockRules {
     private final Step<FinalityEffect> step;
     private final LockHandover handover;
     private final UnresolvedLocks unresolved;
+    private final DeadPaymentLimit deadPayments;
     private final LockReportLimiter reportRequests = new LockReportLimiter();
 
     /**
@@ -63,6 +64,7 @@ public final class HandoverRules implements LockRules {
         LockedTransactions locked = new LockedTransactions(store, mempool, confirmed);
         this.handover = new LockHandover(chain, rules, own, store, locked, gate, slices, step, listener);
         this.unresolved = new UnresolvedLocks(chain, mempool, store, locked, rivals, listener::resent, step);
+        this.deadPayments = new DeadPaymentLimit(mempool, rivals, listener::displaced);
     }
 
     /** Returns the handover, for its messages and timers. */
@@ -89,6 +91,11 @@ public final class HandoverRules implements LockRules {
     public void start() {
         handover.start();
         watchUnresolved();
+    }
+
+    @Override
+    public boolean hasGivenUp(Transaction payment) {
+        return store.lockedAt(payment).isPresent() && !store.awaitsReapproval(payment);
     }
 
     @Override
@@ -176,12 +183,13 @@ public final class HandoverRules implements LockRules {
     @Override
     public void tick() {
         handover.tick();
+        deadPayments.dropExcess();
         watchUnresolved();
     }
 
     private void watchUnresolved() {
         if (!gate.obstacles().contains(ApprovalObstacle.NOT_A_VOTER)) {
-            unresolved.tick();
+            unresolved.tick(gate.isPaused());
         }
     }
 

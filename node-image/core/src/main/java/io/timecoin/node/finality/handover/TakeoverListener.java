@@ -2,6 +2,7 @@ package io.timecoin.node.finality.handover;
 
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.finality.mempool.PendingTransaction;
 
 /** Receives the lock handover's decision about each payment of an earlier voter set, so that the mempool can follow. */
 public interface TakeoverListener {
@@ -13,4 +14,7 @@ public interface TakeoverListener {
 
     /** An old payment of this node gets another chance to become final. */
     void resent(Transaction transaction);
+
+    /** A payment has had its chance to become final, and makes room for others. */
+    void displaced(PendingTransaction pending);
 }

@@ -1,5 +1,6 @@
 package io.timecoin.node.finality.handover;
 
+import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
@@ -16,28 +17,26 @@ import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.status.LockStatus;
+import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Prepares this voter's old locks for the block that activates rule set 4, which must hold their payments
  * (old-locks.md, Activating rule set 4). It sends them again, so that they become final or turn out to have a rival. No
  * block can hold two rivals, so those keep the activation waiting until the node's owner names them.
+ *
+ * <p>An attacker chooses the number of locks, so they are read from the disk again and again, and never listed in full.
  */
 final class UnresolvedLocks {
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
@@ -57,6 +56,25 @@ final class UnresolvedLocks {
      */
     private record Entry(Hash txid, Instant since, boolean isMarked) {}
 
+    /** The payments that the activation waits for: their number, and as many of each kind as a status lists. */
+    private static final class Awaited {
+        final List<LockStatus.Unresolved> contested = new ArrayList<>();
+        final List<LockStatus.Unresolved> others = new ArrayList<>();
+        long count;
+
+        void add(Entry entry, boolean isContested) {
+            count++;
+            List<LockStatus.Unresolved> kind = isContested ? contested : others;
+            if (kind.size() < LockStatus.LISTED) {
+                kind.add(new LockStatus.Unresolved(entry.txid().toHex(), isContested, entry.since()));
+            }
+        }
+
+        List<LockStatus.Unresolved> listed() {
+            return Stream.concat(contested.stream(), others.stream()).limit(LockStatus.LISTED).toList();
+        }
+    }
+
     private final FinalityChain chain;
     private final Mempool mempool;
     private final BufferedStore store;
@@ -64,14 +82,17 @@ final class UnresolvedLocks {
     private final KnownRivals rivals;
     private final Consumer<Transaction> admit;
     private final Step<FinalityEffect> step;
-    private final Deque<Hash> unsent = new ArrayDeque<>();
+
+    /** Only saves reads. It takes up to 16 MB. */
+    private final Set<Hash> forgotten = Collections.newSetFromMap(new BoundedMap<>(LockReport.MAX_REPORTED));
+
     private ForgetList named = ForgetList.NONE;
-    private Set<Hash> forgotten = Set.of();
-    private List<Entry> entries = List.of();
-    private List<LockStatus.Unresolved> waitedFor = List.of();
+    private Awaited awaited = new Awaited();
+    private Awaited found = new Awaited();
     private Optional<Instant> scannedAt = Optional.empty();
     private Iterator<Transaction> unscanned = Collections.emptyIterator();
-    private final List<Entry> found = new ArrayList<>();
+    private Instant resentAt = Instant.MIN;
+    private Iterator<Hash> unsent = Collections.emptyIterator();
     private boolean mayActivate;
 
     /**
@@ -95,8 +116,15 @@ final class UnresolvedLocks {
     }
 
     void name(ForgetList payments) {
+        if (payments.equals(named)) {
+            return;
+        }
         named = payments;
-        list();
+        forgotten.clear();
+        scannedAt = Optional.empty();
+        if (isActivationNext()) {
+            beginScan();
+        }
     }
 
     void setMayActivate(boolean may) {
@@ -108,19 +136,32 @@ final class UnresolvedLocks {
         return mayActivate;
     }
 
-    void tick() {
-        if (chain.rules().next().filter(RuleSet::hasClaims).isEmpty()) {
+    /**
+     * @param isPaused whether a closing block is being decided. A rival that is sent now could reach a voter in the
+     *     next set, and freeze its coin again
+     */
+    void tick(boolean isPaused) {
+        if (!isActivationNext()) {
             return;
         }
         if (unscanned.hasNext()) {
             scan();
         } else if (scannedAt.filter(at -> Cooldown.isRunning(at, SCAN_INTERVAL, step.now())).isEmpty()) {
-            unscanned = store.pending().iterator();
-            scan();
+            beginScan();
         }
-        if (mayActivate) {
+        if (mayActivate && !isPaused) {
             resend();
         }
+    }
+
+    private boolean isActivationNext() {
+        return chain.rules().next().filter(RuleSet::hasClaims).isPresent();
+    }
+
+    private void beginScan() {
+        found = new Awaited();
+        unscanned = store.pending().iterator();
+        scan();
     }
 
     private void scan() {
@@ -131,7 +172,7 @@ final class UnresolvedLocks {
             if (!isFinalInMempool(payment)) {
                 count++;
                 bytes += Bincode.size(payment);
-                Optional.of(payment).filter(this::isUnresolved).map(this::entryOf).ifPresent(found::add);
+                Optional.of(payment).filter(this::isUnresolved).map(this::entryOf).ifPresent(this::note);
             }
         }
         if (!unscanned.hasNext()) {
@@ -139,15 +180,21 @@ final class UnresolvedLocks {
         }
     }
 
+    private void note(Entry entry) {
+        if (isForgotten(entry)) {
+            forgotten.add(entry.txid());
+            return;
+        }
+        forgotten.remove(entry.txid());
+        if (isOld(entry) || isContested(entry)) {
+            found.add(entry, isContested(entry));
+        }
+    }
+
     private void endScan() {
         scannedAt = Optional.of(step.now());
         unscanned = Collections.emptyIterator();
-        entries = List.copyOf(found);
-        found.clear();
-        list();
-        if (unsent.isEmpty()) {
-            entries.forEach(entry -> unsent.add(entry.txid()));
-        }
+        awaited = found;
     }
 
     private boolean isFinalInMempool(Transaction payment) {
@@ -172,44 +219,41 @@ final class UnresolvedLocks {
         return new Entry(payment.txid(), Instant.ofEpochSecond(newest), isMarked);
     }
 
-    private void list() {
-        forgotten =
-                entries.stream()
-                        .filter(this::isForgotten)
-                        .map(Entry::txid)
-                        .collect(Collectors.toCollection(LinkedHashSet::new));
-        waitedFor =
-                entries.stream()
-                        .filter(entry -> (isOld(entry) || isContested(entry)) && !isForgotten(entry))
-                        .sorted(Comparator.comparing(entry -> !isContested(entry)))
-                        .map(entry ->
-                                new LockStatus.Unresolved(entry.txid().toHex(), isContested(entry), entry.since()))
-                        .toList();
-    }
-
     private void resend() {
+        if (!unsent.hasNext() && !Cooldown.isRunning(resentAt, SCAN_INTERVAL, step.now())) {
+            resentAt = step.now();
+            unsent = store.pendingTxids().iterator();
+        }
+        int count = 0;
         long bytes = 0;
-        for (int i = 0; i < RESENT_PER_TICK && bytes < RESENT_BYTES_PER_TICK && !unsent.isEmpty(); i++) {
-            Optional<Transaction> due =
-                    Optional.of(unsent.remove())
-                            .filter(txid -> mempool.find(txid).isEmpty())
-                            .flatMap(locked::findUndecided);
-            due.ifPresent(this::resend);
-            bytes += due.map(Bincode::size).orElse(0L);
+        while (count < RESENT_PER_TICK && bytes < RESENT_BYTES_PER_TICK && unsent.hasNext()) {
+            Hash txid = unsent.next();
+            // The others in the mempool are final, or have their own rebroadcasts.
+            if (mempool.find(txid).map(PendingTransaction::isReturned).orElse(true)) {
+                Optional<Transaction> due = locked.find(txid).filter(this::isUnresolved);
+                due.ifPresent(this::resend);
+                count++;
+                bytes += due.map(Bincode::size).orElse(0L);
+            }
         }
     }
 
     /**
      * A contested payment only tells the other side of its rival, and stays out of the mempool. So does one for which
-     * the mempool has no room.
+     * the mempool has no room. Any other stays only briefly, because its rival may be about to show.
      */
     private void resend(Transaction payment) {
-        if (!isContested(entryOf(payment)) && store.lockedAt(payment).isPresent()) {
+        if (mempool.find(payment.txid()).isEmpty()
+                && !isContested(entryOf(payment))
+                && store.lockedAt(payment).isPresent()) {
             admit.accept(payment);
+            Optional<PendingTransaction> admitted = mempool.find(payment.txid());
+            if (admitted.isPresent()) {
+                admitted.get().setReturned(!admitted.get().awaitsReapproval());
+                return;
+            }
         }
-        if (mempool.find(payment.txid()).isEmpty()) {
-            step.add(new FinalityEffect.Relay(payment));
-        }
+        step.add(new FinalityEffect.Relay(payment));
     }
 
     /** Lazily returns the payments that a lock report would list, less the forgotten ones. */
@@ -251,13 +295,12 @@ final class UnresolvedLocks {
         return entry.isMarked() || rivals.of(entry.txid()).isPresent();
     }
 
-    /** Whether a contested payment keeps the activation waiting, or may, because the first scan is incomplete. */
+    /** Whether a contested payment keeps the activation waiting, or may, because no scan is complete. */
     boolean blocksActivation() {
-        return scannedAt.isEmpty() || (!waitedFor.isEmpty() && waitedFor.getFirst().contested());
+        return scannedAt.isEmpty() || !awaited.contested.isEmpty();
     }
 
     LockStatus status(boolean isClosing) {
-        return new LockStatus(
-                isClosing, 0, Optional.empty(), waitedFor.size(), waitedFor.stream().limit(LockStatus.LISTED).toList());
+        return new LockStatus(isClosing, 0, Optional.empty(), awaited.count, awaited.listed());
     }
 }

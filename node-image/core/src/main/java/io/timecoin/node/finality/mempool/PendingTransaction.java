@@ -92,7 +92,8 @@ public final class PendingTransaction {
     }
 
     /**
-     * Whether a peer has brought it back after this node gave up on it. It then stays briefly, and is not rebroadcast.
+     * Whether a peer or an activation has brought it back after this node gave up on it. It then stays briefly, and is
+     * not rebroadcast.
      */
     public boolean isReturned() {
         return isReturned && !isFinal();
