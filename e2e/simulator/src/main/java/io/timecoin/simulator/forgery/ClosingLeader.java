@@ -36,7 +36,8 @@ import java.util.Random;
  * The block holds every final payment that the voter knows, and has one flaw.
  */
 public final class ClosingLeader {
-    private enum Flaw {
+    /** What sets the block apart from an honest leader's. */
+    public enum Flaw {
         /** It also holds a valid payment that no node has seen, which is allowed. */
         UNKNOWN_PAYMENT,
         /** That payment lacks its owner's signature. */
@@ -80,7 +81,11 @@ public final class ClosingLeader {
                 return;
             }
         }
-        Flaw flaw = Flaw.values()[random.nextInt(Flaw.values().length)];
+        propose(Flaw.values()[random.nextInt(Flaw.values().length)]);
+    }
+
+    /** Proposes a block with this flaw, if the voter leads the next height. */
+    public void propose(Flaw flaw) {
         if (flaw != Flaw.EARLY) {
             network.runUntilBeforeSlot(STEP.multipliedBy(2));
         }
@@ -96,7 +101,8 @@ public final class ClosingLeader {
         }
     }
 
-    private boolean leadsNext() {
+    /** Whether the voter leads round 0 of its next height. */
+    public boolean leadsNext() {
         ChainState head = node.disk().head();
         return node.isUp()
                 && node.disk().rules().hasSeats()

@@ -6,16 +6,21 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.SettleTimes;
+import io.timecoin.node.finality.gate.ApprovalObstacle;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.status.Seats;
+import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.TransactionMessage;
+import io.timecoin.node.wire.VotePhase;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.SeatUnderLoad;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.forgery.ClosingLeader;
+import io.timecoin.simulator.forgery.ClosingLeader.Flaw;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
@@ -214,6 +219,72 @@ final class ClosingScenarios {
     }
 
     /**
+     * A faulty leader proposes a closing block with a payment that its owner has not signed. The voters refuse it, and
+     * accept its next one, which differs only in that the payment is genuine.
+     */
+    static void forgedClosingBlock(Simulation simulation) {
+        VirtualNetwork network = simulation.network(4, FreshPayments.allocations());
+        VirtualNode liar = network.node(simulation.random().nextInt(4));
+        liar.corrupt((message, _) -> List.of(message));
+        QuorumLossScenarios.running(simulation, network);
+        FreshPayments payer = new FreshPayments(network, new Spender(network, simulation.random(), false));
+        ClosingLeader leader = new ClosingLeader(simulation, network, simulation.random(), liar, payer);
+
+        for (Flaw flaw : List.of(Flaw.FORGED_PAYMENT, Flaw.UNKNOWN_PAYMENT)) {
+            network.await(Duration.ofMinutes(3), leader::leadsNext, "the faulty voter leads");
+            long height = liar.height() + 1;
+            leader.propose(flaw);
+            network.awaitHeight(SOON, height, "a block");
+            network.awaitSchedule(SOON, "blocks are on time");
+        }
+        simulation.require(
+                network.lowest().disk().membership().number() == 1, "the genuine closing block does not end the set");
+    }
+
+    /**
+     * One voter alone commits a closing block, claims a coin in the new set and loses its disk. The others then report
+     * the height below that block, so it must not end the voter's silence.
+     */
+    static void lostDiskAheadOfTheQuorum(Simulation simulation) {
+        VirtualNetwork network = simulation.network(4, FreshPayments.allocations());
+        Spender spender = new Spender(network, simulation.random(), false);
+        FreshPayments payer = new FreshPayments(network, spender);
+        settleSoon(network);
+        QuorumLossScenarios.running(simulation, network);
+        payer.freeze();
+        network.await(
+                Duration.ofMinutes(1),
+                () -> network.nodes().stream().anyMatch(ClosingScenarios::isPaused),
+                "a voter judges a closing block");
+
+        VirtualNode forgetful = network.node(simulation.random().nextInt(4));
+        long closing = network.highest().height() + 1;
+        network.conditions()
+                .drop((from, to, message) -> to != forgetful && (isPrecommit(message) || from.height() == closing));
+        network.await(SOON, () -> forgetful.height() == closing, "one voter commits the closing block");
+        payer.submitTo(List.of(forgetful));
+        network.await(SOON, () -> simulation.history().of(forgetful).highestSet() == 1, "it signs in the new set");
+
+        forgetful.crash();
+        simulation.loseDisk(forgetful);
+        network.start(forgetful);
+        network.poll(SOON, () -> forgetful.disk().load().finality().abstainsThrough() > 0, "it dates its loss");
+        simulation.require(network.highest().height() < closing, "the quorum is not behind, as planned");
+        network.conditions().stopDropping();
+
+        requireApprovesAgain(network, forgetful, spender, payer);
+    }
+
+    private static boolean isPaused(VirtualNode voter) {
+        return voter.core().finality().obstacles().contains(ApprovalObstacle.PAUSED);
+    }
+
+    private static boolean isPrecommit(Message message) {
+        return message instanceof BlockVote vote
+                && vote.extension().filter(extension -> extension.phase() == VotePhase.PRECOMMIT).isPresent();
+    }
+
+    /**
      * A voter loses its disk in the set after a closing block. It first meets two resynced voters, with which it is a
      * quorum without blocks. That old closing block must not end its silence, nor must a resync of its own, and a new
      * closing block must.
@@ -246,6 +317,11 @@ final class ClosingScenarios {
         network.start(forgetful);
         network.conditions().stopDropping();
 
+        requireApprovesAgain(network, forgetful, spender, payer);
+    }
+
+    private static void requireApprovesAgain(
+            VirtualNetwork network, VirtualNode forgetful, Spender spender, FreshPayments payer) {
         network.poll(
                 Duration.ofMinutes(2),
                 () -> forgetful.core().finality().obstacles().isEmpty(),

@@ -59,6 +59,8 @@ public enum Scenario {
     CLOSING_BEYOND_THE_BUDGET(ClosingScenarios::closingBeyondTheBudget),
     DEAD_CLAIMS_WHILE_DRAINING(ClosingScenarios::deadClaimsWhileDraining),
     FORGOTTEN_CERTIFICATE(ClosingScenarios::forgottenCertificate),
+    FORGED_CLOSING_BLOCK(ClosingScenarios::forgedClosingBlock),
+    LOST_DISK_AHEAD_OF_THE_QUORUM(ClosingScenarios::lostDiskAheadOfTheQuorum),
     LOST_DISK_AMONG_REPAIRED(ClosingScenarios::lostDiskAmongRepaired),
     PAID_DURING_OUTAGE(PaymentOutageScenarios::paidDuringOutage),
     PAYMENTS_OF_ALL_SIZES(CapacityScenarios::allSizes),

@@ -34,6 +34,20 @@ public final class ClosingDefects {
                             Scenario.FORGOTTEN_CERTIFICATE,
                             "after the activation has forgotten it"),
                     new Defect(
+                            "the signatures in a closing block are not checked",
+                            "node.finality.MempoolView",
+                            "isChecked",
+                            new Defect.Returns(true),
+                            Scenario.FORGED_CLOSING_BLOCK,
+                            "which its owner has not signed"),
+                    new Defect(
+                            "a lost disk signs again in the next set",
+                            "node.core.consensus.Abstention",
+                            "locksLostThrough",
+                            new Defect.Calls(Substitutes.class),
+                            Scenario.LOST_DISK_AHEAD_OF_THE_QUORUM,
+                            "in which its lost store has signed"),
+                    new Defect(
                             "repaired voters date a lost disk",
                             "node.core.consensus.DoubleSignProtection",
                             "refutesQuorum",
@@ -133,17 +147,6 @@ public final class ClosingDefects {
                                     new Defect.Calls(Substitutes.class),
                                     Scenario.GENERATED,
                                     "closing block without|closed without",
-                                    169),
-                            Feature.NEW_RULES,
-                            Feature.CLOSING_LEADER),
-                    new Planted(
-                            new Defect(
-                                    "the signatures in a closing block are not checked",
-                                    "node.finality.MempoolView",
-                                    "isChecked",
-                                    new Defect.Returns(true),
-                                    Scenario.GENERATED,
-                                    "which its owner has not signed",
                                     169),
                             Feature.NEW_RULES,
                             Feature.CLOSING_LEADER),
@@ -298,18 +301,6 @@ public final class ClosingDefects {
                                     922),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
-                    new Planted(
-                            new Defect(
-                                    "a lost disk signs again in the next set",
-                                    "node.core.consensus.Abstention",
-                                    "locksLostThrough",
-                                    new Defect.Calls(Substitutes.class),
-                                    Scenario.GENERATED,
-                                    "in which its lost store has signed",
-                                    3_277),
-                            Feature.NEW_RULES,
-                            Feature.LOST_DISK,
-                            Feature.CLOSINGS),
                     new Planted(
                             new Defect(
                                     "a voter asks to settle without having lost its locks",
