@@ -316,6 +316,17 @@ public final class PendingTransaction {
         }
     }
 
+    /** Returns the number of claims and approvals that it keeps while they are no quorum. */
+    int heldVotes() {
+        return awaitsOnlyParents ? 0 : claims.size() + approvals.size();
+    }
+
+    /** Drops those claims and approvals. Each counts again when it arrives again. */
+    void forgetVotes() {
+        claims.clear();
+        approvals.clear();
+    }
+
     /** Returns a voter's approval in the current set; empty once the transaction is certified. */
     public Optional<Approval> approvalOf(PublicKey voter) {
         return Optional.ofNullable(approvals.get(voter));
