@@ -16,6 +16,7 @@ import io.timecoin.node.finality.approval.DoubleApprovalDetector;
 import io.timecoin.node.finality.approval.EarlyApprovals;
 import io.timecoin.node.finality.approval.LockRules;
 import io.timecoin.node.finality.mempool.AbandonedPayments;
+import io.timecoin.node.finality.mempool.HeldVotes;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
@@ -39,6 +40,7 @@ final class TransactionIntake {
     private final SpendableOutputs outputs;
     private final EarlyApprovals early;
     private final EarlyApprovals earlyClaims;
+    private final HeldVotes held;
     private final DoubleApprovalDetector doubles;
     private final MempoolAdmission admission;
     private final Certifier certifier;
@@ -56,6 +58,7 @@ final class TransactionIntake {
             SpendableOutputs outputs,
             EarlyApprovals early,
             EarlyApprovals earlyClaims,
+            HeldVotes held,
             DoubleApprovalDetector doubles,
             MempoolAdmission admission,
             Certifier certifier,
@@ -70,6 +73,7 @@ final class TransactionIntake {
         this.outputs = outputs;
         this.early = early;
         this.earlyClaims = earlyClaims;
+        this.held = held;
         this.doubles = doubles;
         this.admission = admission;
         this.certifier = certifier;
@@ -205,10 +209,12 @@ final class TransactionIntake {
         mempool.add(pending);
         for (ApprovalBatch.Entry approval : early.take(txid)) {
             mempool.count(pending, approval);
+            held.charge(approval.batch().voter(), pending, chain.members().size());
         }
         for (ApprovalBatch.Entry claim : earlyClaims.take(txid)) {
             pending.noteVote();
             mempool.countClaim(pending, claim, chain.members().quorum());
+            held.charge(claim.batch().voter(), pending, chain.members().size());
         }
         return hasEvicted;
     }

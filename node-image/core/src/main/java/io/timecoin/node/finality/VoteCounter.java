@@ -7,6 +7,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.finality.approval.EarlyApprovals;
+import io.timecoin.node.finality.mempool.HeldVotes;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.step.Step;
@@ -23,6 +24,7 @@ record VoteCounter(
         Set<Hash> confirmed,
         EarlyApprovals approvals,
         EarlyApprovals claims,
+        HeldVotes held,
         Certifier certifier,
         Step<FinalityEffect> step) {
     void count(ApprovalBatch batch) {
@@ -41,6 +43,7 @@ record VoteCounter(
             if (known.isPresent()) {
                 mempool.count(known.get(), approval);
                 certifier.advance(known.get());
+                held.charge(batch.voter(), known.get(), chain.members().size());
             } else if (!txid.equals(ApprovalProbe.TXID) && completesEarlyQuorum(approvals, txid, approval)) {
                 lacking.add(txid);
             }
@@ -61,6 +64,7 @@ record VoteCounter(
                 if (isVoter && mempool.countClaim(known.get(), claim, chain.members().quorum())) {
                     certifier.advance(known.get());
                 }
+                held.charge(batch.voter(), known.get(), chain.members().size());
             } else if (isVoter && completesEarlyQuorum(claims, txid, claim)) {
                 lacking.add(txid);
             }
@@ -85,5 +89,6 @@ record VoteCounter(
     void clear() {
         approvals.clear();
         claims.clear();
+        held.clear();
     }
 }

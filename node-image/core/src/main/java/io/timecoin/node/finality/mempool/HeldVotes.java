@@ -1,40 +1,68 @@
 package io.timecoin.node.finality.mempool;
 
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 
 /**
  * Bounds the claims and approvals that the mempool keeps of payments without a quorum. A payer who splits 100 voters
- * gets each small payment 66 of them, which take a hundred times its size. The payment that has had its votes the
- * longest loses them, as if they had been lost on the way, and their voters resend them.
+ * gets each small payment 66 of them, which take a hundred times its size.
+ *
+ * <p>Each voter has an equal share, so that it can displace only its own votes. It loses those for the payments that
+ * arrived first, as if they had been lost on the way, and resends them. Resent votes for old payments thus displace
+ * none for a new one.
  */
-final class HeldVotes {
-    /** About 22 MB of heap with the longest Merkle paths, and the votes of 750 payments in flight among 100 voters. */
+public final class HeldVotes {
+    /** For all voters together. With the longest Merkle paths they take about 25 MB of heap. */
     static final int MAX_VOTES = 50_000;
 
-    private final SequencedMap<PendingTransaction, Integer> counts = new LinkedHashMap<>();
-    private int total;
+    private final Mempool mempool;
 
-    /** Call it after the votes of a payment have changed. */
-    void update(PendingTransaction pending) {
-        int count = pending.heldVotes();
-        Integer before = count == 0 ? counts.remove(pending) : counts.put(pending, count);
-        total += count - (before == null ? 0 : before);
-        while (total > MAX_VOTES) {
-            Map.Entry<PendingTransaction, Integer> oldest = counts.firstEntry();
-            remove(oldest.getKey());
-            oldest.getKey().forgetVotes();
+    /** The payments that each voter has voted for. Most have become final since, which is noticed when it is full. */
+    private final Map<PublicKey, List<Hash>> voted = new LinkedHashMap<>();
+
+    public HeldVotes(Mempool mempool) {
+        this.mempool = mempool;
+    }
+
+    /**
+     * Charges a vote to its author. Call it after the vote has been counted.
+     *
+     * @param voters the size of the voter set
+     */
+    public void charge(PublicKey author, PendingTransaction pending, int voters) {
+        if (pending.isCertified()) {
+            return;
+        }
+        List<Hash> txids = voted.computeIfAbsent(author, _ -> new ArrayList<>());
+        txids.add(pending.txid());
+        int share = MAX_VOTES / voters;
+        if (txids.size() > share) {
+            // A quarter becomes free, so that few votes pay for a sort.
+            keepNewest(author, txids, share - share / 4);
         }
     }
 
-    void remove(PendingTransaction pending) {
-        Integer count = counts.remove(pending);
-        total -= count == null ? 0 : count;
+    private void keepNewest(PublicKey author, List<Hash> txids, int count) {
+        List<PendingTransaction> held =
+                txids.stream()
+                        .flatMap(txid -> mempool.find(txid).stream())
+                        .filter(pending -> pending.holdsVoteOf(author))
+                        .distinct()
+                        .sorted(Comparator.comparing(PendingTransaction::arrivedAt))
+                        .toList();
+        int excess = Math.max(0, held.size() - count);
+        held.subList(0, excess).forEach(pending -> pending.forgetVotesOf(author));
+        txids.clear();
+        held.subList(excess, held.size()).forEach(pending -> txids.add(pending.txid()));
     }
 
-    void clear() {
-        counts.clear();
-        total = 0;
+    /** Begins a new voter set, in which no vote is held yet. */
+    public void clear() {
+        voted.clear();
     }
 }

@@ -48,7 +48,6 @@ public final class Mempool {
     private final EvictionOrder evictable = new EvictionOrder();
     private final Set<PendingTransaction> largeCertified = new LinkedHashSet<>();
     private final Map<PublicKey, Integer> voterNumbers = new TreeMap<>();
-    private final HeldVotes votes = new HeldVotes();
     private long bytes;
     private long certifiedBytes;
 
@@ -159,22 +158,18 @@ public final class Mempool {
             voterNumbers.put(voter, number);
         }
         pending.count(approval, number);
-        if (!pending.isCertified()) {
-            votes.update(pending);
-        }
     }
 
     /** Adds a claim of the current set, and returns whether it completes a quorum. */
     public boolean countClaim(PendingTransaction pending, ApprovalBatch.Entry claim, int quorum) {
         Optional<ClaimCertificate> completed = pending.countClaim(claim, quorum);
-        completed.ifPresentOrElse(claims -> claimed(pending, claims), () -> votes.update(pending));
+        completed.ifPresent(claims -> claimed(pending, claims));
         return completed.isPresent();
     }
 
     /** Records the claims of a quorum, which protect an uncertified transaction from eviction. */
     public void claimed(PendingTransaction pending, ClaimCertificate claims) {
         pending.claimedBy(claims);
-        votes.update(pending);
         evictable.remove(pending);
     }
 
@@ -267,7 +262,6 @@ public final class Mempool {
     /** Protects a waiting transaction that a quorum has approved from eviction. */
     public void awaitOnlyParents(PendingTransaction pending) {
         pending.awaitOnlyParents();
-        votes.remove(pending);
         evictable.update(pending);
     }
 
@@ -281,7 +275,6 @@ public final class Mempool {
     public void certified(PendingTransaction pending) {
         certified.put(pending.txid(), pending);
         uncertified.remove(pending.txid());
-        votes.remove(pending);
         certifiedBytes += pending.bytes();
         // No smaller transaction can exceed a block's budget.
         if (pending.bytes() > capacity.minBlockBytes()) {
@@ -298,7 +291,6 @@ public final class Mempool {
         uncertified.putAll(all);
         largeCertified.clear();
         voterNumbers.clear();
-        votes.clear();
         certifiedBytes = 0;
         all.values().forEach(pending -> pending.beginSet(rules));
         all.values().forEach(evictable::update);
@@ -313,7 +305,6 @@ public final class Mempool {
             largeCertified.remove(pending);
         } else {
             uncertified.remove(pending.txid());
-            votes.remove(pending);
             evictable.remove(pending);
         }
         for (OutPoint outpoint : pending.transaction().spends()) {

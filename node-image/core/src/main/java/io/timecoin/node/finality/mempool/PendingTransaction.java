@@ -316,15 +316,15 @@ public final class PendingTransaction {
         }
     }
 
-    /** Returns the number of claims and approvals that it keeps while they are no quorum. */
-    int heldVotes() {
-        return awaitsOnlyParents ? 0 : claims.size() + approvals.size();
+    /** Whether it keeps a claim or an approval of this voter that is not part of a quorum. */
+    boolean holdsVoteOf(PublicKey voter) {
+        return !awaitsOnlyParents && (claims.containsKey(voter) || approvals.containsKey(voter));
     }
 
-    /** Drops those claims and approvals. Each counts again when it arrives again. */
-    void forgetVotes() {
-        claims.clear();
-        approvals.clear();
+    /** Drops them. Each counts again when it arrives again. */
+    void forgetVotesOf(PublicKey voter) {
+        claims.remove(voter);
+        approvals.remove(voter);
     }
 
     /** Returns a voter's approval in the current set; empty once the transaction is certified. */

@@ -13,64 +13,91 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A payer splits 100 voters, so that each of its payments gets one vote less than a quorum. */
+/** A payer splits 100 voters, so that its payments never get a quorum. */
+@ParameterizedClass(name = "claims: {0}")
+@ValueSource(booleans = {false, true})
 class HeldVotesTest {
-    private static final int QUORUM = 67;
-    private static final int KEPT_PAYMENTS = HeldVotes.MAX_VOTES / (QUORUM - 1);
+    private static final int VOTERS = 100;
+    private static final int SHARE = HeldVotes.MAX_VOTES / VOTERS;
     private static final Signature SIGNATURE = new Signature(Bytes.of(new byte[64]));
+    private static final PublicKey HONEST = key("honest");
+    private static final PublicKey OTHER = key("other");
 
     private final Mempool mempool = new Mempool(Capacity.DEFAULT);
-    private final List<PublicKey> voters =
-            IntStream.range(0, QUORUM)
-                    .mapToObj(i -> new PublicKey(Sha256.hash(Bytes.utf8("voter " + i)).bytes()))
-                    .toList();
+    private final HeldVotes held = new HeldVotes(mempool);
+    private final boolean areClaims;
 
-    @ParameterizedTest(name = "claims: {0}")
-    @ValueSource(booleans = {false, true})
-    void theOldestPaymentLosesItsVotesUntilTheyAreResent(boolean areClaims) {
-        List<PendingTransaction> split = split(0, KEPT_PAYMENTS + 1, areClaims);
-
-        assertThat(vote(split.get(1), voters.getLast(), areClaims)).as("the second has a quorum").isTrue();
-        assertThat(vote(split.getFirst(), voters.getLast(), areClaims)).as("the first has a quorum").isFalse();
-
-        assertThat(voters.stream().limit(QUORUM - 1).map(voter -> vote(split.getFirst(), voter, areClaims)).toList())
-                .endsWith(false, true);
+    HeldVotesTest(boolean areClaims) {
+        this.areClaims = areClaims;
     }
 
     @Test
-    void paymentsThatHaveLeftHoldNoVotes() {
-        PendingTransaction oldest = split(0, 1, true).getFirst();
-        split(1, KEPT_PAYMENTS - 1, true).forEach(mempool::remove);
+    void aVoterKeepsAtMostItsShareAndDisplacesNoOther() {
+        List<PendingTransaction> split = payments(0, 10 * SHARE);
+        vote(split.getFirst(), HONEST);
 
-        split(KEPT_PAYMENTS, 2, true);
+        split.forEach(payment -> vote(payment, OTHER));
 
-        assertThat(vote(oldest, voters.getLast(), true)).isTrue();
+        assertThat(split)
+                .filteredOn(payment -> payment.holdsVoteOf(OTHER))
+                .hasSizeBetween(SHARE / 2, SHARE)
+                .endsWith(split.getLast());
+        assertThat(split.getFirst().holdsVoteOf(HONEST)).isTrue();
     }
 
-    private List<PendingTransaction> split(int first, int count, boolean areClaims) {
+    @Test
+    void resentVotesForOldPaymentsDoNotDisplaceThatForANewOne() {
+        List<PendingTransaction> split = payments(0, 10 * SHARE);
+        PendingTransaction fresh = payments(split.size(), 1).getFirst();
+        vote(fresh, HONEST);
+
+        split.forEach(payment -> vote(payment, HONEST));
+
+        assertThat(fresh.holdsVoteOf(HONEST)).isTrue();
+    }
+
+    @Test
+    void repeatsAndPaymentsThatHaveLeftTakeNoRoom() {
+        PendingTransaction oldest = payments(0, 1).getFirst();
+        PendingTransaction repeated = payments(1, 1).getFirst();
+        vote(oldest, HONEST);
+
+        for (PendingTransaction payment : payments(2, 10 * SHARE)) {
+            vote(repeated, HONEST);
+            vote(payment, HONEST);
+            mempool.remove(payment);
+        }
+
+        assertThat(oldest.holdsVoteOf(HONEST)).isTrue();
+    }
+
+    private List<PendingTransaction> payments(int first, int count) {
         List<PendingTransaction> payments =
                 IntStream.range(first, first + count)
-                        .mapToObj(i -> new Transaction(1, List.of(), List.of(), 0, i))
-                        .map(payment -> new PendingTransaction(payment, payment.txid(), Instant.EPOCH))
+                        .mapToObj(second -> new Transaction(1, List.of(), List.of(), 0, second))
+                        .map(payment ->
+                                new PendingTransaction(
+                                        payment, payment.txid(), Instant.ofEpochSecond(payment.timestamp())))
                         .toList();
-        for (PendingTransaction payment : payments) {
-            mempool.add(payment);
-            voters.subList(0, QUORUM - 1).forEach(voter -> vote(payment, voter, areClaims));
-        }
+        payments.forEach(mempool::add);
         return payments;
     }
 
-    /** Returns whether the payment now has a quorum. */
-    private boolean vote(PendingTransaction payment, PublicKey voter, boolean isClaim) {
-        if (isClaim) {
+    private void vote(PendingTransaction payment, PublicKey voter) {
+        if (areClaims) {
             ApprovalBatch batch = new ApprovalBatch(0, List.of(), List.of(payment.txid()), voter, SIGNATURE);
-            return mempool.countClaim(payment, new ApprovalBatch.Entry(batch, 0), QUORUM);
+            mempool.countClaim(payment, new ApprovalBatch.Entry(batch, 0), VOTERS);
+        } else {
+            ApprovalBatch batch = new ApprovalBatch(0, List.of(payment.txid()), voter, SIGNATURE);
+            mempool.count(payment, new ApprovalBatch.Entry(batch, 0));
         }
-        ApprovalBatch batch = new ApprovalBatch(0, List.of(payment.txid()), voter, SIGNATURE);
-        mempool.count(payment, new ApprovalBatch.Entry(batch, 0));
-        return payment.hasQuorum(QUORUM);
+        held.charge(voter, payment, VOTERS);
+    }
+
+    private static PublicKey key(String name) {
+        return new PublicKey(Sha256.hash(Bytes.utf8(name)).bytes());
     }
 }
