@@ -34,7 +34,7 @@ class WalletStoriesTest {
 
         private final String invariant;
 
-        /** A story that is known to catch it. The search begins there, and goes on if the stories have changed. */
+        /** A story that is known to catch it. The search begins there, and continues if stories have changed. */
         private final int firstSeed;
 
         Defect(String invariant, int firstSeed) {
