@@ -25,7 +25,7 @@ public final class FolderWatch {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** A recursive delete may reach the lock before the other files. */
+    /** A recursive delete may reach the lock or the record before the other files. */
     private static final Duration DELETE_TIME = Duration.ofSeconds(2);
 
     private final NetworkFolder network;
@@ -69,8 +69,13 @@ public final class FolderWatch {
 
     private void interruptOnLoss(Thread reconciling) {
         try {
+            int checksWithoutRecord = 0;
             while (!isReplaced(network.supervisorLock(), lock)) {
-                restoreRecord();
+                checksWithoutRecord = lacksRecord() ? checksWithoutRecord + 1 : 0;
+                // A new file would make a recursive delete fail that has just passed the record.
+                if (checksWithoutRecord > DELETE_TIME.dividedBy(CHECK_INTERVAL)) {
+                    restoreRecord();
+                }
                 Thread.sleep(CHECK_INTERVAL);
             }
             hasLostLock = true;
@@ -84,12 +89,14 @@ public final class FolderWatch {
         }
     }
 
+    private boolean lacksRecord() {
+        return network.supervisorProcess().toFile().length() == 0 && network.exists();
+    }
+
     /** Commands find the supervisor by its record. */
     private void restoreRecord() {
         try {
-            if (network.supervisorProcess().toFile().length() == 0 && network.exists()) {
-                new SupervisorProcess(network).recordSelf(program);
-            }
+            new SupervisorProcess(network).recordSelf(program);
         } catch (UncheckedIOException e) {
             LOG.debug("the supervisor's record cannot be written; trying again", e);
         }
