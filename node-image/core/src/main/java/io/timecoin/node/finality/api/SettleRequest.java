@@ -17,15 +17,16 @@ public enum SettleRequest {
     /** It has lost its locks, and signs nothing until its set ends. */
     LOST_LOCKS("TIME lost locks/1\n");
 
-    private final String domain;
+    @SuppressWarnings("ImmutableEnumChecker") // A hash never changes.
+    private final Hash txid;
 
     SettleRequest(String domain) {
-        this.domain = domain;
+        this.txid = Sha256.hash(Bytes.utf8(domain));
     }
 
     /** Returns the ID that stands for this request among the claims of a batch. */
     public Hash txid() {
-        return Sha256.hash(Bytes.utf8(domain));
+        return txid;
     }
 
     /** Returns the request that a batch makes. A request is always a batch by itself. */

@@ -143,12 +143,12 @@ public final class EarlyApprovals {
 
     /** Builds a request for the transactions, addressed to the other approvers of the first; empty if no txids. */
     public Optional<FinalityEffect> requestFor(List<Hash> txids, Optional<PublicKey> own) {
-        return txids.stream()
-                .findFirst()
-                .map(first ->
-                        new FinalityEffect.Ask(
-                                txids,
-                                voters(first).stream().filter(voter -> own.filter(voter::equals).isEmpty()).toList()));
+        if (txids.isEmpty()) {
+            return Optional.empty();
+        }
+        List<PublicKey> others = voters(txids.getFirst());
+        own.ifPresent(others::remove);
+        return Optional.of(new FinalityEffect.Ask(txids, List.copyOf(others)));
     }
 
     /** Discards all approvals, which are valid in one voter set only. */
