@@ -34,6 +34,7 @@ public final class MemoryFinalityStore implements FinalityStore {
     private final Map<Hash, Transaction> pending = new TreeMap<>();
     private final Map<Hash, FinalityCertificate> certificates = new TreeMap<>();
     private final Map<Hash, ClaimCertificate> claims = new TreeMap<>();
+    private final Map<Hash, Hash> rivals = new TreeMap<>();
     private final Set<Hash> inBlocks = new TreeSet<>();
     private final Set<OutPoint> spent = new TreeSet<>();
     private final Map<Hash, ReportedPayment> reported = new TreeMap<>();
@@ -76,6 +77,7 @@ public final class MemoryFinalityStore implements FinalityStore {
     public void forgetPayments() {
         pending.clear();
         claims.clear();
+        rivals.clear();
         clearReported();
     }
 
@@ -90,6 +92,10 @@ public final class MemoryFinalityStore implements FinalityStore {
 
     public void contest(OutPoint outpoint, long lockedAt) {
         locks.put(outpoint, OutputLock.contested(outpoint, lockedAt));
+    }
+
+    public void saveRival(Hash txid, Hash rival) {
+        rivals.put(txid, rival);
     }
 
     public void saveReported(ReportedPayment payment) {
@@ -186,6 +192,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         pending.keySet().forEach(txid -> certificate(txid).ifPresent(found -> beforeRepair.put(txid, found)));
         clearBlocks();
         certificates.clear();
+        rivals.clear();
         adoptedBeforeRepair = Math.max(adoptedBeforeRepair, adopted);
         adopted = 0;
     }
@@ -241,6 +248,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         repaired = other.repaired;
         locks.putAll(other.locks);
         claims.putAll(other.claims);
+        rivals.putAll(other.rivals);
         pause = other.pause;
         locksLostThrough = other.locksLostThrough;
         beforeRepair.clear();
@@ -270,6 +278,11 @@ public final class MemoryFinalityStore implements FinalityStore {
     @Override
     public Optional<ClaimCertificate> claims(Hash txid) {
         return Optional.ofNullable(claims.get(txid));
+    }
+
+    @Override
+    public Optional<Hash> rival(Hash txid) {
+        return Optional.ofNullable(rivals.get(txid));
     }
 
     @Override

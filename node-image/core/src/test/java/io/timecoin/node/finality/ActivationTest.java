@@ -2,7 +2,6 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.Capacity;
@@ -91,7 +90,7 @@ class ActivationTest extends ScriptedClaims {
         name(payment, OLD);
         assertThat(node.judge(world.closing()).coversDebts()).isTrue();
 
-        world.disk.saveCertificate(world.certificate(payment, 0));
+        show(payment, 0);
 
         assertThat(node.judge(world.closing()).coversDebts()).isFalse();
     }
@@ -198,22 +197,6 @@ class ActivationTest extends ScriptedClaims {
         assertThat(node.size().transactions()).isEqualTo(5_001);
         assertThat(node.contents().pending(old.getFirst().txid())).isEmpty();
         assertThat(node.contents().pending(payment.txid())).isPresent();
-    }
-
-    @Test
-    void besideManyRivalsNewPaymentsThatAreNotFinalShareThatTenth() {
-        List<Transaction> payments = world.payments(25_002);
-        for (Transaction old : payments.subList(0, 20_001)) {
-            world.disk.saveLocks(old, 1);
-            gossip(world.signed(old.spends(), 1, Fees.DUST));
-        }
-        show(payment, 0);
-        payments.subList(20_001, 25_002).forEach(this::gossip);
-
-        tickAfter(Duration.ofSeconds(2));
-
-        assertThat(node.size().transactions()).isEqualTo(5_001);
-        assertThat(node.isCertified(payment.txid())).isTrue();
     }
 
     @Test

@@ -14,6 +14,7 @@ final class Disks {
             case FinalityEffect.Owe(var transaction, long set, long at, var claims) ->
                     disk.approve(transaction, set, at, claims);
             case FinalityEffect.DeletePayment(var txid) -> disk.delete(txid);
+            case FinalityEffect.KeepRival(var txid, var rival) -> disk.saveRival(txid, rival);
             case FinalityEffect.Pause(var pause) -> disk.pause(pause);
             case FinalityEffect.ForgetPayments() -> disk.forgetPayments();
             case FinalityEffect.Contest(var outpoint, long at) -> disk.contest(outpoint, at);

@@ -268,6 +268,7 @@ final class SimulatedApprover implements FinalityChain {
                     FinalityEffect.Owe _,
                     FinalityEffect.Pause _,
                     FinalityEffect.DeletePayment _,
+                    FinalityEffect.KeepRival _,
                     FinalityEffect.ForgetPayments _,
                     FinalityEffect.KeepReported _,
                     FinalityEffect.DeleteReported _,

@@ -50,6 +50,7 @@ final class StoreModel {
     private final Map<Hash, Transaction> pending = new HashMap<>();
     private final Map<Hash, FinalityCertificate> certificates = new HashMap<>();
     private final Map<Hash, ClaimCertificate> claims = new HashMap<>();
+    private final Map<Hash, Hash> rivals = new HashMap<>();
     private final SortedMap<Hash, ReportedPayment> reported = new TreeMap<>();
 
     /** Every transaction and awaited parent that a write has named, so that absence is checked too. */
@@ -98,9 +99,11 @@ final class StoreModel {
             case Write.ForgetPayments() -> {
                 pending.clear();
                 claims.clear();
+                rivals.clear();
                 reported.clear();
             }
             case Write.DeletePayment(var txid) -> pending.remove(txid);
+            case Write.SaveRival(var txid, var rival) -> rivals.put(txid, rival);
             case Write.Pause(var next) -> pause = Optional.of(next);
             case Write.LocksLost(long through) -> locksLostThrough = through;
             case Write.Contest(var outpoint, long at) -> locks.put(outpoint, OutputLock.contested(outpoint, at));
@@ -258,6 +261,7 @@ final class StoreModel {
                 .containsExactlyInAnyOrderElementsOf(stored.stream().map(Transaction::txid).toList());
         for (Transaction payment : named) {
             assertThat(store.transaction(payment.txid())).isEqualTo(Optional.of(payment).filter(stored::contains));
+            assertThat(store.rival(payment.txid())).isEqualTo(Optional.ofNullable(rivals.get(payment.txid())));
             Optional<ClaimCertificate> quorum = Optional.ofNullable(claims.get(payment.txid()));
             if (required.contains(payment) || quorum.isEmpty() || inBlocks.contains(payment.txid())) {
                 assertThat(store.claims(payment.txid())).isEqualTo(quorum.filter(_ -> required.contains(payment)));

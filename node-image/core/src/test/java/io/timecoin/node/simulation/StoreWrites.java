@@ -117,7 +117,9 @@ final class StoreWrites {
             case 0, 1 -> Stream.generate(this::payment).limit(random.nextInt(1, 4)).toList().forEach(this::lock);
             case 2 -> some(4).forEach(this::certify);
             case 3 -> some(6).stream().map(this::conflictingWith).forEach(this::lock);
-            case 4 -> some(6).forEach(this::conflictingWith);
+            case 4 ->
+                    some(6).forEach(payment ->
+                            add(new Write.SaveRival(payment.txid(), conflictingWith(payment).txid())));
             case 5 -> some(8).forEach(payment -> add(new Write.Contest(payment.spends().getLast(), number())));
             case 6 -> some(3).forEach(this::report);
             case 7 -> changeReported();

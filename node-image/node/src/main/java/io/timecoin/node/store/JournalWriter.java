@@ -108,12 +108,12 @@ public final class JournalWriter {
         }
     }
 
-    /** Deletes all payments and their claims, in constant time. */
+    /** Deletes all payments with their claims and rivals, in constant time. */
     void forgetPayments() {
         unlocked.clear();
         backed.clear();
         add(new JournalEntry.Forgotten());
-        for (Column column : List.of(Column.PENDING, Column.CLAIMS)) {
+        for (Column column : List.of(Column.PENDING, Column.CLAIMS, Column.RIVALS)) {
             if (!rows.isKnownEmpty(column)) {
                 writes.deleteRange(column, Bytes.EMPTY, END);
             }

@@ -299,6 +299,11 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     @Override
+    public Optional<Hash> rival(Hash txid) {
+        return rows.get(Column.RIVALS, txid.bytes(), () -> "the rival of " + txid, Hash::new);
+    }
+
+    @Override
     public Optional<ClosingPause> pause() {
         return rows.get(Column.CONSENSUS, PAUSE, () -> "the pause for a closing block", ClosingPause::fromBytes);
     }

@@ -71,6 +71,9 @@ public sealed interface Write extends NodeEffect {
     /** Deletes a pending payment without a certificate. Its locks stay. */
     record DeletePayment(Hash txid) implements Write {}
 
+    /** Stores a rival of a locked payment, until {@link ForgetPayments}. */
+    record SaveRival(Hash txid, Hash rival) implements Write {}
+
     /** Replaces the stored pause. */
     record Pause(ClosingPause pause) implements Write {}
 

@@ -34,6 +34,9 @@ public sealed interface FinalityEffect {
     /** Delete a claimed payment that a rival has displaced. Its locks on other coins stay. */
     record DeletePayment(Hash txid) implements FinalityEffect {}
 
+    /** Store that the owner of a locked payment's coin has signed another spend of it. */
+    record KeepRival(Hash txid, Hash rival) implements FinalityEffect {}
+
     /** Persist the pause before any later effect. */
     record Pause(ClosingPause pause) implements FinalityEffect {}
 

@@ -1,7 +1,6 @@
 package io.timecoin.node.finality.handover;
 
 import io.timecoin.node.finality.api.Capacity;
-import io.timecoin.node.finality.closing.KnownRivals;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.Priority;
@@ -9,13 +8,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Keeps the payments that are likely never to become final within a tenth of a real node's mempool. A mempool full of
- * them takes 100 MB, which does not fit into the heap beside what an activation must remember.
- *
- * <p>It counts the {@linkplain PendingTransaction#isReturned returned} payments and, once the rivals are many, all that
- * are not final. The oldest leave, so that each gets its turn.
+ * Keeps the {@linkplain PendingTransaction#isReturned returned} payments, which are likely never to become final,
+ * within a tenth of a real node's mempool. A mempool full of them takes 100 MB. The oldest leave, so that each gets its
+ * turn.
  */
-record DeadPaymentLimit(Mempool mempool, KnownRivals rivals, Consumer<PendingTransaction> drop) {
+record DeadPaymentLimit(Mempool mempool, Consumer<PendingTransaction> drop) {
     private static final int MAX_PAYMENTS = Capacity.DEFAULT.mempoolTransactions() / 10;
     private static final long MAX_BYTES = Capacity.DEFAULT.mempoolBytes() / 10;
 
@@ -23,7 +20,7 @@ record DeadPaymentLimit(Mempool mempool, KnownRivals rivals, Consumer<PendingTra
         List<PendingTransaction> counted =
                 mempool.uncertified().stream()
                         .filter(pending -> pending.priority() != Priority.FINAL)
-                        .filter(pending -> pending.isReturned() || rivals.areMany())
+                        .filter(PendingTransaction::isReturned)
                         .toList();
         int count = 0;
         long bytes = 0;

@@ -64,7 +64,7 @@ public final class HandoverRules implements LockRules {
         LockedTransactions locked = new LockedTransactions(store, mempool, confirmed);
         this.handover = new LockHandover(chain, rules, own, store, locked, gate, slices, step, listener);
         this.unresolved = new UnresolvedLocks(chain, mempool, store, locked, rivals, listener::resent, step);
-        this.deadPayments = new DeadPaymentLimit(mempool, rivals, listener::displaced);
+        this.deadPayments = new DeadPaymentLimit(mempool, listener::displaced);
     }
 
     /** Returns the handover, for its messages and timers. */
@@ -80,6 +80,11 @@ public final class HandoverRules implements LockRules {
     /** Replaces the payments that the node's owner agrees to forget. */
     public void name(ForgetList payments) {
         unresolved.name(payments);
+    }
+
+    /** Follows the store's latest writes. Call it before the store empties its buffer. */
+    public void written() {
+        unresolved.written();
     }
 
     /** Notes whether enough voters have signalled rule set 4. */
@@ -173,6 +178,7 @@ public final class HandoverRules implements LockRules {
     @Override
     public void committed(Block block) {
         handover.committed(block);
+        unresolved.committed(block);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.timecoin.node.finality.handover;
 
-import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
@@ -17,7 +17,6 @@ import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.status.LockStatus;
-import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -27,7 +26,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -83,8 +81,8 @@ final class UnresolvedLocks {
     private final Consumer<Transaction> admit;
     private final Step<FinalityEffect> step;
 
-    /** Only saves reads. It takes up to 16 MB. */
-    private final Set<Hash> forgotten = Collections.newSetFromMap(new BoundedMap<>(LockReport.MAX_REPORTED));
+    /** Kept only while payments are named. Otherwise every lock is a debt, and the store is the index. */
+    private final DebtIndex index;
 
     private ForgetList named = ForgetList.NONE;
     private Awaited awaited = new Awaited();
@@ -112,6 +110,7 @@ final class UnresolvedLocks {
         this.locked = locked;
         this.rivals = rivals;
         this.admit = admit;
+        this.index = new DebtIndex(chain, store);
         this.step = step;
     }
 
@@ -120,10 +119,49 @@ final class UnresolvedLocks {
             return;
         }
         named = payments;
-        forgotten.clear();
-        scannedAt = Optional.empty();
+        discardScan();
         if (isActivationNext()) {
             beginScan();
+        }
+    }
+
+    private void discardScan() {
+        index.clear();
+        scannedAt = Optional.empty();
+        unscanned = Collections.emptyIterator();
+    }
+
+    private boolean namesPayments() {
+        return !named.equals(ForgetList.NONE);
+    }
+
+    /** Follows the store's latest writes, before it empties its buffer. */
+    void written() {
+        if (!namesPayments()) {
+            return;
+        }
+        if (store.hasUnwrittenContest()) {
+            // The lock that led to a payment may be gone.
+            discardScan();
+        } else {
+            store.unwrittenPayments()
+                    .flatMap(txid -> locked.find(txid).stream())
+                    .forEach(payment -> index(payment, isForgotten(payment)));
+        }
+    }
+
+    void committed(Block block) {
+        if (namesPayments()) {
+            index.committed(block);
+        }
+    }
+
+    /** A certificate that does not count now may count again, without any write. */
+    private void index(Transaction payment, boolean isForgotten) {
+        if (namesPayments()
+                && (!isForgotten || store.pendingCertificateOfAnyBranch(payment.txid()).isPresent())
+                && !locked.isDecided(payment)) {
+            index.add(payment);
         }
     }
 
@@ -160,6 +198,7 @@ final class UnresolvedLocks {
 
     private void beginScan() {
         found = new Awaited();
+        index.beginScan();
         unscanned = store.pending().iterator();
         scan();
     }
@@ -172,8 +211,13 @@ final class UnresolvedLocks {
             if (!isFinalInMempool(payment)) {
                 count++;
                 bytes += Bincode.size(payment);
-                Optional.of(payment).filter(this::isUnresolved).map(this::entryOf).ifPresent(this::note);
             }
+            Optional<Entry> unresolved = Optional.of(payment).filter(this::isUnresolved).map(this::entryOf);
+            boolean isForgotten = unresolved.filter(this::isForgotten).isPresent();
+            if (!isForgotten) {
+                unresolved.ifPresent(this::note);
+            }
+            index(payment, isForgotten);
         }
         if (!unscanned.hasNext()) {
             endScan();
@@ -181,11 +225,6 @@ final class UnresolvedLocks {
     }
 
     private void note(Entry entry) {
-        if (isForgotten(entry)) {
-            forgotten.add(entry.txid());
-            return;
-        }
-        forgotten.remove(entry.txid());
         if (isOld(entry) || isContested(entry)) {
             found.add(entry, isContested(entry));
         }
@@ -195,6 +234,7 @@ final class UnresolvedLocks {
         scannedAt = Optional.of(step.now());
         unscanned = Collections.emptyIterator();
         awaited = found;
+        index.endScan();
     }
 
     private boolean isFinalInMempool(Transaction payment) {
@@ -258,17 +298,13 @@ final class UnresolvedLocks {
 
     /** Lazily returns the payments that a lock report would list, less the forgotten ones. */
     Stream<Transaction> debts() {
-        return store.pendingTxids()
-                .filter(txid -> !isStillForgotten(txid))
-                .flatMap(txid -> locked.findUndecided(txid).stream())
-                .filter(payment -> !isForgotten(payment));
+        return namesPayments() && index.isComplete() && !store.hasUnwrittenContest()
+                ? index.debts(this::debt)
+                : store.pendingTxids().flatMap(txid -> debt(txid).stream());
     }
 
-    /**
-     * Spares the reads of a forgotten payment: for a hundred thousand, they would outlast the rounds of the activation.
-     */
-    private boolean isStillForgotten(Hash txid) {
-        return forgotten.contains(txid) && mempool.find(txid).isEmpty() && store.pendingCertificate(txid).isEmpty();
+    private Optional<Transaction> debt(Hash txid) {
+        return locked.findUndecided(txid).filter(payment -> !isForgotten(payment));
     }
 
     /**
@@ -295,9 +331,9 @@ final class UnresolvedLocks {
         return entry.isMarked() || rivals.of(entry.txid()).isPresent();
     }
 
-    /** Whether a contested payment keeps the activation waiting, or may, because no scan is complete. */
+    /** Whether a contested payment keeps the activation waiting, or may, or the debts are too many to list. */
     boolean blocksActivation() {
-        return scannedAt.isEmpty() || !awaited.contested.isEmpty();
+        return scannedAt.isEmpty() || !awaited.contested.isEmpty() || !index.isComplete();
     }
 
     LockStatus status(boolean isClosing) {

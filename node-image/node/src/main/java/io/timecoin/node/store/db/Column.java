@@ -40,6 +40,8 @@ public enum Column {
     PENDING("pending"),
     /** Txid to the claims on which this node has approved a payment that is not final, unless the journal has them. */
     CLAIMS("claims"),
+    /** Txid of a payment that was locked before rule set 4 to that of a rival. Older versions ignore them. */
+    RIVALS("rivals"),
     /** Payments that lock reports name and that are not locked. Older versions ignore them. */
     REPORTED("reported"),
     /** Txid to a finality certificate that is neither in the journal nor found through {@link #PLACES}. */

@@ -9,14 +9,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps a Bloom filter of the keys in the columns that the journal evicts to. Each payment queries these columns six
- * times, and hardly any has a row there. Thread-safe.
+ * Keeps a Bloom filter of the keys in the columns that the journal evicts to, and of the rivals. Each payment queries
+ * these columns six times, and hardly any has a row there. Thread-safe.
  */
 final class EvictedKeyFilter {
     /** A column with more rows is not filtered until the next startup: reading them would delay the first payment. */
     static final int MAX_PRELOADED_KEYS = 1_000;
 
-    private static final Set<Column> COLUMNS = Set.of(Column.LOCKS, Column.PENDING, Column.CLAIMS, Column.FINALITY);
+    private static final Set<Column> COLUMNS =
+            Set.of(Column.LOCKS, Column.PENDING, Column.CLAIMS, Column.FINALITY, Column.RIVALS);
 
     /** 128 kB. Bits are never cleared, so after many evictions more lookups reach the database. */
     private static final int BITS = 1 << 20;
