@@ -88,9 +88,9 @@ class ButtonsTest {
     @Test
     void thePageShowsAChangeAtOnce() throws IOException {
         String offer = offered(NetworkChange.PAUSE).path("id").asText();
+        network.pausesOnRequest = true;
 
         press(NetworkChange.PAUSE, offer);
-        network.paused = true;
 
         assertThat(page().at("/offers/pause/possible").asBoolean(true)).isFalse();
     }

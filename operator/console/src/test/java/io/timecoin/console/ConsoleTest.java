@@ -211,16 +211,9 @@ class ConsoleTest {
         console = Console.start(network, 0, KEY, Clock.systemUTC());
     }
 
-    /**
-     * Retries until every running masternode has responded, which can exceed the console's timeout on a busy machine.
-     */
     private JsonNode pairs() throws IOException {
         restartConsole();
-        JsonNode pairs = RawHttp.request(console, "GET /connections", LOCAL).json().path("pairs");
-        while (pairs.toString().contains("no answer within")) {
-            pairs = RawHttp.request(console, "GET /connections", LOCAL).json().path("pairs");
-        }
-        return pairs;
+        return RawHttp.request(console, "GET /connections", LOCAL).json().path("pairs");
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
 
     volatile String image = "time-node:1";
     volatile boolean paused;
+    volatile boolean pausesOnRequest;
     long generation = 1;
     volatile boolean isDiskFull;
 
@@ -216,6 +218,12 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
         return Revision.of(resource().getSpec(), ofImage).id();
     }
 
+    /** A stall of a busy machine must not make a node silent. */
+    @Override
+    public Duration statusTimeout() {
+        return Duration.ofMinutes(1);
+    }
+
     @Override
     public List<String> events() {
         return events;
@@ -253,6 +261,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
             throw new RefusedException(refusal.get(), new IllegalStateException());
         }
         changes.add(request.change());
+        paused |= pausesOnRequest;
     }
 
     @Override

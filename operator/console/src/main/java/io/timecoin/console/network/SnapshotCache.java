@@ -33,7 +33,7 @@ public final class SnapshotCache implements AutoCloseable {
     public SnapshotCache(WatchedNetwork network, Clock clock) {
         this.network = network;
         this.clock = clock;
-        this.client = new NodeClient(clock);
+        this.client = new NodeClient(clock, network.statusTimeout());
     }
 
     /** Returns a snapshot that is at most a second old. */

@@ -2,12 +2,19 @@ package io.timecoin.console.network;
 
 import io.timecoin.api.NodeAccess;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.platform.NodeClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
 /** Gives the console access to a network on its platform. Each call reads the current state. */
 public interface WatchedNetwork {
+    /** Returns how long a node may take to give its status. */
+    default Duration statusTimeout() {
+        return NodeClient.TIMEOUT;
+    }
+
     /** Returns the resource, with its latest status. */
     TimeNetwork resource();
 

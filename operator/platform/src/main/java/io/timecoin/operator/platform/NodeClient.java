@@ -32,11 +32,21 @@ public final class NodeClient implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
+    private final HttpClient http;
+    private final Duration patience;
     private final Clock clock;
 
+    /** Creates a client that waits for {@link #TIMEOUT}. */
     public NodeClient(Clock clock) {
+        this(clock, TIMEOUT);
+    }
+
+    /**
+     * @param patience how long it waits for a connection, and for an answer
+     */
+    public NodeClient(Clock clock, Duration patience) {
+        this.http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(patience).build();
+        this.patience = patience;
         this.clock = clock;
     }
 
@@ -47,7 +57,7 @@ public final class NodeClient implements AutoCloseable {
      * @param instance the ID of the polled Pod or process
      */
     public Health health(URI rpc, String instance) {
-        return health(request(rpc, "/status"), instance, TIMEOUT);
+        return health(request(rpc, "/status"), instance, patience);
     }
 
     /**
@@ -65,7 +75,7 @@ public final class NodeClient implements AutoCloseable {
         } catch (ProtocolException e) {
             return new Health.NotAMasternode("no HTTP: " + e.getMessage());
         } catch (HttpConnectTimeoutException e) {
-            return new Health.Unreachable(noAnswer(TIMEOUT));
+            return new Health.Unreachable(noAnswer(patience));
         } catch (HttpTimeoutException e) {
             return new Health.Unreachable(noAnswer(timeout), true);
         } catch (ConnectException e) {
@@ -151,8 +161,8 @@ public final class NodeClient implements AutoCloseable {
         }
     }
 
-    private static HttpRequest.Builder request(URI rpc, String path) {
-        return HttpRequest.newBuilder(new NodeAccess(rpc, Optional.empty()).resolve(path)).timeout(TIMEOUT);
+    private HttpRequest.Builder request(URI rpc, String path) {
+        return HttpRequest.newBuilder(new NodeAccess(rpc, Optional.empty()).resolve(path)).timeout(patience);
     }
 
     private static String noAnswer(Duration timeout) {

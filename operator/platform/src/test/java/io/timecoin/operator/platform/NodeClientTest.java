@@ -79,7 +79,7 @@ class NodeClientTest {
                     }
                 });
         node.start();
-        try (NodeClient client = new NodeClient(Clock.systemUTC())) {
+        try (NodeClient client = new NodeClient(Clock.systemUTC(), Duration.ofMinutes(1))) {
             URI rpc = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
             call.accept(client, new NodeAccess(rpc, Optional.of("its-cookie")));
             assertThat(handled.await(1, TimeUnit.MINUTES)).isTrue();
@@ -100,7 +100,7 @@ class NodeClientTest {
                     }
                 });
         node.start();
-        try (NodeClient client = new NodeClient(Clock.systemUTC())) {
+        try (NodeClient client = new NodeClient(Clock.systemUTC(), Duration.ofMinutes(1))) {
             URI rpc = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
             return client.healthForGates(rpc, "1", Duration.ofMinutes(1));
         } finally {

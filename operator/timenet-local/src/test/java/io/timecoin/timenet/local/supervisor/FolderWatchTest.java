@@ -39,6 +39,8 @@ class FolderWatchTest {
 
     @Test
     void theMasternodesOfADeletedFolderAreKilled() {
+        new SupervisorProcess(network).recordSelf("build");
+
         watch.guard(() -> superviseAfter(() -> StateFiles.deleteTree(network.path())));
 
         assertThat(Processes.isRunning(node.pid())).isFalse();

@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -374,14 +375,16 @@ class LocalDriverTest {
     }
 
     private Masternode await(String name, Predicate<Masternode> condition) {
+        List<Masternode> seen = new ArrayList<>();
         boolean held =
                 Poller.until(
                         LIMIT,
                         () -> {
                             assertThat(driver.converge()).isEmpty();
-                            return condition.test(look(name));
+                            seen.add(look(name));
+                            return condition.test(seen.getLast());
                         });
-        assertThat(held).as(() -> TimeNetworkCodec.toJson(first) + look(name)).isTrue();
-        return look(name);
+        assertThat(held).as(() -> TimeNetworkCodec.toJson(first) + seen.getLast()).isTrue();
+        return seen.getLast();
     }
 }
