@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Bounds the claims and approvals that the mempool keeps of payments without a quorum. A payer who splits 100 voters
- * gets each small payment 66 of them, which take a hundred times its size.
+ * Bounds the claims and approvals that the mempool keeps of payments without a certificate. A payer who splits 100
+ * voters gets each small payment 66 of them, which take a hundred times its size.
  *
  * <p>Each voter has an equal share, so that it can displace only its own votes. It loses those for the payments that
- * arrived first, as if they had been lost on the way, and resends them. Resent votes for old payments thus displace
- * none for a new one.
+ * became valid first, as if they had been lost on the way, and resends them. Resent votes for old payments thus
+ * displace none for a new one.
  */
 public final class HeldVotes {
     /** For all voters together. With the longest Merkle paths they take about 25 MB of heap. */
@@ -53,12 +53,19 @@ public final class HeldVotes {
                         .flatMap(txid -> mempool.find(txid).stream())
                         .filter(pending -> pending.holdsVoteOf(author))
                         .distinct()
-                        .sorted(Comparator.comparing(PendingTransaction::arrivedAt))
+                        .sorted(
+                                Comparator.comparing(HeldVotes::isBackedByQuorum)
+                                        .thenComparing(PendingTransaction::validSince))
                         .toList();
         int excess = Math.max(0, held.size() - count);
         held.subList(0, excess).forEach(pending -> pending.forgetVotesOf(author));
         txids.clear();
         held.subList(excess, held.size()).forEach(pending -> txids.add(pending.txid()));
+    }
+
+    /** No payer can split the voters on such a payment, and it never expires, so it would be the oldest for good. */
+    private static boolean isBackedByQuorum(PendingTransaction pending) {
+        return pending.claimQuorum().isPresent() || pending.priority() == Priority.FINAL;
     }
 
     /** Begins a new voter set, in which no vote is held yet. */

@@ -316,9 +316,9 @@ public final class PendingTransaction {
         }
     }
 
-    /** Whether it keeps a claim or an approval of this voter that is not part of a quorum. */
+    /** Whether it keeps a claim or an approval of this voter by itself, outside a certificate. */
     boolean holdsVoteOf(PublicKey voter) {
-        return !awaitsOnlyParents && (claims.containsKey(voter) || approvals.containsKey(voter));
+        return claims.containsKey(voter) || approvals.containsKey(voter);
     }
 
     /** Drops them. Each counts again when it arrives again. */

@@ -60,6 +60,27 @@ class HeldVotesTest {
     }
 
     @Test
+    void newSplitPaymentsDoNotDisplaceTheVoteForAnOldDebt() {
+        PendingTransaction debt = payments(0, 1).getFirst();
+        mempool.carried(debt);
+        vote(debt, HONEST);
+
+        payments(1, 10 * SHARE).forEach(payment -> vote(payment, HONEST));
+
+        assertThat(debt.holdsVoteOf(HONEST)).isTrue();
+    }
+
+    @Test
+    void theShareCoversPaymentsThatAwaitOnlyTheirParents() {
+        List<PendingTransaction> children = payments(0, 10 * SHARE);
+        children.forEach(mempool::awaitOnlyParents);
+
+        children.forEach(child -> vote(child, HONEST));
+
+        assertThat(children).filteredOn(child -> child.holdsVoteOf(HONEST)).hasSizeBetween(SHARE / 2, SHARE);
+    }
+
+    @Test
     void repeatsAndPaymentsThatHaveLeftTakeNoRoom() {
         PendingTransaction oldest = payments(0, 1).getFirst();
         PendingTransaction repeated = payments(1, 1).getFirst();
