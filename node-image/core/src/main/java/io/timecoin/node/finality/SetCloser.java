@@ -56,6 +56,7 @@ final class SetCloser {
      */
     void setEnded(long set, Block block) {
         if (chain.rules().hasClaims() && chain.firstOpenSet() > Math.max(set, chain.firstSet())) {
+            rivals.recall();
             if (!store.isReplayed(block)) {
                 store.forgetPayments();
                 dust.clear();

@@ -90,17 +90,47 @@ class ForgottenPaymentsTest extends ScriptedClaims {
 
     @Test
     void descendantsOfAForgottenPaymentMayExceedTwoBlocks() {
-        Transaction last = payment;
-        for (int i = 0; i < 9; i++) {
-            last = world.padded(Utxo.createdBy(last).getFirst(), Fees.DUST, 900_000);
-            world.disk.saveLocks(last, 1);
-        }
+        lockNineLargeDescendants();
 
         scan(2);
 
         assertThat(node.stance(NOW).isAble()).isTrue();
         assertThat(isCoveredBy()).isTrue();
         assertThat(node.closingContent().orElseThrow().transactions()).isEmpty();
+    }
+
+    @Test
+    void descendantsOfAPaymentThatHasLostToABlockNeedNoNames() {
+        lockNineLargeDescendants();
+        later(world.commit(NOW, rival));
+
+        later(new FinalityEvent.Intended(false, true));
+        later(RESEND);
+
+        assertThat(node.stance(NOW).isAble()).isTrue();
+        assertThat(isCoveredBy()).isTrue();
+    }
+
+    @Test
+    void aBlockThatHoldsAForgottenPaymentMustHoldItsChild() {
+        Transaction next = childOf(payment);
+        world.disk.saveLocks(next, 1);
+
+        later(NAME_ALL);
+
+        assertThat(isCoveredBy(payment)).isFalse();
+        assertThat(isCoveredBy(payment, next)).isTrue();
+    }
+
+    @Test
+    void theActivationDropsAPaymentWhoseRivalIsOnlyStored() {
+        restart();
+        gossip(payment);
+        assertThat(mempool()).containsExactly(payment);
+
+        take(world.close());
+
+        assertThat(mempool()).isEmpty();
     }
 
     @Test
@@ -144,6 +174,8 @@ class ForgottenPaymentsTest extends ScriptedClaims {
 
         handOver(List.of(world.signed(child.spends(), 1, Fees.DUST)));
 
+        assertThat(node.closingContent()).as("until the next scan").isEmpty();
+        later(RESEND);
         assertThat(node.judge(world.closing(parent)).doubtful()).contains(child.txid());
     }
 
@@ -159,6 +191,14 @@ class ForgottenPaymentsTest extends ScriptedClaims {
         node.written();
         assertThat(isCoveredBy()).isFalse();
         assertThat(isCoveredBy(parent)).isTrue();
+    }
+
+    private void lockNineLargeDescendants() {
+        Transaction last = payment;
+        for (int i = 0; i < 9; i++) {
+            last = world.padded(Utxo.createdBy(last).getFirst(), Fees.DUST, 900_000);
+            world.disk.saveLocks(last, 1);
+        }
     }
 
     private Transaction childOf(Transaction spent) {

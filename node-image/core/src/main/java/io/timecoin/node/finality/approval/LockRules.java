@@ -8,6 +8,7 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.status.LockStatus;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -58,8 +59,16 @@ public interface LockRules {
     /** Does the periodic work. */
     void tick();
 
-    /** Lazily returns the payments that may be final on this node's word, and that it has not seen in a block. */
-    Stream<Transaction> debts();
+    /**
+     * Lazily returns the payments that may be final on this node's word, and that it has not seen in a block. It may
+     * leave out those that could not follow the proposed ones.
+     *
+     * @param proposed the payments of a closing block, or none
+     */
+    Stream<Transaction> debts(List<Transaction> proposed);
+
+    /** Whether {@link #debts} may be called now. */
+    boolean knowsDebts();
 
     /** Whether a closing block of this node should hold an uncertified payment, because other voters may owe it. */
     boolean mayBeOwed(PendingTransaction pending);

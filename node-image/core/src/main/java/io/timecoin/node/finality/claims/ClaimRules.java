@@ -285,8 +285,13 @@ public final class ClaimRules implements LockRules {
     }
 
     @Override
-    public Stream<Transaction> debts() {
+    public Stream<Transaction> debts(List<Transaction> proposed) {
         return debts.all();
+    }
+
+    @Override
+    public boolean knowsDebts() {
+        return true;
     }
 
     @Override

@@ -59,14 +59,18 @@ public final class ClosingContent {
      * empty if one block cannot hold the first two.
      */
     public Optional<ValidPayments> select() {
-        return debts().flatMap(this::select);
+        return debts(List.of()).flatMap(this::select);
     }
 
-    /** Returns this node's debts, unless they are too large to load. */
-    private Optional<List<Transaction>> debts() {
+    /** Returns this node's debts, unless it has yet to find them, or they are too large to load. */
+    private Optional<List<Transaction>> debts(List<Transaction> proposed) {
+        if (!locks.get().knowsDebts()) {
+            return Optional.empty();
+        }
         List<Transaction> debts = new ArrayList<>();
         long bytes = 0;
-        for (Iterator<Transaction> all = locks.get().debts().iterator(); all.hasNext() && bytes <= MAX_DEBT_BYTES; ) {
+        Iterator<Transaction> all = locks.get().debts(proposed).iterator();
+        while (bytes <= MAX_DEBT_BYTES && all.hasNext()) {
             debts.add(all.next());
             bytes += Bincode.size(debts.getLast());
         }
@@ -103,7 +107,9 @@ public final class ClosingContent {
 
     /** Checks a valid closing block. The voter must have paused, or it could owe more afterwards. */
     public Judgement judge(Block block) {
-        return debts().map(debts -> judge(block, debts)).orElseGet(() -> new Judgement(false, List.of()));
+        return debts(block.transactions())
+                .map(debts -> judge(block, debts))
+                .orElseGet(() -> new Judgement(false, List.of()));
     }
 
     private Judgement judge(Block block, List<Transaction> debts) {

@@ -91,6 +91,13 @@ public final class KnownRivals {
         return recent != null || chain.rules().hasClaims() ? Optional.ofNullable(recent) : store.rival(txid);
     }
 
+    /** Loads the stored rivals of the mempool's payments, which the activation of rule set 4 is about to delete. */
+    public void recall() {
+        for (PendingTransaction pending : mempool.uncertified()) {
+            store.rival(pending.txid()).ifPresent(rival -> rivals.put(pending.txid(), rival));
+        }
+    }
+
     /** Forgets all rivals, because a closing block has freed their coins. */
     public void clear() {
         rivals.clear();

@@ -10,6 +10,7 @@ import io.timecoin.node.finality.store.BufferedStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -17,12 +18,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds this voter's debts among any number of forgotten payments, whose reads would outlast the rounds of the
+ * Finds this voter's debts among any number of forgotten or dead payments, whose reads would outlast the rounds of the
  * activation.
  *
  * <p>It lists the payments that the last scan did not forget, and those that have been stored since. It need not list a
- * payment whose parent is in no block: the lock on that parent's output leads to it. So the descendants of a forgotten
- * payment are never read either.
+ * payment whose parent is in no block: the lock on that parent's output leads to it. So the descendants of a payment
+ * that is forgotten, or has lost to a rival, are never read either.
  */
 final class DebtIndex {
     /** More than a mempool holds, and several times what one block does. A listing takes up to 7 MB of heap. */
@@ -81,7 +82,8 @@ final class DebtIndex {
         return chain.unspent().find(coin).isEmpty() && holderOf(coin).equals(Optional.of(payment.txid()));
     }
 
-    private void list(Hash txid) {
+    /** Like {@link #add}, without a read. */
+    void list(Hash txid) {
         scanning.add(txid);
         scanned.ifPresent(listing -> listing.add(txid));
     }
@@ -98,11 +100,13 @@ final class DebtIndex {
     /**
      * Lazily returns the debts. The index must be {@linkplain #isComplete complete}.
      *
+     * @param proposed payments whose children count, even if they are no debts themselves
      * @param debt returns the payment with a txid, if it is a debt
      */
-    Stream<Transaction> debts(Function<Hash, Optional<Transaction>> debt) {
+    Stream<Transaction> debts(List<Transaction> proposed, Function<Hash, Optional<Transaction>> debt) {
         Set<Hash> seen = new LinkedHashSet<>(scanned.orElseThrow().txids);
         store.unwrittenPayments().forEach(seen::add);
+        proposed.stream().flatMap(this::childrenOf).forEach(seen::add);
         Deque<Hash> open = new ArrayDeque<>(seen);
         return Stream.generate(() -> nextDebt(open, seen, debt)).takeWhile(Optional::isPresent).map(Optional::get);
     }

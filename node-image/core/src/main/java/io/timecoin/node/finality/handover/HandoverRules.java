@@ -24,6 +24,7 @@ import io.timecoin.node.status.LockStatus;
 import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -200,8 +201,13 @@ public final class HandoverRules implements LockRules {
     }
 
     @Override
-    public Stream<Transaction> debts() {
-        return unresolved.debts();
+    public Stream<Transaction> debts(List<Transaction> proposed) {
+        return unresolved.debts(proposed);
+    }
+
+    @Override
+    public boolean knowsDebts() {
+        return unresolved.knowsDebts();
     }
 
     @Override

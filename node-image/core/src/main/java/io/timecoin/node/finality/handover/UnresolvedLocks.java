@@ -81,8 +81,10 @@ final class UnresolvedLocks {
     private final Consumer<Transaction> admit;
     private final Step<FinalityEffect> step;
 
-    /** Kept only while payments are named. Otherwise every lock is a debt, and the store is the index. */
     private final DebtIndex index;
+
+    /** The index costs reads for each payment, so it begins only when payments are named or the activation is near. */
+    private boolean isIndexing;
 
     private ForgetList named = ForgetList.NONE;
     private Awaited awaited = new Awaited();
@@ -119,6 +121,11 @@ final class UnresolvedLocks {
             return;
         }
         named = payments;
+        rebuildIndex();
+    }
+
+    private void rebuildIndex() {
+        isIndexing = true;
         discardScan();
         if (isActivationNext()) {
             beginScan();
@@ -131,13 +138,9 @@ final class UnresolvedLocks {
         unscanned = Collections.emptyIterator();
     }
 
-    private boolean namesPayments() {
-        return !named.equals(ForgetList.NONE);
-    }
-
     /** Follows the store's latest writes, before it empties its buffer. */
     void written() {
-        if (!namesPayments()) {
+        if (!isIndexing) {
             return;
         }
         if (store.hasUnwrittenContest()) {
@@ -151,14 +154,14 @@ final class UnresolvedLocks {
     }
 
     void committed(Block block) {
-        if (namesPayments()) {
+        if (isIndexing) {
             index.committed(block);
         }
     }
 
     /** A certificate that does not count now may count again, without any write. */
     private void index(Transaction payment, boolean isForgotten) {
-        if (namesPayments()
+        if (isIndexing
                 && (!isForgotten || store.pendingCertificateOfAnyBranch(payment.txid()).isPresent())
                 && !locked.isDecided(payment)) {
             index.add(payment);
@@ -167,6 +170,9 @@ final class UnresolvedLocks {
 
     void setMayActivate(boolean may) {
         mayActivate = may;
+        if (may && !isIndexing) {
+            rebuildIndex();
+        }
     }
 
     /** Whether the voters are sending each other their old locks. */
@@ -211,17 +217,23 @@ final class UnresolvedLocks {
             if (!isFinalInMempool(payment)) {
                 count++;
                 bytes += Bincode.size(payment);
+                examine(payment);
+            } else if (isIndexing) {
+                index.list(payment.txid());
             }
-            Optional<Entry> unresolved = Optional.of(payment).filter(this::isUnresolved).map(this::entryOf);
-            boolean isForgotten = unresolved.filter(this::isForgotten).isPresent();
-            if (!isForgotten) {
-                unresolved.ifPresent(this::note);
-            }
-            index(payment, isForgotten);
         }
         if (!unscanned.hasNext()) {
             endScan();
         }
+    }
+
+    private void examine(Transaction payment) {
+        Optional<Entry> unresolved = Optional.of(payment).filter(this::isUnresolved).map(this::entryOf);
+        boolean isForgotten = unresolved.filter(this::isForgotten).isPresent();
+        if (!isForgotten) {
+            unresolved.ifPresent(this::note);
+        }
+        index(payment, isForgotten);
     }
 
     private void note(Entry entry) {
@@ -297,10 +309,14 @@ final class UnresolvedLocks {
     }
 
     /** Lazily returns the payments that a lock report would list, less the forgotten ones. */
-    Stream<Transaction> debts() {
-        return namesPayments() && index.isComplete() && !store.hasUnwrittenContest()
-                ? index.debts(this::debt)
+    Stream<Transaction> debts(List<Transaction> proposed) {
+        return isIndexing
+                ? index.debts(proposed, this::debt)
                 : store.pendingTxids().flatMap(txid -> debt(txid).stream());
+    }
+
+    boolean knowsDebts() {
+        return !isIndexing || (index.isComplete() && !store.hasUnwrittenContest());
     }
 
     private Optional<Transaction> debt(Hash txid) {
@@ -333,7 +349,7 @@ final class UnresolvedLocks {
 
     /** Whether a contested payment keeps the activation waiting, or may, or the debts are too many to list. */
     boolean blocksActivation() {
-        return scannedAt.isEmpty() || !awaited.contested.isEmpty() || !index.isComplete();
+        return scannedAt.isEmpty() || !awaited.contested.isEmpty() || !knowsDebts();
     }
 
     LockStatus status(boolean isClosing) {
