@@ -80,6 +80,14 @@ record VoteCounter(
         return early.voters(txid).size() == chain.members().quorum();
     }
 
+    /** Asks a voter for the certificates that this node could have formed, had it kept all votes. */
+    void requestLostQuorums() {
+        List<Hash> lost = held.lostQuorums(chain.members().quorum(), Rebroadcaster.LIMIT);
+        if (!lost.isEmpty()) {
+            step.add(new FinalityEffect.Ask(lost, List.of()));
+        }
+    }
+
     /** Whether a voter has claimed or approved a transaction that is not in the mempool. */
     boolean hasEarlyVotes(Hash txid) {
         return !approvals.voters(txid).isEmpty() || !claims.voters(txid).isEmpty();

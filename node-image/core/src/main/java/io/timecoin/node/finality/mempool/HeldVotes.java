@@ -43,29 +43,44 @@ public final class HeldVotes {
         int share = MAX_VOTES / voters;
         if (txids.size() > share) {
             // A quarter becomes free, so that few votes pay for a sort.
-            keepNewest(author, txids, share - share / 4);
+            trim(author, txids, share - share / 4);
         }
     }
 
-    private void keepNewest(PublicKey author, List<Hash> txids, int count) {
+    /** Either kind of payment keeps half of the room against the other. */
+    private void trim(PublicKey author, List<Hash> txids, int count) {
         List<PendingTransaction> held =
                 txids.stream()
                         .flatMap(txid -> mempool.find(txid).stream())
                         .filter(pending -> pending.holdsVoteOf(author))
                         .distinct()
-                        .sorted(
-                                Comparator.comparing(HeldVotes::isBackedByQuorum)
-                                        .thenComparing(PendingTransaction::validSince))
+                        .sorted(Comparator.comparing(PendingTransaction::validSince))
                         .toList();
-        int excess = Math.max(0, held.size() - count);
-        held.subList(0, excess).forEach(pending -> pending.forgetVotesOf(author));
+        List<PendingTransaction> backed = held.stream().filter(HeldVotes::isBackedByQuorum).toList();
+        List<PendingTransaction> others = held.stream().filter(pending -> !isBackedByQuorum(pending)).toList();
         txids.clear();
-        held.subList(excess, held.size()).forEach(pending -> txids.add(pending.txid()));
+        txids.addAll(keepNewest(author, others, Math.max(count / 2, count - backed.size())));
+        txids.addAll(keepNewest(author, backed, count - txids.size()));
     }
 
-    /** No payer can split the voters on such a payment, and it never expires, so it would be the oldest for good. */
+    private static List<Hash> keepNewest(PublicKey author, List<PendingTransaction> oldestFirst, int count) {
+        int excess = Math.max(0, oldestFirst.size() - count);
+        oldestFirst.subList(0, excess).forEach(pending -> pending.forgetVotesOf(author));
+        return oldestFirst.stream().skip(excess).map(PendingTransaction::txid).toList();
+    }
+
+    /** No payer can split the voters on such a payment, and it may be old, so split ones must not displace it. */
     private static boolean isBackedByQuorum(PendingTransaction pending) {
         return pending.claimQuorum().isPresent() || pending.priority() == Priority.FINAL;
+    }
+
+    /** Returns payments that have lost votes of their quorum. Voters rarely resend those, but have the certificate. */
+    public List<Hash> lostQuorums(int quorum, int limit) {
+        return mempool.uncertified().stream()
+                .filter(pending -> !pending.isFinal() && pending.votes() >= quorum && !pending.hasQuorum(quorum))
+                .limit(limit)
+                .map(PendingTransaction::txid)
+                .toList();
     }
 
     /** Begins a new voter set, in which no vote is held yet. */

@@ -81,6 +81,30 @@ class HeldVotesTest {
     }
 
     @Test
+    void waitingChildrenDoNotDisplaceTheVoteForANewPayment() {
+        List<PendingTransaction> children = payments(1, 10 * SHARE);
+        children.forEach(mempool::awaitOnlyParents);
+        PendingTransaction fresh = payments(0, 1).getFirst();
+        vote(fresh, HONEST);
+
+        children.forEach(child -> vote(child, HONEST));
+
+        assertThat(fresh.holdsVoteOf(HONEST)).isTrue();
+    }
+
+    @Test
+    void onlyAPaymentThatHasLostAnApprovalOfItsQuorumNeedsItsCertificate() {
+        List<PendingTransaction> all = payments(0, SHARE + 1);
+        PendingTransaction oldest = all.getFirst();
+        vote(oldest, OTHER);
+        vote(all.getLast(), OTHER);
+
+        all.forEach(payment -> vote(payment, HONEST));
+
+        assertThat(held.lostQuorums(2, 10)).isEqualTo(areClaims ? List.of() : List.of(oldest.txid()));
+    }
+
+    @Test
     void repeatsAndPaymentsThatHaveLeftTakeNoRoom() {
         PendingTransaction oldest = payments(0, 1).getFirst();
         PendingTransaction repeated = payments(1, 1).getFirst();
