@@ -455,6 +455,10 @@ final class GeneratedScenario {
 
     private void requireRecovery(HonestOwner owner) {
         faults.end();
+        if (has(Feature.HOSTILE_PAYER)) {
+            // A stop that is granted during the attack is a second fault beside a liar, and halts the victim's payment.
+            network.up().stream().filter(VirtualNode::isStopping).toList().forEach(VirtualNode::crash);
+        }
         network.startAll();
         long next = network.height() + 1;
         network.awaitHeight(RECOVERY_TIMEOUT.plus(network.untilNextSlot()), next, "blocks resume");
