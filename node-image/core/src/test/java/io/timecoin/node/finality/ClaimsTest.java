@@ -180,6 +180,16 @@ class ClaimsTest extends ScriptedClaims {
                 });
     }
 
+    /** A new connection can displace an old one, whose buffered block is then committed in the same step. */
+    @Test
+    void noVoteIsRepeatedInASetThatTheMempoolHasYetToEnter() {
+        approve(payment);
+
+        world.close(payment);
+
+        assertThat(node.newestApprovals()).isEmpty();
+    }
+
     @Test
     void aRivalWithoutItsOwnersSignatureContestsNothing() {
         sign(payment);

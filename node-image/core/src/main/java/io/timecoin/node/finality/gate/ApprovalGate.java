@@ -9,6 +9,7 @@ import io.timecoin.node.finality.mempool.Mempool;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -25,21 +26,26 @@ public final class ApprovalGate {
     private final Optional<PublicKey> own;
     private final FinalityStore store;
     private final Mempool mempool;
+    private final LongSupplier mempoolSet;
     private final BooleanSupplier hasUncheckedReports;
 
     /**
      * @param own this node's key, if it is a masternode
+     * @param mempoolSet returns the voter set whose votes the mempool holds. From a commit until the state machine has
+     *     seen it, that is not the chain's, and a repeated vote would name a set in which it has no lock
      */
     public ApprovalGate(
             FinalityChain chain,
             Optional<PublicKey> own,
             FinalityStore store,
             Mempool mempool,
+            LongSupplier mempoolSet,
             BooleanSupplier hasUncheckedReports) {
         this.chain = chain;
         this.own = own;
         this.store = store;
         this.mempool = mempool;
+        this.mempoolSet = mempoolSet;
         this.hasUncheckedReports = hasUncheckedReports;
     }
 
@@ -112,7 +118,7 @@ public final class ApprovalGate {
             case REWIND -> chain.standing().voidsCertificates();
             case BEHIND -> key.isBehind();
             case STORE_INCOMPLETE -> !key.isIntact();
-            case HANDOVER -> !chain.rules().hasClaims() && store.adopted() != chain.set();
+            case HANDOVER -> (chain.rules().hasClaims() ? mempoolSet.getAsLong() : store.adopted()) != chain.set();
             case PAUSED -> isPaused();
             case BACKLOG -> mempool.isBusy(chain.blockBytes());
             case SYNCING -> key.isSyncing();

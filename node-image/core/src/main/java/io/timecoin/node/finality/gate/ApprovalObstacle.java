@@ -20,7 +20,7 @@ public enum ApprovalObstacle {
      * Its store was lost or repaired, so it may have neither the lock of a coin nor the block that has spent that coin.
      */
     STORE_INCOMPLETE,
-    /** It lacks the locks of earlier voter sets. */
+    /** It lacks the locks of earlier voter sets or, under rule set 4, has yet to see the block that has ended them. */
     HANDOVER,
     /** It has judged a closing block, whose height is not decided yet. */
     PAUSED,
