@@ -97,10 +97,11 @@ public final class Spender {
         resubmitUntil(transaction, () -> isInBlock(transaction));
     }
 
-    /** Resubmits the payment until it is final; a timeout is a violation. */
+    /** Resubmits the payment until it has a certificate or a closing block holds it; a timeout is a violation. */
     void requireFinal(Transaction payment, Duration limit, String sentence) {
-        resubmitUntil(payment, () -> isFinal(payment));
-        network.await(limit, () -> isFinal(payment), sentence);
+        BooleanSupplier isFinal = () -> isFinal(payment) || isInBlock(payment);
+        resubmitUntil(payment, isFinal);
+        network.await(limit, isFinal, sentence);
     }
 
     /** Whether a running node has the payment's certificate. */

@@ -133,10 +133,14 @@ final class NoticeChecker implements Checker {
         if (!history.isChecked(node)) {
             return true;
         }
+        DecidedChain chain = history.chain();
+        boolean isInOwnBlock =
+                chain.heightOf(payment.txid()).filter(height -> height <= history.of(node).height()).isPresent();
         if (node.core()
                 .finality()
                 .contents()
                 .certificate(payment.txid())
+                .filter(_ -> !isInOwnBlock)
                 .filter(held -> history.voided().taint(held, node.publicKey()))
                 .isPresent()) {
             require(
@@ -146,7 +150,6 @@ final class NoticeChecker implements Checker {
                     payment.txid());
             return false;
         }
-        DecidedChain chain = history.chain();
         require(
                 !history.payments().isForgotten(payment.txid())
                         || chain.heightOf(payment.txid()).isPresent()

@@ -296,6 +296,10 @@ public final class Episodes {
     /** Ends the faults, and waits until every node has a new block. */
     private void settle() {
         faults.end();
+        // A liar may garble its own requests to stop, and then holds the others' grants without using them.
+        if (roles.liar().isByzantine() && roles.liar().isStopping()) {
+            roles.liar().crash();
+        }
         network.startAll();
         long next = network.height() + 1;
         await(

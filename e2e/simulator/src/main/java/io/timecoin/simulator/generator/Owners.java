@@ -175,8 +175,10 @@ public final class Owners {
     /**
      * Some voters are lost as they are, in the middle of whatever faults there are. The rest recover, and the lost
      * return as followers.
+     *
+     * @param guests the nodes that join and leave at random
      */
-    public void recover() {
+    public void recover(List<VirtualNode> guests) {
         if (random.nextBoolean()) {
             faults.splitVotesUntilLocksDiffer();
         }
@@ -199,6 +201,8 @@ public final class Owners {
                         .filter(_ -> simulation.history().chain().rules().hasClaims() && !hasLostDisk)
                         .filter(_ -> honest.size() >= Membership.LEAST && random.nextInt(4) > 0);
         List<VirtualNode> survivors = honest.subList(0, liar.isPresent() ? Math.max(intact, Membership.LEAST) : intact);
+        // It must tolerate that survivor after the guests have left, too.
+        boolean toleratesLiar = survivors.stream().filter(node -> !guests.contains(node)).count() >= Membership.LEAST;
         network.nodes().stream().filter(node -> !survivors.contains(node)).forEach(VirtualNode::crash);
         faults.end();
         for (VirtualNode node : survivors) {
@@ -213,9 +217,14 @@ public final class Owners {
                                 network,
                                 random,
                                 survivors,
-                                liar.map(node ->
-                                        new FaultySurvivor(
-                                                simulation, network, random, node.signer(), doubleSpends::conflictOf)))
+                                liar.filter(_ -> toleratesLiar)
+                                        .map(node ->
+                                                new FaultySurvivor(
+                                                        simulation,
+                                                        network,
+                                                        random,
+                                                        node.signer(),
+                                                        doubleSpends::conflictOf)))
                         .recover();
         plan.ifPresent(completed -> {
             network.nodes().forEach(node -> SurvivorGroup.accept(node, completed));

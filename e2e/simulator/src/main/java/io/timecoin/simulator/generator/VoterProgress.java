@@ -99,6 +99,10 @@ public final class VoterProgress {
             Hash txid = payments.submitTo(asked).txid();
             Predicate<VirtualNode> hasApproved = voter -> simulation.history().of(voter).hasApproved(txid);
             network.runUntil(() -> asked.stream().allMatch(hasApproved), APPROVED_WITHIN);
+            // Voters that drain for a closing block hold payments back until it comes.
+            if (network.up().stream().anyMatch(node -> node.core().finality().lockStatus().closing())) {
+                network.runUntil(() -> asked.stream().allMatch(hasApproved), network.untilNextSlot());
+            }
             asked.stream().filter(hasApproved).forEach(approved::add);
         }
         simulation.require(

@@ -1,10 +1,11 @@
 package io.timecoin.simulator.network;
 
 import java.time.Duration;
+import java.util.Comparator;
 
 /**
- * Checks liveness in every run, alongside the checkers of safety: every node of a healthy network advances within a
- * bounded time after the last fault (consensus.md, Guarantees).
+ * Checks liveness in every run, alongside the checkers of safety: every honest node of a healthy network advances
+ * within a bounded time after the last fault (consensus.md, Guarantees).
  */
 final class LivenessChecker {
     /** Step timeouts may have grown to eight seconds when a fault ends; the next round or two must then decide. */
@@ -30,20 +31,25 @@ final class LivenessChecker {
     }
 
     private void poll() {
+        // Peers rightly ignore a node that lies to them.
+        VirtualNode lowest =
+                network.nodes().stream()
+                        .filter(node -> !node.isByzantine())
+                        .min(Comparator.comparingLong(VirtualNode::height))
+                        .orElseThrow();
         long before = height;
-        height = network.lowest().height();
+        height = lowest.height();
         boolean fine = !network.isHealthy() || height > before || height >= network.due();
         if (fine) {
             stalledPolls = 0;
             redialling = Duration.ZERO;
-        } else if (mayBeRedialling(network.lowest())) {
+        } else if (mayBeRedialling(lowest)) {
             redialling = redialling.plus(POLL_INTERVAL);
         } else {
             stalledPolls++;
         }
         if (stalledPolls > BOUND.dividedBy(POLL_INTERVAL)) {
-            throw new Violation(
-                    "the network is healthy, but %s stays at height %d".formatted(network.lowest(), height));
+            throw new Violation("the network is healthy, but %s stays at height %d".formatted(lowest, height));
         }
         network.after(POLL_INTERVAL, this::poll);
     }

@@ -147,6 +147,7 @@ final class GeneratedScenario {
     private final EarlyRequests early;
     private final PausedVoters closings;
     private final Activation activation;
+    private final List<VirtualNode> guests = new ArrayList<>();
     private final List<VirtualNode> fullNodes = new ArrayList<>();
 
     /** Each stops an actor that keeps lying after the other faults have ended. */
@@ -254,8 +255,9 @@ final class GeneratedScenario {
 
     private void run() {
         HonestOwner owner = new HonestOwner(network, spender);
-        List<VirtualNode> guests =
-                has(Feature.MEMBERSHIP_CHANGES) ? List.of(setup.add("guest 1"), setup.add("guest 2")) : List.of();
+        if (has(Feature.MEMBERSHIP_CHANGES)) {
+            guests.addAll(List.of(setup.add("guest 1"), setup.add("guest 2")));
+        }
         start(owner);
         if (has(Feature.TURNOVER)) {
             replaceFounders(random.nextInt(MAX_REPLACED_FIRST + 1));
@@ -386,7 +388,7 @@ final class GeneratedScenario {
             case WRONG_FIELDS -> fieldForger.ifPresent(FieldForger::changeLies);
             case REPLAYS -> episodes.reportRewindsOutOfOrder(fullNodes);
             case FLOODS -> flooder.ifPresent(episodes::flood);
-            case RECOVERY -> owners.recover();
+            case RECOVERY -> owners.recover(guests);
             case QUIET_STRETCHES -> keepQuiet();
             case EARLY_BLOCKS -> early.runAhead(node, fullNodes);
             case ACTIVATION -> activate();

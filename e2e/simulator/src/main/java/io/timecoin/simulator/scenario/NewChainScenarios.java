@@ -62,6 +62,7 @@ final class NewChainScenarios {
         emptied.forEach(network::start);
         network.run(Duration.ofSeconds(5));
         Transaction payment = spender.pay();
+        spender.submit(payment);
         network.run(Duration.ofSeconds(30));
 
         simulation.require(!spender.isFinal(payment), "a payment is final on a second history");
