@@ -5,10 +5,12 @@ import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.closing.KnownRivals;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PendingState;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.Priority;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
@@ -89,14 +91,21 @@ final class Rebroadcaster {
     private final Mempool mempool;
     private final Orphans orphans;
     private final BufferedStore store;
+    private final KnownRivals rivals;
     private final Step<FinalityEffect> step;
 
     Rebroadcaster(
-            FinalityChain chain, Mempool mempool, Orphans orphans, BufferedStore store, Step<FinalityEffect> step) {
+            FinalityChain chain,
+            Mempool mempool,
+            Orphans orphans,
+            BufferedStore store,
+            KnownRivals rivals,
+            Step<FinalityEffect> step) {
         this.chain = chain;
         this.mempool = mempool;
         this.orphans = orphans;
         this.store = store;
+        this.rivals = rivals;
         this.step = step;
     }
 
@@ -125,10 +134,21 @@ final class Rebroadcaster {
         List<Hash> approved =
                 repeated.stream().filter(PendingTransaction::isSigned).map(PendingTransaction::txid).toList();
         for (PendingTransaction pending : relayed) {
-            step.add(new FinalityEffect.Relay(pending.transaction()));
+            if (!mayFreezeAgain(pending)) {
+                step.add(new FinalityEffect.Relay(pending.transaction()));
+            }
             due.accept(pending);
         }
         return approved;
+    }
+
+    /** The others may have decided a closing block that is due, and a rival could split them in the next set. */
+    private boolean mayFreezeAgain(PendingTransaction pending) {
+        return chain.rules().hasClaims()
+                && !step.now().isBefore(chain.nextSlot())
+                && pending.priority() != Priority.FINAL
+                && pending.claimQuorum().isEmpty()
+                && rivals.of(pending.txid()).isPresent();
     }
 
     /**

@@ -40,6 +40,17 @@ class ClosingTest extends ScriptedClaims {
     }
 
     @Test
+    void aContestedPaymentIsNotRelayedWhileTheOthersMayHaveClosedTheSet() {
+        sign(payment);
+        gossip(rival);
+        assertThat(resendAfter(Duration.ofSeconds(5))).contains(new FinalityEffect.Relay(payment));
+
+        world.nextSlot = NOW;
+
+        assertThat(resendAfter(Duration.ofSeconds(10))).doesNotContain(new FinalityEffect.Relay(payment));
+    }
+
+    @Test
     void anApprovalOfThisTickIsADebtAlready() {
         sign(payment);
         claimAtOthers(payment, 2);
