@@ -95,15 +95,16 @@ final class RecoveryDriver {
             completion
                     .survived()
                     .ifPresentOrElse(
-                            this::takeOver, () -> driver.abstention().recoveredWithoutRecord(completion.id().height()));
+                            plan -> takeOver(plan, completion.id().height()),
+                            () -> driver.abstention().recoveredWithoutRecord(completion.id().height()));
             step.add(new NodeReport.Recovered(completion.id()));
         }
         driver.suspend(recovery.suspension());
     }
 
     /** Certificates are not needed here: survivors ask each other for those of conflicting spends. */
-    private void takeOver(RecoveryPlan plan) {
-        driver.abstention().recovered();
+    private void takeOver(RecoveryPlan plan, long height) {
+        driver.abstention().recovered(height);
         finality.recovered(new FinalityEvent.Recovered(plan.membership().number(), plan.payments(), List.of()));
     }
 

@@ -463,6 +463,10 @@ public final class SyncDriver {
 
     /** Verifies a fetched block's certificate, then validates and commits the block. Returns the error, if any. */
     public Optional<String> append(CertifiedBlock block) {
+        // Consensus may have committed it earlier in this step, which is no fault of the sender.
+        if (block.height() <= chain.height() && chain.hash(block.height()).equals(Optional.of(block.block().hash()))) {
+            return Optional.empty();
+        }
         Optional<String> refusal =
                 faultOfCertificate(block)
                         .or(() -> faultOfHistory(block))

@@ -2,9 +2,12 @@ package io.timecoin.node.core.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.ClaimCertificate;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.RuleSet;
@@ -14,6 +17,7 @@ import io.timecoin.node.consensus.Validity;
 import io.timecoin.node.core.UnconnectedNode;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.finality.FinalityWire;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.BlockContent;
 import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.KeyState;
@@ -119,6 +123,21 @@ class ClosingBlockTest {
         show(1, voter -> node.claim(payment.txid(), voter), 4, 5, 6);
 
         assertThat(node.finality.state().contents().hasProof(payment.txid())).isTrue();
+        assertThat(node.finality.state().isCertified(payment.txid())).isFalse();
+    }
+
+    /** Closing a connection can commit a buffered block in the middle of a step. */
+    @Test
+    void approvalsOfTwoSetsMakeNoCertificateBeforeFinalityHasSeenTheBlock() {
+        node.approve(payment, 4, 5);
+        Block closing = node.chain.buildNext(SETTLE, new BlockContent(List.of(), 0));
+        Hash utxo = node.chain.digestsAfter(List.of(closing)).orElseThrow().getFirst();
+        CertifiedBlock decided =
+                new CertifiedBlock(closing, new CommitCertificate(1, 0, closing.hash(), utxo, List.of()));
+        assertThat(node.chain.commit(decided, node.finality.state().contents())).isEmpty();
+
+        node.receive(FinalityWire.toWire(node.approval(payment, 2, 6)));
+
         assertThat(node.finality.state().isCertified(payment.txid())).isFalse();
     }
 

@@ -229,7 +229,7 @@ class DoubleSignProtectionTest {
         DoubleSignProtection guard = start(voter, voter, Optional.empty());
         assertThat(guard.allows(HEAD + 1)).isFalse();
 
-        guard.recovered();
+        guard.recovered(HEAD);
 
         assertThat(guard.allows(HEAD + 1)).isTrue();
         assertThat(guard.isIntact()).isTrue();
@@ -304,7 +304,7 @@ class DoubleSignProtectionTest {
         DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
         assertThat(guard.needsClosing()).isTrue();
 
-        guard.recovered();
+        guard.recovered(HEAD);
 
         assertThat(guard.isIntact()).isTrue();
     }
@@ -318,6 +318,17 @@ class DoubleSignProtectionTest {
         assertThat(guard.isMute()).isFalse();
         guard.recoveredWithoutRecord(HEAD);
         assertThat(guard.isMute()).isTrue();
+    }
+
+    @Test
+    void aRecoveryDoesNotEndALossThatALaterBlockHasShown() {
+        inForce = RuleSet.FOURTH;
+        DoubleSignProtection guard = start(voter, voter, Optional.of(locked(HEAD - 2, Optional.empty())));
+
+        guard.recovered(HEAD - 1);
+
+        assertThat(guard.isMute()).isTrue();
+        assertThat(guard.needsQuorum()).isTrue();
     }
 
     private Block block(long height, BlockTerms terms) {
