@@ -97,7 +97,10 @@ public final class Spender {
         resubmitUntil(transaction, () -> isInBlock(transaction));
     }
 
-    /** Resubmits the payment until it has a certificate or a closing block holds it; a timeout is a violation. */
+    /**
+     * Resubmits the payment until it has a certificate or is in a block, which may be a closing one; a timeout is a
+     * violation.
+     */
     void requireFinal(Transaction payment, Duration limit, String sentence) {
         BooleanSupplier isFinal = () -> isFinal(payment) || isInBlock(payment);
         resubmitUntil(payment, isFinal);

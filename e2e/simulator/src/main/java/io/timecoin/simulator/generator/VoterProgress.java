@@ -100,7 +100,7 @@ public final class VoterProgress {
             Predicate<VirtualNode> hasApproved = voter -> simulation.history().of(voter).hasApproved(txid);
             network.runUntil(() -> asked.stream().allMatch(hasApproved), APPROVED_WITHIN);
             // Voters that drain for a closing block hold payments back until it comes.
-            if (network.up().stream().anyMatch(node -> node.core().finality().lockStatus().closing())) {
+            if (asked.stream().anyMatch(node -> node.isUp() && node.core().finality().lockStatus().closing())) {
                 network.runUntil(() -> asked.stream().allMatch(hasApproved), network.untilNextSlot());
             }
             asked.stream().filter(hasApproved).forEach(approved::add);

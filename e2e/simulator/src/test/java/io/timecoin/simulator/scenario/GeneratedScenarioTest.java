@@ -82,7 +82,7 @@ class GeneratedScenarioTest {
                                     "isDecided",
                                     new Defect.CallReturns("anyMatch", true),
                                     Scenario.GENERATED,
-                                    "reports on set|from its statement"),
+                                    "reports on set|from its statement|closing block without"),
                             Feature.OLD_RULES,
                             Feature.MEMBERSHIP_CHANGES),
                     new Planted(
@@ -107,7 +107,7 @@ class GeneratedScenarioTest {
                             new Defect(
                                     "a finality certificate needs no quorum",
                                     "node.certificate.finality.FinalityVerifier",
-                                    "faultOf",
+                                    "faultOfForm",
                                     new Defect.CallReturns("quorum", 1),
                                     Scenario.GENERATED,
                                     "stores an invalid certificate"),

@@ -142,13 +142,16 @@ final class Rebroadcaster {
         return approved;
     }
 
-    /** The others may have decided a closing block that is due, and a rival could split them in the next set. */
+    /**
+     * The others may have decided a closing block that is due, and a rival could split them in the next set. A node
+     * that has restarted syncs first, and after an outage must tell the other side.
+     */
     private boolean mayFreezeAgain(PendingTransaction pending) {
         return chain.rules().hasClaims()
                 && !step.now().isBefore(chain.nextSlot())
                 && pending.priority() != Priority.FINAL
                 && pending.claimQuorum().isEmpty()
-                && rivals.of(pending.txid()).isPresent();
+                && rivals.hasSeenRivalOf(pending.txid());
     }
 
     /**

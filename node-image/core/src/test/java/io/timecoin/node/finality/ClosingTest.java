@@ -51,6 +51,19 @@ class ClosingTest extends ScriptedClaims {
     }
 
     @Test
+    void aClosingBlockDropsAContestedPaymentThatARestartHasReloaded() {
+        sign(payment);
+        gossip(rival);
+        restart();
+        assertThat(mempool()).containsExactly(payment);
+
+        take(world.close());
+
+        assertThat(mempool()).isEmpty();
+        assertThat(node.rivalOf(payment.txid())).isEmpty();
+    }
+
+    @Test
     void anApprovalOfThisTickIsADebtAlready() {
         sign(payment);
         claimAtOthers(payment, 2);

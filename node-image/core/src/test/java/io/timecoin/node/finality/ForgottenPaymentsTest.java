@@ -47,18 +47,11 @@ class ForgottenPaymentsTest extends ScriptedClaims {
     }
 
     @Test
-    void noRivalIsStoredForAPaymentThatIsNotLockedOrAfterTheActivation() {
+    void noRivalIsStoredForAPaymentThatIsNotLocked() {
         gossip(parent);
         gossip(world.signed(parent.spends(), 1, Fees.DUST));
         assertThat(node.rivalOf(parent.txid())).isPresent();
         assertThat(world.disk.rival(parent.txid())).isEmpty();
-
-        take(world.close());
-        sign(payment);
-        gossip(rival);
-
-        assertThat(node.rivalOf(payment.txid())).isPresent();
-        assertThat(world.disk.rival(payment.txid())).isEmpty();
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
@@ -24,20 +23,13 @@ public final class KnownRivals {
     /** About 3 MB of heap. A payment whose rival is forgotten is still dropped for its age. */
     private static final int MAX_PAYMENTS = 20_000;
 
-    private final FinalityChain chain;
     private final TransactionRules rules;
     private final Mempool mempool;
     private final SpendableOutputs outputs;
     private final BufferedStore store;
     private final Map<Hash, Hash> rivals = new BoundedMap<>(MAX_PAYMENTS);
 
-    public KnownRivals(
-            FinalityChain chain,
-            TransactionRules rules,
-            Mempool mempool,
-            SpendableOutputs outputs,
-            BufferedStore store) {
-        this.chain = chain;
+    public KnownRivals(TransactionRules rules, Mempool mempool, SpendableOutputs outputs, BufferedStore store) {
         this.rules = rules;
         this.mempool = mempool;
         this.outputs = outputs;
@@ -61,14 +53,13 @@ public final class KnownRivals {
                                         .map(PendingTransaction::txid))
                         .filter(holder -> !holder.equals(txid) && store.pendingCertificate(holder).isEmpty())
                         .toList();
-        // The activation of rule set 4 must know a rival of each payment that it forgets, however many they are.
+        // Stored, because a restart must not bring the payment into the next set, and the activation of rule set 4 must
+        // know a rival of each payment that it forgets, however many they are.
         List<Hash> unstored =
-                chain.rules().hasClaims()
-                        ? List.of()
-                        : holders.stream()
-                                .distinct()
-                                .filter(holder -> locked.contains(holder) && store.rival(holder).isEmpty())
-                                .toList();
+                holders.stream()
+                        .distinct()
+                        .filter(holder -> locked.contains(holder) && store.rival(holder).isEmpty())
+                        .toList();
         boolean isNews = !unstored.isEmpty() || holders.stream().anyMatch(holder -> of(holder).isEmpty());
         if (isNews && isSignedByOwners(rival)) {
             holders.forEach(holder -> rivals.putIfAbsent(holder, txid));
@@ -87,11 +78,15 @@ public final class KnownRivals {
 
     /** Returns the first rival of a payment that this node has seen. */
     public Optional<Hash> of(Hash txid) {
-        Hash recent = rivals.get(txid);
-        return recent != null || chain.rules().hasClaims() ? Optional.ofNullable(recent) : store.rival(txid);
+        return Optional.ofNullable(rivals.get(txid)).or(() -> store.rival(txid));
     }
 
-    /** Loads the stored rivals of the mempool's payments, which the activation of rule set 4 is about to delete. */
+    /** Like {@link #of}, without the rivals that only an earlier process has seen. */
+    public boolean hasSeenRivalOf(Hash txid) {
+        return rivals.containsKey(txid);
+    }
+
+    /** Loads the stored rivals of the mempool's payments, which a closing block is about to delete. */
     public void recall() {
         for (PendingTransaction pending : mempool.uncertified()) {
             store.rival(pending.txid()).ifPresent(rival -> rivals.put(pending.txid(), rival));

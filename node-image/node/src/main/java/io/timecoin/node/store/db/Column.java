@@ -40,7 +40,7 @@ public enum Column {
     PENDING("pending"),
     /** Txid to the claims on which this node has approved a payment that is not final, unless the journal has them. */
     CLAIMS("claims"),
-    /** Txid of a payment that was locked before rule set 4 to that of a rival. Older versions ignore them. */
+    /** Txid of a locked payment to that of a rival, until the next closing block. Older versions ignore them. */
     RIVALS("rivals"),
     /** Payments that lock reports name and that are not locked. Older versions ignore them. */
     REPORTED("reported"),
