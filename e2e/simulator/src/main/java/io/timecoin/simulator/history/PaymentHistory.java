@@ -34,6 +34,10 @@ public final class PaymentHistory {
     private final VoidSignatures voided;
     private final Map<Hash, Transaction> payments = new HashMap<>();
     private final Map<InSet, Set<PublicKey>> approvers = new HashMap<>();
+
+    /** Those of the payments that earlier rewinds have kept, which a later one may still drop. */
+    private final Map<InSet, Set<PublicKey>> earlierApprovers = new HashMap<>();
+
     private final Map<InSet, Set<PublicKey>> claimers = new HashMap<>();
     private final Set<Hash> forgotten = new HashSet<>();
     private final Map<Hash, NavigableSet<Long>> certifiedIn = new HashMap<>();
@@ -190,11 +194,14 @@ public final class PaymentHistory {
     /** Nothing stays final but the payments of the remaining blocks, and those whose certificates the backup holds. */
     void rewind(Set<Hash> inBackup) {
         Predicate<Hash> isDropped = txid -> !inBackup.contains(txid) && chain.heightOf(txid).isEmpty();
-        approvers.forEach((approved, voters) -> {
+        approvers.forEach(
+                (approved, voters) -> earlierApprovers.computeIfAbsent(approved, _ -> new HashSet<>()).addAll(voters));
+        earlierApprovers.forEach((approved, voters) -> {
             if (isDropped.test(approved.txid())) {
                 voters.forEach(voter -> voided.add(voter, approved.txid(), approved.set()));
             }
         });
+        earlierApprovers.keySet().removeIf(approved -> isDropped.test(approved.txid()));
         certifiedIn.keySet().stream().filter(isDropped).forEach(certifiedOnDroppedBranch::add);
         certifiedIn.keySet().removeIf(isDropped);
         approvers.clear();
