@@ -247,8 +247,8 @@ methods:
   - name: listdisputed
     x-command: list-disputed
     summary: >-
-      Under rule set 4, the outputs of addresses that a transaction holds without being final, or has held until a closing
-      block. Whoever has such a transaction can submit it again, so a payment that replaces it must spend one of them. Freed
+      Under rule set 4, the outputs of addresses that an unfinished transaction holds, and those that a closing block has
+      freed from one. Whoever has such a transaction can submit it again, so a payment that replaces it must spend one of them. Freed
       outputs come first, then the oldest holds, at most 10,000. Only a voter knows freed outputs.
     params:
       - name: addresses
@@ -551,8 +551,8 @@ methods:
   - name: estimatesmartfee
     x-command: estimate-smart-fee
     summary: >-
-      The fee rule. Fees do not depend on size, so there is no fee rate; the rule is returned in the field where
-      Bitcoin Core explains a missing estimate.
+      The fee rule. The least fee is a share of the amount, so there is no fee rate; the rule is returned in the field
+      where Bitcoin Core explains a missing estimate. While blocks are crowded, getmempoolinfo has a fee by size.
     params:
       - name: conf_target
         summary: Confirmation target in blocks; ignored.
@@ -565,7 +565,7 @@ methods:
         params: [{name: conf_target, value: 1}]
         result:
           name: estimate
-          value: {errors: ['a fee does not depend on the size: it is 1/1000 of all outputs, at least 0.001 TIME'], blocks: 1}
+          value: {errors: ['the least fee does not depend on the size: it is 1/1000 of all outputs at most, and at least 0.001 TIME'], blocks: 1}
 
   - name: getnetworkinfo
     x-command: get-network-info

@@ -110,7 +110,7 @@ record BitcoinMethods(NodeQuery node) {
         ObjectNode json = Json.object();
         json.putArray("errors")
                 .add(
-                        "a fee does not depend on the size: it is 1/%d of all outputs at most, and at least %s TIME"
+                        "the least fee does not depend on the size: it is 1/%d of all outputs at most, and at least %s TIME"
                                 .formatted(Fees.RATE_DIVISOR, Amounts.text(Fees.MINIMUM)));
         return json.put("blocks", blocks);
     }
