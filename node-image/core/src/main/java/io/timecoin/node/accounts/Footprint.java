@@ -20,6 +20,9 @@ public final class Footprint {
     /** A hash with its wrappers and its place in a list. */
     private static final long HASH = 84;
 
+    /** A step of a Merkle path, without its hash. */
+    private static final long STEP = 16;
+
     private static final long TRANSACTION = 184;
 
     /** Without their scripts. */
@@ -74,9 +77,9 @@ public final class Footprint {
         return bytes;
     }
 
-    /** A tree has about two nodes for each txid. */
+    /** A tree has about two nodes for each txid, and each is a step of its paths. */
     public static long of(ApprovalBatch batch) {
-        return FRAME + 3 * HASH * (batch.txids().size() + batch.claims().size());
+        return FRAME + (3 * HASH + 2 * STEP) * (batch.txids().size() + batch.claims().size());
     }
 
     public static long of(Transaction transaction) {

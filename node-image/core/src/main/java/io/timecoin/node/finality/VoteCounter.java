@@ -53,7 +53,7 @@ record VoteCounter(
 
     /** Only a voter acts on claims, so other nodes save the work. */
     private void countClaims(ApprovalBatch batch) {
-        boolean isVoter = own.filter(chain.members()::contains).isPresent();
+        boolean isVoter = isVoter();
         List<Hash> lacking = new ArrayList<>();
         for (int i = 0; i < batch.claims().size(); i++) {
             Hash txid = batch.claims().get(i);
@@ -70,6 +70,20 @@ record VoteCounter(
             }
         }
         claims.requestFor(lacking, own).ifPresent(step::add);
+    }
+
+    /** Whether counting another claim of this payment could change anything. */
+    boolean needsClaim(Hash txid) {
+        Optional<PendingTransaction> known = mempool.find(txid);
+        if (known.isEmpty()) {
+            return !confirmed.contains(txid);
+        }
+        PendingTransaction pending = known.get();
+        return !pending.hasVotes() || (!pending.isCertified() && pending.claimQuorum().isEmpty() && isVoter());
+    }
+
+    private boolean isVoter() {
+        return own.isPresent() && chain.members().contains(own.get());
     }
 
     private boolean completesEarlyQuorum(EarlyApprovals early, Hash txid, ApprovalBatch.Entry vote) {

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.Gatherers;
 
 /**
  * Applies one atomic write to the {@link Journal}: adds a row, seals certificates into pages, deletes the rows that
@@ -121,11 +120,10 @@ public final class JournalWriter {
     }
 
     private void putClaims() {
-        if (!backed.isEmpty()) {
-            backed.values().stream()
-                    .gather(Gatherers.windowFixed(CertificatePage.CAPACITY))
-                    .forEach(page -> add(new JournalEntry.Backed(page)));
-            backed.clear();
+        List<ClaimCertificate> kept = List.copyOf(backed.values());
+        backed.clear();
+        for (int from = 0; from < kept.size(); from += CertificatePage.CAPACITY) {
+            add(new JournalEntry.Backed(kept.subList(from, Math.min(from + CertificatePage.CAPACITY, kept.size()))));
         }
     }
 

@@ -20,6 +20,18 @@ public record Signature(Bytes bytes) implements Comparable<Signature> {
         return bytes.toHex();
     }
 
+    /** Equivalent to the generated method, which is several times slower under the node's JIT compiler. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Signature that && bytes.equals(that.bytes);
+    }
+
+    /** A signature begins with a random point, so its first bytes are a good hash code. */
+    @Override
+    public int hashCode() {
+        return bytes.head();
+    }
+
     @Override
     public int compareTo(Signature other) {
         return bytes.compareTo(other.bytes);

@@ -113,6 +113,11 @@ public final class MessageRelay {
         }
     }
 
+    /** Whether any peer has subscribed to this author. */
+    public boolean isWanted(PublicKey author) {
+        return !wanted.isEmpty() && wanted.values().stream().anyMatch(authors -> authors.contains(author));
+    }
+
     /** Relays a verified message to the peers that subscribed to its author, as far as its account allows. */
     public void relay(ConnectionId from, PublicKey author, Signature signature, Message message) {
         if (wanted.isEmpty()) {

@@ -5,7 +5,6 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Why a voter asks the others for a block that settles. It sends the request as a claim of a fixed ID, which no
@@ -34,6 +33,11 @@ public enum SettleRequest {
         if (!batch.txids().isEmpty() || batch.claims().size() != 1) {
             return Optional.empty();
         }
-        return Stream.of(values()).filter(request -> request.txid().equals(batch.claims().getFirst())).findFirst();
+        for (SettleRequest request : values()) {
+            if (request.txid.equals(batch.claims().getFirst())) {
+                return Optional.of(request);
+            }
+        }
+        return Optional.empty();
     }
 }

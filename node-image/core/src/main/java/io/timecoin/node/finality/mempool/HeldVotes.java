@@ -35,7 +35,7 @@ public final class HeldVotes {
      * @param voters the size of the voter set
      */
     public void charge(PublicKey author, PendingTransaction pending, int voters) {
-        if (pending.isCertified()) {
+        if (!pending.holdsVoteOf(author)) {
             return;
         }
         List<Hash> txids = voted.computeIfAbsent(author, _ -> new ArrayList<>());

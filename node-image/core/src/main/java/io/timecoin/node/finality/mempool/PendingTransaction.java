@@ -17,12 +17,8 @@ import io.timecoin.node.finality.mempool.PendingState.Proof;
 import io.timecoin.node.finality.mempool.PendingState.Valid;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** A mempool transaction with its {@link PendingState} and approvals. Its signatures have been verified. */
 public final class PendingTransaction {
@@ -32,14 +28,14 @@ public final class PendingTransaction {
 
     private final Instant arrivedAt;
 
-    /** Kept only until they form a certificate, and without their batches, which may be hundreds of times as large. */
-    private final NavigableMap<PublicKey, Approval> approvals = new TreeMap<>();
+    /** Kept only until they form a certificate. */
+    private final Tally approvals = new Tally();
 
     /** The voters that have approved it in the current set, by the index that {@link Mempool} assigns. */
     private final BitSet voters = new BitSet();
 
     /** The claims of the current set, until they are a quorum. */
-    private final NavigableMap<PublicKey, Approval> claims = new TreeMap<>();
+    private final Tally claims = new Tally();
 
     private Optional<ClaimCertificate> claimQuorum = Optional.empty();
     private boolean hasVotes;
@@ -229,10 +225,10 @@ public final class PendingTransaction {
         if (isCertified() || claimQuorum.isPresent()) {
             return Optional.empty();
         }
-        claims.computeIfAbsent(claim.batch().voter(), _ -> claim.approval());
+        claims.add(claim);
         return claims.size() < quorum
                 ? Optional.empty()
-                : Optional.of(new ClaimCertificate(txid, claim.batch().set(), List.copyOf(claims.values())));
+                : Optional.of(new ClaimCertificate(txid, claim.batch().set(), claims.first(quorum)));
     }
 
     void claimedBy(ClaimCertificate quorum) {
@@ -312,13 +308,13 @@ public final class PendingTransaction {
         voters.set(voterNumber);
         hasVotes = true;
         if (!isCertified()) {
-            approvals.computeIfAbsent(approval.batch().voter(), _ -> approval.approval());
+            approvals.add(approval);
         }
     }
 
     /** Whether it keeps a claim or an approval of this voter by itself, outside a certificate. */
     boolean holdsVoteOf(PublicKey voter) {
-        return claims.containsKey(voter) || approvals.containsKey(voter);
+        return claims.has(voter) || approvals.has(voter);
     }
 
     /** Drops them. Each counts again when it arrives again. */
@@ -329,7 +325,7 @@ public final class PendingTransaction {
 
     /** Returns a voter's approval in the current set; empty once the transaction is certified. */
     public Optional<Approval> approvalOf(PublicKey voter) {
-        return Optional.ofNullable(approvals.get(voter));
+        return approvals.of(voter);
     }
 
     public int votes() {
@@ -356,8 +352,7 @@ public final class PendingTransaction {
         if (shown.isPresent() || approvals.size() < quorum) {
             return shown;
         }
-        List<Approval> counted = new ArrayList<>(approvals.values()).subList(0, quorum);
-        return Optional.of(new FinalityCertificate(txid, set, counted));
+        return Optional.of(new FinalityCertificate(txid, set, approvals.first(quorum)));
     }
 
     /** Returns the state of the outputs that it spends. */

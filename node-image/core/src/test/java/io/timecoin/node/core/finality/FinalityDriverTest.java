@@ -14,10 +14,12 @@ import io.timecoin.node.core.UnconnectedNode;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.BlockContent;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.FinalityMessage.FinalityProof;
@@ -54,6 +56,34 @@ class FinalityDriverTest {
 
         node.approve(payment, 6);
         assertThat(finality.isCertified(payment.txid())).isTrue();
+    }
+
+    @Test
+    void onlyClaimsThatCanStillCountAreVerified() {
+        UnconnectedNode voter = new UnconnectedNode(KeyState.caughtUp(false));
+        Transaction claimed = voter.payment(0);
+        Transaction open = voter.payment(1);
+        voter.approve(claimed);
+        voter.approve(open);
+        IntStream.of(5, 6).forEach(key -> voter.receive(FinalityWire.toWire(voter.claim(claimed.txid(), key))));
+        assertThat(refusesForgedClaims(voter, claimed)).as("before the quorum").isTrue();
+
+        voter.receive(FinalityWire.toWire(voter.claim(claimed.txid(), 4)));
+
+        assertThat(refusesForgedClaims(voter, claimed)).as("after the quorum").isFalse();
+        assertThat(refusesForgedClaims(voter, claimed, open)).as("beside an open payment").isTrue();
+        assertThat(refusesForgedClaims(voter, claimed, voter.payment(2))).as("beside an unknown one").isTrue();
+        voter.step.begin(voter.step.now().plusSeconds(1));
+        assertThat(refusesForgedClaims(voter, claimed)).as("as a sign of life").isTrue();
+    }
+
+    private static boolean refusesForgedClaims(UnconnectedNode voter, Transaction... payments) {
+        List<Hash> txids = Stream.of(payments).map(Transaction::txid).toList();
+        voter.step.end();
+        voter.receive(
+                new TransactionApprovals(
+                        1, List.of(), voter.key(6).publicKey(), voter.claim(Hash.ZERO, 6).signature(), txids));
+        return voter.step.end().stream().anyMatch(NodeReport.MessageRefused.class::isInstance);
     }
 
     @Test

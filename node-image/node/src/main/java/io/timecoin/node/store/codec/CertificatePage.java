@@ -75,8 +75,8 @@ public final class CertificatePage {
             out.u8(first.position());
             return;
         }
-        List<Leaf> left = new ArrayList<>();
-        List<Leaf> right = new ArrayList<>();
+        List<Leaf> left = new ArrayList<>(leaves.size());
+        List<Leaf> right = new ArrayList<>(leaves.size());
         for (Leaf leaf : leaves) {
             (leaf.step(depth).left() ? right : left).add(leaf);
         }

@@ -20,8 +20,8 @@ public final class ApprovalTree {
     private final List<Hash> txids;
     private final List<Hash> claims;
 
-    /** The levels of the tree, from the leaves to the root. */
-    private final List<List<Hash>> levels = new ArrayList<>();
+    /** The levels from the leaves to the root. A node is the step that its sibling takes, which all paths share. */
+    private final List<MerklePath.Step[]> levels = new ArrayList<>();
 
     /** The leaves are the approvals and then the claims, together 1 to {@link ApprovalBatch#MAX_TRANSACTIONS}. */
     ApprovalTree(List<Hash> txids, List<Hash> claims) {
@@ -32,15 +32,12 @@ public final class ApprovalTree {
         }
         this.txids = List.copyOf(txids);
         this.claims = List.copyOf(claims);
-        List<Hash> level = new ArrayList<>(leaves);
-        for (Hash txid : txids) {
-            level.add(leaf(txid));
-        }
-        for (Hash txid : claims) {
-            level.add(claimLeaf(txid));
+        MerklePath.Step[] level = new MerklePath.Step[leaves];
+        for (int i = 0; i < leaves; i++) {
+            level[i] = at(i, i < txids.size() ? leaf(this.txids.get(i)) : claimLeaf(this.claims.get(i - txids.size())));
         }
         levels.add(level);
-        while (level.size() > 1) {
+        while (level.length > 1) {
             level = parents(level);
             levels.add(level);
         }
@@ -56,17 +53,17 @@ public final class ApprovalTree {
     }
 
     public Hash root() {
-        return levels.getLast().getFirst();
+        return levels.getLast()[0].sibling();
     }
 
     /** Returns the Merkle path from the leaf at an index to the root. */
     MerklePath path(int index) {
         List<MerklePath.Step> steps = new ArrayList<>(levels.size());
         int at = index;
-        for (List<Hash> level : levels) {
+        for (MerklePath.Step[] level : levels) {
             int sibling = at ^ 1;
-            if (sibling < level.size()) {
-                steps.add(new MerklePath.Step(sibling < at, level.get(sibling)));
+            if (sibling < level.length) {
+                steps.add(level[sibling]);
             }
             at /= 2;
         }
@@ -101,11 +98,16 @@ public final class ApprovalTree {
         return Sha256.hash(NODE, left.bytes(), right.bytes());
     }
 
-    private static List<Hash> parents(List<Hash> level) {
-        List<Hash> parents = new ArrayList<>();
-        for (int i = 0; i < level.size(); i += 2) {
-            parents.add(i + 1 < level.size() ? node(level.get(i), level.get(i + 1)) : level.get(i));
+    private static MerklePath.Step[] parents(MerklePath.Step[] level) {
+        MerklePath.Step[] parents = new MerklePath.Step[Math.ceilDiv(level.length, 2)];
+        for (int i = 0; i < level.length; i += 2) {
+            Hash left = level[i].sibling();
+            parents[i / 2] = at(i / 2, i + 1 < level.length ? node(left, level[i + 1].sibling()) : left);
         }
         return parents;
+    }
+
+    private static MerklePath.Step at(int index, Hash hash) {
+        return new MerklePath.Step(index % 2 == 0, hash);
     }
 }

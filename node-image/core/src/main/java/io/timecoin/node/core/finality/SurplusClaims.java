@@ -1,0 +1,41 @@
+package io.timecoin.node.core.finality;
+
+import io.timecoin.node.core.peers.MessageRelay;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.Finality;
+import io.timecoin.node.step.Cooldown;
+import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Recognizes the batches that are not worth the check of their signature. A third of all claims arrive after their
+ * quorum, and only voters need any. Late approvals still count, because clients see their number.
+ */
+final class SurplusClaims {
+    /** A batch of each voter is verified this often regardless, so that the status shows a slow one as approving. */
+    private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
+
+    private final Finality finality;
+    private final MessageRelay relay;
+    private final Map<PublicKey, Instant> lastVerified = new TreeMap<>();
+
+    SurplusClaims(Finality finality, MessageRelay relay) {
+        this.finality = finality;
+        this.relay = relay;
+    }
+
+    /** Whether a batch of the current voter set can be dropped unverified. */
+    boolean isSurplus(TransactionApprovals batch, Instant now) {
+        return batch.txids().isEmpty()
+                && Cooldown.isRunning(lastVerified.getOrDefault(batch.voter(), Instant.MIN), SIGN_OF_LIFE, now)
+                && !finality.needsAnyClaim(batch.claims())
+                && !relay.isWanted(batch.voter());
+    }
+
+    void verified(PublicKey voter, Instant now) {
+        lastVerified.put(voter, now);
+    }
+}
