@@ -1,11 +1,11 @@
 package io.timecoin.bench.age;
 
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.console.network.ChangeRequest;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,9 +15,14 @@ import java.util.TreeMap;
 record ExploredNode(String name, NodeAccess access) implements WatchedNetwork {
     @Override
     public TimeNetwork resource() {
-        TimeNetwork network = new TimeNetwork();
-        network.setMetadata(new ObjectMetaBuilder().withName("bench").build());
-        return network;
+        return TimeNetworkCodec.parse(
+                """
+                metadata: {name: bench}
+                spec:
+                  image: time-node:bench
+                  chain: {network: Testnet, blockInterval: 2s}
+                  masternodes: [{name: voter, tier: Free, replicas: 4}]
+                """);
     }
 
     @Override

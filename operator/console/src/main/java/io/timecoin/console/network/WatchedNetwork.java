@@ -15,7 +15,7 @@ public interface WatchedNetwork {
         return NodeClient.TIMEOUT;
     }
 
-    /** Returns the resource, with its latest status. */
+    /** Returns the resource, with its spec and its latest status. */
     TimeNetwork resource();
 
     /** Returns the events as lines of {@code <time> <reason>: <message>}, oldest first. */
