@@ -103,6 +103,8 @@ class OperatorRollbackIT {
                         status.rollout() != null
                                 && status.rollout().image().equals(image)
                                 && status.rollout().wave() >= 2);
+        // A wave that has restarted nothing yet may wait for a new proof, and then counts twice.
+        Eventually.await("the second restart", () -> podsWith(image) >= 2);
         operator.stop();
         RolloutStatus begun = requireNonNull(network.status().rollout());
         assertThat(begun.step()).isEqualTo(RolloutStep.UPGRADING);
@@ -114,6 +116,12 @@ class OperatorRollbackIT {
         assertThat(ended.outcome()).isEqualTo(RolloutOutcome.COMPLETE);
         assertThat(ended.waves()).isEqualTo(4);
         assertThat(network.status().image()).isEqualTo(image);
+    }
+
+    private long podsWith(String image) {
+        return network.pods().stream()
+                .filter(pod -> pod.getSpec().getContainers().getFirst().getImage().equals(image))
+                .count();
     }
 
     private void awaitOwnedByNetwork() {

@@ -449,6 +449,20 @@ class ProofTest {
         assertThat(rollout.latestBlock()).isLessThan(ON_TIME);
     }
 
+    @Test
+    void aWaveThatOperator16HasOnlyPlannedWaitsForANewBlock() {
+        ObservedRollout rollout = running(4).upgrade(Behaviour.GOOD).untilChanged(1);
+        rollout.until(() -> rollout.scenario.rollout().wave() == 2);
+        assertThat(rollout.changed()).hasSize(1);
+        long height = rollout.network.height();
+
+        rollout.scenario.operator.forgetWhat16DoesNotStore();
+
+        assertThat(rollout.untilChanged(2).network.height()).isGreaterThan(height);
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(rollout.scenario.rollout().waves()).isEqualTo(5);
+    }
+
     /** The blocks that came before the new operator do not tell it which process has signed them. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
