@@ -86,34 +86,34 @@
     <line.width>120</line.width>
 
     <accp.version>2.5.0</accp.version>
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <cel.version>0.14.0</cel.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <cel.version>0.15.0</cel.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <fabric8.version>7.9.0</fabric8.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.21.9</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jib.version>0.28.1</jib.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <logback.version>1.5.38</logback.version>
-    <micrometer.version>1.17.3</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <networknt.version>2.0.8</networknt.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <osgi-annotation.version>8.1.0</osgi-annotation.version>
     <picocli.version>4.7.7</picocli.version>
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
-    <playwright.version>1.64.0</playwright.version>
-    <rocksdb.version>10.10.1.1</rocksdb.version>
+    <playwright.version>1.66.1</playwright.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <commons-compress.version>1.26.2</commons-compress.version>
-    <zxing.version>3.5.4</zxing.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <zxing.version>3.6.0</zxing.version>
   </properties>
 
   <dependencyManagement>
@@ -354,7 +354,8 @@
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
-        <classifier>${rocksdb.classes}</classifier>
+        <!-- It has the classes, and the libraries for Linux on every 64-bit processor. -->
+        <classifier>linux64</classifier>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -447,12 +448,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <!-- The launcher compiles no tests, but Maven still resolves the test jars: they are empty then. -->
             <skip>false</skip>
@@ -461,7 +462,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -475,7 +476,7 @@
         <plugin>
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
+          <version>1.1.0</version>
           <configuration>
             <oldVersion>
               <file>
@@ -511,12 +512,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- These tests mostly wait: C2 would only take CPU from the processes that they wait for. -->
             <argLine>@{argLine} ${huge.pages} -XX:TieredStopAtLevel=1 ${code.memory} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
@@ -542,7 +543,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>toolchain</id>
@@ -557,8 +558,8 @@
                   <message>This project needs JDK 25 or newer, and Maven runs on ${java.version} (${java.home}). Set JAVA_HOME to a JDK 25, or run ./timenet, which finds one.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
-                  <message>This project needs Maven 3.8.7 or newer.</message>
+                  <version>[3.10,)</version>
+                  <message>This project needs Maven 3.10 or newer.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -568,7 +569,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <googleJavaFormat>
@@ -613,7 +614,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
@@ -626,7 +627,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- By default it also runs classes whose names begin with "Test", such as TestnetIT. -->
           <includes>
@@ -740,7 +741,6 @@
       </activation>
       <properties>
         <accp.platform>linux-x86_64</accp.platform>
-        <rocksdb.classes>linux64</rocksdb.classes>
         <rocksdb.platform>linux64</rocksdb.platform>
         <netty.platform>linux-x86_64</netty.platform>
       </properties>
@@ -752,8 +752,6 @@
       </activation>
       <properties>
         <accp.platform>linux-aarch_64</accp.platform>
-        <!-- RocksDB has no jar of its own for this architecture: the linux64 jar holds its library too. -->
-        <rocksdb.classes>linux64</rocksdb.classes>
         <rocksdb.platform>linux-aarch64</rocksdb.platform>
         <netty.platform>linux-aarch_64</netty.platform>
       </properties>
@@ -765,7 +763,6 @@
       </activation>
       <properties>
         <accp.platform>osx-x86_64</accp.platform>
-        <rocksdb.classes>osx</rocksdb.classes>
         <rocksdb.platform>osx</rocksdb.platform>
         <netty.platform>linux-x86_64</netty.platform>
       </properties>
@@ -777,7 +774,6 @@
       </activation>
       <properties>
         <accp.platform>osx-aarch_64</accp.platform>
-        <rocksdb.classes>osx</rocksdb.classes>
         <rocksdb.platform>osx</rocksdb.platform>
         <netty.platform>linux-aarch_64</netty.platform>
       </properties>
@@ -798,7 +794,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
+            <version>1.10.2</version>
             <configuration>
               <flattenMode>resolveCiFriendliesOnly</flattenMode>
               <updatePomFile>true</updatePomFile>
@@ -817,7 +813,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <configuration>
               <skipSource>${library.skip}</skipSource>
             </configuration>
@@ -833,7 +829,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.2</version>
+            <version>3.12.0</version>
             <configuration>
               <skip>${library.skip}</skip>
               <doclint>none</doclint>
@@ -873,7 +869,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>
-            <version>3.1.4</version>
+            <version>3.2.0</version>
             <configuration>
               <skip>${library.skip}</skip>
             </configuration>

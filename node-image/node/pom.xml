@@ -49,7 +49,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <classifier>${rocksdb.classes}</classifier>
+      <classifier>linux64</classifier>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -200,7 +200,7 @@
                           preservelastmodified="true" force="true" overwrite="true"/>
                   </sequential>
                 </macrodef>
-                <strip jar="rocksdbjni-${rocksdb.version}-${rocksdb.classes}.jar"/>
+                <strip jar="rocksdbjni-${rocksdb.version}-linux64.jar"/>
                 <strip jar="AmazonCorrettoCryptoProvider-${accp.version}-${accp.platform}.jar"/>
               </target>
             </configuration>
@@ -232,10 +232,10 @@
   </build>
   <profiles>
     <profile>
-      <!-- RocksDB's library for this architecture is only in the multi-platform jar. -->
-      <id>linux-aarch64-store</id>
+      <!-- RocksDB's libraries for macOS are in the multi-platform jar. -->
+      <id>mac-store</id>
       <activation>
-        <os><family>unix</family><name>Linux</name><arch>aarch64</arch></os>
+        <os><family>mac</family></os>
       </activation>
       <build>
         <plugins>
@@ -255,7 +255,7 @@
                       <groupId>org.rocksdb</groupId>
                       <artifactId>rocksdbjni</artifactId>
                       <version>${rocksdb.version}</version>
-                      <includes>librocksdbjni-linux-aarch64.so</includes>
+                      <includes>librocksdbjni-osx-*</includes>
                       <fileMappers>
                         <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
                       </fileMappers>

@@ -17,7 +17,7 @@
 
   <properties>
     <library.skip>true</library.skip>
-    <asciidoctorj.version>3.0.1</asciidoctorj.version>
+    <asciidoctorj.version>3.1.0</asciidoctorj.version>
     <jdeb.version>1.15</jdeb.version>
   </properties>
 

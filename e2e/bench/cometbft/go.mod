@@ -1,6 +1,6 @@
 module timecoin/bench/cometbft
 
-go 1.22.11
+go 1.27
 
 require (
 	github.com/cometbft/cometbft v0.38.17

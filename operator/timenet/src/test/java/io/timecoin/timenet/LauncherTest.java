@@ -55,7 +55,7 @@ class LauncherTest {
             echo "installed $7" >>"$CALLS"
             mkdir -p "${6:?}/lib" "$6/bin"
             case $7 in
-                maven) cp mvn "$6/bin" ;;
+                maven=*) cp mvn "$6/bin" ;;
                 *) cp -R "jdk 99" "$6/lib/jvm" ;;
             esac
             """;
@@ -382,7 +382,7 @@ class LauncherTest {
         Result result = launch(environment, "jdk 17", "ls");
 
         assertThat(result.code()).as(result.output()).isZero();
-        assertThat(takeCalls()).containsSubsequence("installed openjdk=99", "installed maven", "java ls");
+        assertThat(takeCalls()).containsSubsequence("installed openjdk=99", "installed maven=3.10", "java ls");
         assertThat(launch(environment, "jdk 17", "ls").output()).isEmpty();
     }
 
