@@ -22,6 +22,7 @@ jobs:
         with: {fetch-depth: 0} # the upgrade tests build the previous release from its commit
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: ./.github/actions/maven
       - uses: actions/setup-go@v7
         with: {go-version: stable, cache: false}
       # .ci/run installs an API server, kind and Helm with it.
@@ -47,6 +48,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: ./.github/actions/maven
       # Tests that need Linux are skipped here, which CI=true would count as a failure.
       - run: env -u CI ./timenet test
 
@@ -70,6 +72,7 @@ jobs:
       # Nothing is restored from other runs, because this job signs what it builds.
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25"}
+      - uses: ./.github/actions/maven
       - uses: docker/login-action@v4
         with:
           registry: ${{ vars.REGISTRY_HOST }}

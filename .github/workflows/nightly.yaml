@@ -17,6 +17,7 @@ jobs:
         with: {fetch-depth: 0} # the soak builds the previous release from its commit
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: ./.github/actions/maven
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/nightly --fuzz 20m --seeds 10 --may-skip '^outages-'
       - name: Keep the logs and the inputs that failed
@@ -32,6 +33,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25"}
+      - uses: ./.github/actions/maven
       - run: sudo --preserve-env env "PATH=$PATH" .ci/nightly --only outages
       - name: Show the recovery times
         if: always()
@@ -46,6 +48,7 @@ jobs:
         with: {fetch-depth: 0}
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25"}
+      - uses: ./.github/actions/maven
       - uses: actions/setup-go@v7
         with: {go-version: stable, cache: false}
       - uses: mamba-org/setup-micromamba@v3
@@ -67,6 +70,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: ./.github/actions/maven
       - run: .ci/mutants
       - name: Keep the reports on the surviving mutants
         if: failure()
@@ -80,6 +84,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: ./.github/actions/maven
       - run: .ci/planted-defects
 
   generated-clusters:
@@ -89,6 +94,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: ./.github/actions/maven
       - run: |
           . .ci/programs
           . .ci/clusters
@@ -102,6 +108,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25"}
+      - uses: ./.github/actions/maven
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends systemd-container
       - run: sudo --preserve-env env "PATH=$PATH" ./timenet test e2e/tests -Dit.test=HostsIT -Dmachine.idle=true
       - run: sudo --preserve-env env "PATH=$PATH" ./timenet test e2e/tests -Dit.test=ThreeOwnersIT -Dmachine.idle=true -Downers.rounds=3
