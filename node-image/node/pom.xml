@@ -156,7 +156,7 @@
       </plugin>
       <!--
         Unpacks this platform's native libraries into target/native, so that startup is faster and the root file system
-        can be read-only. All native libraries but those for macOS are then removed from the jars. The crypto provider's
+        can be read-only. The libraries for Linux are then removed from the jars. The crypto provider's
         jar signature is removed too: signed classes are verified one by one and are left out of the startup cache, and
         OpenJDK does not require a signature provider to be signed.
       -->

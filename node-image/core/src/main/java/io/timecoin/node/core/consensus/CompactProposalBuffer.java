@@ -129,7 +129,7 @@ public final class CompactProposalBuffer {
         if (!fetchedFor.equals(due().stream().map(BufferAccounts.Held::from).toList())) {
             fetchMissing();
         }
-        return rebuilt;
+        return List.copyOf(rebuilt);
     }
 
     /** Reports a proposal whose outline and payments exceed a block. Repeated txids could expand to gigabytes. */

@@ -38,17 +38,18 @@ final class StoreRows {
     }
 
     private static Map<Bytes, Bytes> normalized(Column column, Database.Row row) {
-        if (column == Column.APPROVALS) {
-            return CertificatePage.decode(row.value()).stream()
-                    .collect(Collectors.toMap(one -> one.txid().bytes(), FinalityCertificate::toBytes));
-        } else if (column == Column.PLACES) {
-            return Map.of(row.key(), row.value().slice(0, LedgerCodec.LOCATION_BYTES));
-        } else if (column == Column.UNDO) {
-            return LedgerCodec.toUndo(row.value()).stream()
-                    .collect(
-                            Collectors.toMap(
-                                    spent -> row.key().concat(Bincode.encode(spent.outpoint())), Bincode::encode));
-        }
-        return Map.of(row.key(), row.value());
+        return switch (column) {
+            case APPROVALS ->
+                    CertificatePage.decode(row.value()).stream()
+                            .collect(Collectors.toMap(one -> one.txid().bytes(), FinalityCertificate::toBytes));
+            case PLACES -> Map.of(row.key(), row.value().slice(0, LedgerCodec.LOCATION_BYTES));
+            case UNDO ->
+                    LedgerCodec.toUndo(row.value()).stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            spent -> row.key().concat(Bincode.encode(spent.outpoint())),
+                                            Bincode::encode));
+            default -> Map.of(row.key(), row.value());
+        };
     }
 }
