@@ -118,6 +118,7 @@ final class ScaleRound {
             Duration waves = upgrade("upgrade", Benchmark.NEXT_IMAGE, "Parallel");
             addRatio("upgrade / cold start", waves, coldStart, none());
             if (oneByOne) {
+                awaitTimeToUpgrade(coldStart);
                 Duration single = upgrade("one by one", BenchScale.THIRD_IMAGE, "OneByOne");
                 addRatio("one by one / upgrade", single, waves, atLeast(MIN_SPEEDUP));
             }
@@ -149,7 +150,7 @@ final class ScaleRound {
      * Waits until the first wave can begin just before the hold for a slot, so that the slot opens during the waves.
      */
     private void awaitTimeToUpgrade(Duration coldStart) throws IOException, InterruptedException {
-        // An upgrade during the first rollout would replace that one.
+        // An upgrade during the last rollout would replace that one, and wait for a block that proves its voters.
         sandbox.seconds("up", TIMEOUT_OPTION);
         // The supervisor's polls before the first wave take longer in a large network, and on a
         // slow machine.
