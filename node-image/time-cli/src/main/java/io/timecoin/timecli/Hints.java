@@ -51,6 +51,6 @@ record Hints(CliContext context, ParseResult typed) implements UnaryOperator<Str
                 }
             }
         }
-        return added;
+        return List.copyOf(added);
     }
 }

@@ -103,7 +103,7 @@ public final class Forger {
                 sent.add(replayed);
             }
         }
-        return sent;
+        return List.copyOf(sent);
     }
 
     private void remember(Message message) {

@@ -12,6 +12,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,7 +128,7 @@ record WrongValues(Random random, List<Long> numbers, List<Hash> hashes, List<Pu
             case 1 -> changed.add(items.get(index));
             default -> changed.set(index, other(element, items.get(index)));
         }
-        return changed;
+        return Collections.unmodifiableList(changed);
     }
 
     private Object otherField(Record value) {

@@ -47,6 +47,6 @@ final class LaggingVoters {
             PublicKey to = lagging.get(Math.floorMod(self.hashCode() + turn++, lagging.size()));
             votes.forEach(vote -> sends.add(new ConsensusEffect.Send(to, vote)));
         }
-        return sends;
+        return List.copyOf(sends);
     }
 }

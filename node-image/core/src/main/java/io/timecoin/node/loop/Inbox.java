@@ -142,7 +142,7 @@ public final class Inbox {
                 see(arrival, events);
             }
         }
-        return events;
+        return List.copyOf(events);
     }
 
     private void see(Queued queued, List<NodeEvent> events) {

@@ -40,7 +40,7 @@ record OwnerHistory(RowReader rows, List<TransactionIndex> indexes, Bytes script
         List<TransactionLocation> places =
                 new ArrayList<>(from(start, limit).filter(location -> location.height() == 0).toList());
         from(LedgerCodec.location(new TransactionLocation(lowest, 0)), limit - places.size()).forEach(places::add);
-        return places;
+        return List.copyOf(places);
     }
 
     private Stream<TransactionLocation> from(Bytes place, int limit) {

@@ -35,7 +35,7 @@ record MissingObjects(ClusterView cluster, Applier applier, Revisions revisions)
                                 .filter(needed -> !exists.computeIfAbsent(needed, this::exists))
                                 .findFirst()
                                 .ifPresent(needed -> missing.put(pool, needed.describe())));
-        return missing;
+        return Map.copyOf(missing);
     }
 
     /** Returns the revision that the rollout may assign next. */

@@ -2,6 +2,7 @@ package io.timecoin.timenet.container;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,7 +65,7 @@ final class ProxySettings {
             properties.put("https.proxyUser", decode(url.group(1)));
             properties.put("https.proxyPassword", decode(url.group(2)));
         }
-        return properties;
+        return Collections.unmodifiableMap(properties);
     }
 
     private static String decode(String text) {

@@ -30,7 +30,7 @@ record SeatReport(SeatsStatus seats, int quorum) {
         if (seats.held() > 0 && seats.waiting().stream().anyMatch(one -> !one.endorsed())) {
             lines.add("to give a vote to a standby whose owner you trust: timenet endorse NODE_ID");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private List<String> row(StandbyStatus standby) {

@@ -73,7 +73,7 @@ record Summary(String title, Optional<NetworkReport> health, List<String> proble
         if (!rollout.changes().isEmpty()) {
             lines.add("changes: " + String.join(", ", rollout.changes()));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static List<String> unready(Table masternodes) {

@@ -43,7 +43,7 @@ public final class PeerEntries {
                     .ifPresent(id -> problems.add(at, "the id " + id + " is listed twice"));
             entry.ifPresent(entries::add);
         }
-        return entries;
+        return List.copyOf(entries);
     }
 
     private static Optional<ConfiguredPeer> entry(JsonNode node, String place, ConfigProblems problems) {

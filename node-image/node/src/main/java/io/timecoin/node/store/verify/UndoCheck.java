@@ -62,7 +62,7 @@ final class UndoCheck {
             return List.of();
         }
         takenBack = takenBack.apply(inverse);
-        return spent;
+        return List.copyOf(spent);
     }
 
     /** Returns the height above which the undo data is complete. */

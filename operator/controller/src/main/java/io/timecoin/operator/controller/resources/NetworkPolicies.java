@@ -79,7 +79,7 @@ public final class NetworkPolicies {
         }
         peers.addAll(sourceRanges(service));
         peers.addAll(spec.networkPolicy().p2pFrom());
-        return peers;
+        return List.copyOf(peers);
     }
 
     private static NetworkPolicyPeer pods(Map<String, String> labels) {
@@ -95,7 +95,7 @@ public final class NetworkPolicies {
         List<NetworkPolicyPeer> callers = new ArrayList<>();
         callers.add(new NetworkPolicyPeerBuilder().withNewNamespaceSelector().endNamespaceSelector().build());
         callers.addAll(sourceRanges(service));
-        return callers;
+        return List.copyOf(callers);
     }
 
     private static List<NetworkPolicyPeer> sourceRanges(ServiceSpec service) {

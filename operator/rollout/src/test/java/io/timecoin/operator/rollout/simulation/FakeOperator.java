@@ -22,6 +22,7 @@ import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -113,7 +114,7 @@ public final class FakeOperator {
         if (pruned.contains(target)) {
             network.nodes().forEach(node -> missing.put(node.pool, "ConfigMap settings-" + target));
         }
-        return missing;
+        return Collections.unmodifiableMap(missing);
     }
 
     private Map<String, PreflightResult> results(Function<String, Optional<PreflightResult>> check) {

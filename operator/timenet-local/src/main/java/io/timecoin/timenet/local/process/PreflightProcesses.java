@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ public final class PreflightProcesses implements AutoCloseable {
         }
         Map<String, PreflightResult> results = new TreeMap<>();
         byPool.forEach((pool, check) -> resultOf(check).ifPresent(end -> results.put(pool, end)));
-        return results;
+        return Collections.unmodifiableMap(results);
     }
 
     /** Pools with equal variables share a check. */

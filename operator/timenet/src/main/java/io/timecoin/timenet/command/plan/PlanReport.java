@@ -110,7 +110,7 @@ public record PlanReport(
         if (!refused.isEmpty()) {
             List<String> lines = new ArrayList<>(List.of("refused; " + command + " would change nothing:"));
             refused.forEach(reason -> lines.add("  " + reason));
-            return lines;
+            return List.copyOf(lines);
         }
         if (!changes) {
             return List.of("network " + network + " is up to date: nothing to do");
@@ -142,7 +142,7 @@ public record PlanReport(
         }
         held.forEach(what -> add(lines, "held", what));
         permanent.forEach(what -> add(lines, "permanent", what));
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static void names(List<String> lines, String label, List<String> names) {
