@@ -24,7 +24,7 @@ public record PreviousRelease(Path folder) {
     /** The commit as the release's programs report it. */
     public static final String COMMIT = "cc3321cf";
 
-    /** The files of its checkout that its archive ships, besides Java and native libraries. */
+    /** The files of its checkout that its archive ships, besides the Java runtime. */
     static final List<String> PRODUCT =
             List.of(
                     "timenet",
@@ -37,6 +37,7 @@ public record PreviousRelease(Path folder) {
                     "node-image/node/target/time-node.jar",
                     "node-image/node/target/jvm.options",
                     "node-image/node/target/lib",
+                    "node-image/node/target/native",
                     "crds/kustomization.yaml",
                     "crds/timenetworks.time-coin.io.yaml",
                     "manifests");

@@ -161,6 +161,7 @@ class ReleaseIT {
         for (String part : Distribution.PRODUCT) {
             Command.run("rm", "-r", root.resolve(part).toString());
         }
+        Command.run("rm", "-r", root.resolve(Distribution.NATIVES).toString());
         for (String part : PreviousRelease.PRODUCT) {
             Files.createDirectories(root.resolve(part).getParent());
             Command.run("cp", "-R", previous.resolve(part).toString(), root.resolve(part).toString());
