@@ -32,8 +32,13 @@ final class JavaBaseImage {
         Path java = SharedImages.javaRuntime().home();
         FileEntriesLayer.Builder layer = FileEntriesLayer.builder();
         layer.addEntryRecursive(java, AbsoluteUnixPath.get(JAVA_HOME), (_, _) -> EXECUTABLE);
-        for (Path library : systemLibraries(java)) {
-            layer.addEntry(library.toRealPath(), AbsoluteUnixPath.fromPath(library), EXECUTABLE);
+        List<Path> libraries = systemLibraries(java);
+        Path cLibrary = libraries.stream().filter(library -> library.endsWith("libc.so.6")).findFirst().orElseThrow();
+        for (Path library : libraries) {
+            // The image has no ld.so.cache, so the loader would not find a compiler's own libstdc++ in its folder.
+            boolean isLoader = library.getFileName().toString().startsWith("ld-");
+            Path place = isLoader ? library : cLibrary.resolveSibling(library.getFileName());
+            layer.addEntry(library.toRealPath(), AbsoluteUnixPath.fromPath(place), EXECUTABLE);
         }
         return Jib.fromScratch().addFileEntriesLayer(layer.build()).addEnvironmentVariable("PATH", JAVA_HOME + "/bin");
     }
