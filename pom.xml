@@ -110,7 +110,7 @@
     <pitest.version>1.31.0</pitest.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
     <playwright.version>1.66.1</playwright.version>
-    <rocksdb.version>11.14.0</rocksdb.version>
+    <rocksdb.version>10.10.1.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <zxing.version>3.6.0</zxing.version>
@@ -354,8 +354,7 @@
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
-        <!-- It has the classes, and the libraries for Linux on every 64-bit processor. -->
-        <classifier>linux64</classifier>
+        <classifier>${rocksdb.classes}</classifier>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -741,6 +740,7 @@
       </activation>
       <properties>
         <accp.platform>linux-x86_64</accp.platform>
+        <rocksdb.classes>linux64</rocksdb.classes>
         <rocksdb.platform>linux64</rocksdb.platform>
         <netty.platform>linux-x86_64</netty.platform>
       </properties>
@@ -752,6 +752,8 @@
       </activation>
       <properties>
         <accp.platform>linux-aarch_64</accp.platform>
+        <!-- RocksDB has no jar of its own for this architecture: the linux64 jar holds its library too. -->
+        <rocksdb.classes>linux64</rocksdb.classes>
         <rocksdb.platform>linux-aarch64</rocksdb.platform>
         <netty.platform>linux-aarch_64</netty.platform>
       </properties>
@@ -763,6 +765,7 @@
       </activation>
       <properties>
         <accp.platform>osx-x86_64</accp.platform>
+        <rocksdb.classes>osx</rocksdb.classes>
         <rocksdb.platform>osx</rocksdb.platform>
         <netty.platform>linux-x86_64</netty.platform>
       </properties>
@@ -774,6 +777,7 @@
       </activation>
       <properties>
         <accp.platform>osx-aarch_64</accp.platform>
+        <rocksdb.classes>osx</rocksdb.classes>
         <rocksdb.platform>osx</rocksdb.platform>
         <netty.platform>linux-aarch_64</netty.platform>
       </properties>

@@ -49,7 +49,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <classifier>linux64</classifier>
+      <classifier>${rocksdb.classes}</classifier>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -156,7 +156,7 @@
       </plugin>
       <!--
         Unpacks this platform's native libraries into target/native, so that startup is faster and the root file system
-        can be read-only. The libraries for Linux are then removed from the jars. The crypto provider's
+        can be read-only. All native libraries but those for macOS are then removed from the jars. The crypto provider's
         jar signature is removed too: signed classes are verified one by one and are left out of the startup cache, and
         OpenJDK does not require a signature provider to be signed.
       -->
@@ -200,7 +200,7 @@
                           preservelastmodified="true" force="true" overwrite="true"/>
                   </sequential>
                 </macrodef>
-                <strip jar="rocksdbjni-${rocksdb.version}-linux64.jar"/>
+                <strip jar="rocksdbjni-${rocksdb.version}-${rocksdb.classes}.jar"/>
                 <strip jar="AmazonCorrettoCryptoProvider-${accp.version}-${accp.platform}.jar"/>
               </target>
             </configuration>
@@ -232,10 +232,10 @@
   </build>
   <profiles>
     <profile>
-      <!-- RocksDB's libraries for macOS are in the multi-platform jar. -->
-      <id>mac-store</id>
+      <!-- RocksDB's library for this architecture is only in the multi-platform jar. -->
+      <id>linux-aarch64-store</id>
       <activation>
-        <os><family>mac</family></os>
+        <os><family>unix</family><name>Linux</name><arch>aarch64</arch></os>
       </activation>
       <build>
         <plugins>
@@ -255,7 +255,7 @@
                       <groupId>org.rocksdb</groupId>
                       <artifactId>rocksdbjni</artifactId>
                       <version>${rocksdb.version}</version>
-                      <includes>librocksdbjni-osx-*</includes>
+                      <includes>librocksdbjni-linux-aarch64.so</includes>
                       <fileMappers>
                         <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
                       </fileMappers>
