@@ -1,16 +1,21 @@
 package io.timecoin.operator.controller.jobs;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +29,9 @@ import java.util.stream.Stream;
 
 /**
  * Copies a directory between the Pods of a restore. The client sends a token; the server responds with the number of
- * files, then name, size and content of each. The data is a public chain that {@code time-node restore} verifies, so
- * the token only rejects peers that dial the port.
+ * files, then name, size and content of each. It is no tar stream, whose readers take a connection that breaks between
+ * two files for the end. The data is a public chain that {@code time-node restore} verifies, so the token only rejects
+ * peers that dial the port.
  */
 public final class BackupTransfer {
     /** Command with the arguments directory, port and token. */
@@ -140,14 +146,10 @@ public final class BackupTransfer {
 
     private static void receive(DataInputStream in, Path file) throws IOException {
         Files.createDirectories(file.getParent());
-        byte[] buffer = new byte[BUFFER_BYTES];
-        try (OutputStream out = Files.newOutputStream(file)) {
-            long left = in.readLong();
-            while (left > 0) {
-                int length = (int) Math.min(left, buffer.length);
-                in.readFully(buffer, 0, length);
-                out.write(buffer, 0, length);
-                left -= length;
+        long size = in.readLong();
+        try (FileChannel out = FileChannel.open(file, CREATE, TRUNCATE_EXISTING, WRITE)) {
+            if (out.transferFrom(Channels.newChannel(in), 0, size) < size) {
+                throw new EOFException();
             }
         }
     }

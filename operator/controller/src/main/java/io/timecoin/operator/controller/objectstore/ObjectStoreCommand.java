@@ -1,11 +1,10 @@
 package io.timecoin.operator.controller.objectstore;
 
-import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /** The commands of the operator's image that upload and download backups. */
 public final class ObjectStoreCommand {
@@ -62,29 +61,21 @@ public final class ObjectStoreCommand {
      */
     public static String run(List<String> words) {
         try {
-            return words.getFirst().equals(UPLOAD) ? upload(words) : download(words);
+            return words.getFirst().equals(UPLOAD)
+                    ? parse(new UploadCommand(), words).run()
+                    : parse(new DownloadCommand(), words).run();
         } catch (IOException | UncheckedIOException e) {
             throw ObjectStoreException.ofLocalFile(e);
         }
     }
 
-    private static String upload(List<String> words) throws IOException {
-        Arguments arguments = Arguments.parse(words, List.of(KEEP));
-        int keep = arguments.keep();
-        Location location = arguments.location();
-        LocalBackup backup = LocalBackup.latest(arguments.directory());
-        try (Bucket bucket = Bucket.open(location)) {
-            ChainFolder folder = new ChainFolder(bucket, backup.manifest().genesis());
-            return new Upload(folder, backup, Upload.ABANDONED_AFTER).run(Instant.now(), keep);
-        }
-    }
-
-    private static String download(List<String> words) throws IOException {
-        Arguments arguments = Arguments.parse(words, List.of(GENESIS, GENESIS_HASH, FOLDER));
-        Hash genesis = arguments.genesis();
-        Path target = arguments.directory();
-        try (Bucket bucket = Bucket.open(arguments.location())) {
-            return new Download(new ChainFolder(bucket, genesis), target).run(arguments.find(FOLDER));
+    /** Fills the annotated fields of {@code command} from the words after the command's name. */
+    static <T> T parse(T command, List<String> words) {
+        try {
+            new CommandLine(command).setExpandAtFiles(false).parseArgs(words.stream().skip(1).toArray(String[]::new));
+            return command;
+        } catch (ParameterException e) {
+            throw new ObjectStoreException(words.getFirst() + ": " + e.getMessage(), e);
         }
     }
 }

@@ -44,13 +44,13 @@ class BackupTransferTest {
                 });
     }
 
-    private void answerWith(String name, long size) {
+    private void answerWith(int files, String name, long size) {
         var _ =
                 threads.submit(() -> {
                     try (Socket client = server.accept();
                             DataOutputStream out = new DataOutputStream(client.getOutputStream())) {
                         client.getInputStream().skipNBytes("token".length());
-                        out.writeInt(2);
+                        out.writeInt(files);
                         out.writeUTF(name);
                         out.writeLong(size);
                         return "sent";
@@ -85,7 +85,15 @@ class BackupTransferTest {
 
     @Test
     void aTransferThatEndsBetweenTwoFilesFails() {
-        answerWith("first", 0);
+        answerWith(2, "first", 0);
+
+        assertThatThrownBy(() -> BackupTransfer.fetch(address, target, "token"))
+                .hasMessageContaining("before the backup was complete");
+    }
+
+    @Test
+    void aTransferThatEndsWithinTheLastFileFails() {
+        answerWith(1, "last", 1);
 
         assertThatThrownBy(() -> BackupTransfer.fetch(address, target, "token"))
                 .hasMessageContaining("before the backup was complete");
@@ -93,7 +101,7 @@ class BackupTransferTest {
 
     @Test
     void nothingIsWrittenOutsideTheDirectory() {
-        answerWith("../escaped", 0);
+        answerWith(1, "../escaped", 0);
 
         assertThatThrownBy(() -> BackupTransfer.fetch(address, target, "token")).hasMessageContaining("outside");
     }

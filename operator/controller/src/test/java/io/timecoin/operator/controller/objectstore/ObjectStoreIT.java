@@ -76,7 +76,8 @@ class ObjectStoreIT implements BucketContract {
 
     @Override
     public Bucket openBucket() {
-        return Bucket.open(Arguments.parse(command("upload-backup", directory), List.of()).location());
+        List<String> words = command("upload-backup", directory, "--keep", "1");
+        return Bucket.open(ObjectStoreCommand.parse(new UploadCommand(), words).location());
     }
 
     @Test
@@ -311,8 +312,8 @@ class ObjectStoreIT implements BucketContract {
                 });
         flaky.start();
         String endpoint = "http://127.0.0.1:" + flaky.getAddress().getPort();
-        List<String> words = List.of("download-backup", ".", "--url", "s3://bucket", "--endpoint", endpoint);
-        try (Bucket bucket = Bucket.open(Arguments.parse(words, List.of()).location())) {
+        List<String> words = List.of("download-backup", "--url", "s3://bucket", "--endpoint", endpoint);
+        try (Bucket bucket = Bucket.open(ObjectStoreCommand.parse(new LocationOptions(), words).location())) {
             bucket.download("object", directory.resolve("file"));
 
             assertThat(directory.resolve("file")).hasContent("data");

@@ -30,16 +30,16 @@ class ObjectStoreInputTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--region a, --url is required",
-        "--url, with a value",
-        "--keep 1 --keep 2, each once",
-        "--folder x, any of",
+        "--region a, Missing required option: '--url",
+        "--url, Missing required parameter",
+        "--url s3://b --keep 2, only once",
+        "--url s3://b --folder x, Unknown options",
         "--url bucket/prefix, url is invalid",
         "--url s3://b/a/../c, url is invalid",
         "--url s3://b//c, url is invalid",
         "--url s3://user:hunter2@b, url is invalid",
         "--url s3://b --region a/b, region is invalid",
-        "--url s3://b --force-path-style no, write true or false",
+        "--url s3://b --force-path-style no, is not a boolean",
         "--url s3://b --proxy http://proxy, proxy is invalid",
         "--url s3://b --proxy http://proxy:65536, proxy is invalid",
         "--url s3://b --proxy https://proxy:3128, proxy is invalid",
@@ -74,7 +74,21 @@ class ObjectStoreInputTest {
 
     @Test
     void keepingNoBackupIsRefused() {
-        assertThatThrownBy(() -> parse("--keep 0").keep()).hasMessageContaining("keep 1 backup or more");
+        List<String> words = List.of("upload-backup", "archive", "--url", "s3://b", "--keep", "0");
+
+        assertThatThrownBy(() -> ObjectStoreCommand.run(words)).hasMessageContaining("keep 1 backup or more");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', either --genesis or --genesis-hash",
+        "--genesis genesis.json --genesis-hash 00, either --genesis or --genesis-hash",
+        "--genesis-hash 00, 64 hexadecimal digits"
+    })
+    void aDownloadNamesItsChainOnce(String options, String message) {
+        List<String> words = List.of(("download-backup target --url s3://b " + options).split(" "));
+
+        assertThatThrownBy(() -> ObjectStoreCommand.run(words)).hasMessageContaining(message);
     }
 
     @Test
@@ -102,7 +116,8 @@ class ObjectStoreInputTest {
                 .hasMessageContainingAll("1.sst", "the limit for one object");
     }
 
-    private static Arguments parse(String options) {
-        return Arguments.parse(List.of(("upload-backup archive " + options).split(" ", -1)), List.of("--keep"));
+    private static UploadCommand parse(String options) {
+        List<String> words = List.of(("upload-backup archive --keep 1 " + options).split(" ", -1));
+        return ObjectStoreCommand.parse(new UploadCommand(), words);
     }
 }

@@ -1,0 +1,31 @@
+package io.timecoin.operator.controller.objectstore;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that name a {@link Location}. URLs stay text here, because picocli would quote a password in one. */
+final class LocationOptions {
+    @Option(names = ObjectStoreCommand.URL, required = true)
+    private String url = "";
+
+    @Option(names = ObjectStoreCommand.ENDPOINT)
+    private Optional<String> endpoint = Optional.empty();
+
+    @Option(names = ObjectStoreCommand.REGION)
+    private Optional<String> region = Optional.empty();
+
+    @Option(names = ObjectStoreCommand.CA)
+    private Optional<Path> ca = Optional.empty();
+
+    @Option(names = ObjectStoreCommand.FORCE_PATH_STYLE, arity = "1")
+    private Optional<Boolean> forcePathStyle = Optional.empty();
+
+    @Option(names = ObjectStoreCommand.PROXY)
+    private Optional<String> proxy = Optional.empty();
+
+    Location location() {
+        return Location.parse(
+                url, endpoint, region, ca, forcePathStyle.orElse(endpoint.isPresent()), proxy.map(EgressProxy::parse));
+    }
+}
