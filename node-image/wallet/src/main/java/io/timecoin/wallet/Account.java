@@ -311,10 +311,11 @@ public final class Account {
             return PaymentPlan.EMPTY;
         }
         PaymentPlanner planner = new PaymentPlanner(node, notices);
+        List<Coin> required = replacement.requiredCoins(file.wallet(), order);
         if (order.sweep()) {
+            // These include the required coins.
             return planner.sweep(search.all(), order.recipients().getFirst().address());
         }
-        List<Coin> required = replacement.requiredCoins(file.wallet(), order);
         if (required.isEmpty()) {
             return planner.pay(search, order.unpaid());
         }

@@ -43,7 +43,7 @@ final class Replacement {
         Wallet wallet = outbox.file().wallet();
         Replacement found = new Replacement(node);
         for (List<Address> batch : OutputScan.batches(own)) {
-            found.disputes.addAll(node.disputes(batch));
+            node.disputes(batch).stream().filter(dispute -> !isCollateral(dispute)).forEach(found.disputes::add);
         }
         Set<Hash> decided = outbox.outcomesOfForgotten().keySet();
         for (PendingSpend spend : wallet.forgotten()) {
@@ -55,6 +55,11 @@ final class Replacement {
         return found;
     }
 
+    /** Only a masternode's departure spends its collateral, so the transaction that lost it pays no order. */
+    private static boolean isCollateral(WalletNode.Dispute dispute) {
+        return dispute.output().hold().filter(WalletNode.Hold.Collateral.class::isInstance).isPresent();
+    }
+
     /**
      * Returns the coins that an order must spend.
      *
@@ -62,9 +67,7 @@ final class Replacement {
      */
     List<Coin> requiredCoins(Wallet wallet, Order order) throws WalletException, NodeException, InterruptedException {
         Set<OutPoint> reserved = wallet.reserved();
-        if (order.id().isPresent()) {
-            requireNoFreedCoinIn(reserved);
-        }
+        requireNoFreedCoinIn(reserved);
         // All that are disputed, because any may be the one that a rival shares.
         Set<Coin> required =
                 new LinkedHashSet<>(spendable(disputes.stream().map(WalletNode.Dispute::output).toList(), reserved));
@@ -105,7 +108,7 @@ final class Replacement {
             if (dispute.output().hold().isEmpty() && reserved.contains(dispute.output().coin().outpoint())) {
                 throw new WalletException(
                         WalletException.Reason.UNCONFIRMED,
-                        "the voters have freed the coins of a pending payment, and a conflicting one may pay this id. Nothing was sent; first run time-cli wallet resend");
+                        "the voters have freed the coins of a pending payment, and a conflicting one may make this payment too. Nothing was sent; first run time-cli wallet resend");
             }
         }
     }

@@ -18,6 +18,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -187,6 +188,11 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     /** Locks a coin for a conflicting transaction that never reaches a quorum. */
     void freeze(Coin coin) {
         holds.putIfAbsent(coin.outpoint(), hold(Hash.ZERO));
+    }
+
+    /** Makes a coin the collateral of a masternode. */
+    void register(Coin coin, Member masternode) {
+        holds.put(coin.outpoint(), new Hold.Collateral(masternode));
     }
 
     /**

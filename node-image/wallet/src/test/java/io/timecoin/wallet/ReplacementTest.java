@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,16 +112,43 @@ class ReplacementTest {
         assertThat(account().outbox().settle()).containsEntry(frozen.txid(), new SpendOutcome.Final());
     }
 
-    @Test
-    void aNewIdWaitsUntilThePendingPaymentHasTakenItsFreedCoin() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "w-2"})
+    void aNewPaymentWaitsUntilThePendingOneHasTakenItsFreedCoin(String id) throws Exception {
         freeze("w-1");
         node.closeSet();
 
-        assertThatThrownBy(() -> pay(order("w-2", 1))).hasMessageContaining("first run time-cli wallet resend");
+        assertThatThrownBy(() -> pay(order(id, 1))).hasMessageContaining("first run time-cli wallet resend");
         account().resend(TIMEOUT);
-        pay(order("w-2", 1));
+        pay(order(id, 1));
 
         assertThat(node.received(SHOP)).isEqualTo(11 * TIME);
+    }
+
+    @Test
+    void aSweepWaitsForAFrozenTransactionThatMayPayItsId() throws Exception {
+        node.freeze(coin);
+        node.mint(own.getLast(), TIME);
+        restore();
+
+        assertThatThrownBy(() -> pay(Order.sweep(Optional.of("s-1"), SHOP))).hasMessageContaining("may pay this id");
+        pay(Order.sweep(Optional.empty(), SHOP));
+
+        assertThat(node.received(SHOP)).isBetween(TIME / 2, TIME);
+    }
+
+    @Test
+    void aLeaveThatGotNoQuorumHoldsUpNoPayment() throws Exception {
+        Coin collateral = node.mint(own.getFirst(), TIME);
+        node.freeze(collateral);
+        node.closeSet();
+        OwnedKey key = MemoryNode.newWallet().keys().values().iterator().next();
+        node.register(collateral, new Member(key.signer().publicKey(), MasternodeTier.FREE, SHOP.toString(), "mine"));
+        restore();
+
+        pay(order("w-1", 10));
+
+        assertThat(node.received(SHOP)).isEqualTo(10 * TIME);
     }
 
     @ParameterizedTest
