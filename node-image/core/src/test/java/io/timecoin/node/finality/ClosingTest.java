@@ -51,6 +51,19 @@ class ClosingTest extends ScriptedClaims {
     }
 
     @Test
+    void aRestartedVoterRelaysAContestedPaymentOnlyUntilItSeesTheRivalAgain() {
+        sign(payment);
+        gossip(rival);
+        restart();
+        world.nextSlot = NOW;
+        assertThat(resendAfter(Duration.ofSeconds(5))).contains(new FinalityEffect.Relay(payment));
+
+        gossip(rival);
+
+        assertThat(resendAfter(Duration.ofSeconds(10))).doesNotContain(new FinalityEffect.Relay(payment));
+    }
+
+    @Test
     void aClosingBlockDropsAContestedPaymentThatARestartHasReloaded() {
         sign(payment);
         gossip(rival);

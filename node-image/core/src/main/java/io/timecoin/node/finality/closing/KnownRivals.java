@@ -60,7 +60,7 @@ public final class KnownRivals {
                         .distinct()
                         .filter(holder -> locked.contains(holder) && store.rival(holder).isEmpty())
                         .toList();
-        boolean isNews = !unstored.isEmpty() || holders.stream().anyMatch(holder -> of(holder).isEmpty());
+        boolean isNews = !unstored.isEmpty() || !holders.stream().allMatch(this::hasSeenRivalOf);
         if (isNews && isSignedByOwners(rival)) {
             holders.forEach(holder -> rivals.putIfAbsent(holder, txid));
             unstored.forEach(holder -> store.saveRival(holder, txid));
