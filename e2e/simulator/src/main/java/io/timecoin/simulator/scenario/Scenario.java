@@ -55,6 +55,8 @@ public enum Scenario {
     RESTORED_DURING_HANDOVER(HandoverScenarios::restoredDuringHandover),
     FINAL_AT_ONE_NODE(PaymentScenarios::finalAtOneNode),
     FROZEN_COIN(ClosingScenarios::frozenCoin),
+    FROZEN_AMID_ABSENCES(CompetingMotionScenarios::amidAbsences),
+    FROZEN_AMID_REJECTED_SEATS(CompetingMotionScenarios::amidRejectedSeats),
     SEAT_WITH_FULL_BLOCKS(ClosingScenarios::seatWithFullBlocks),
     CLOSING_BEYOND_THE_BUDGET(ClosingScenarios::closingBeyondTheBudget),
     DEAD_CLAIMS_WHILE_DRAINING(ClosingScenarios::deadClaimsWhileDraining),

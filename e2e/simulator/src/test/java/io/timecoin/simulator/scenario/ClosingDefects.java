@@ -27,6 +27,20 @@ public final class ClosingDefects {
                             Scenario.DEAD_CLAIMS_WHILE_DRAINING,
                             "final beside dead claims"),
                     new Defect(
+                            "absences come before a settlement",
+                            "node.rules.ProposalBackoff",
+                            "isAbsence",
+                            new Defect.Returns(false),
+                            Scenario.FROZEN_AMID_ABSENCES,
+                            "still frozen"),
+                    new Defect(
+                            "rejected motions keep their place",
+                            "node.rules.ProposalBackoff",
+                            "due",
+                            new Defect.CallReturns("contains", false),
+                            Scenario.FROZEN_AMID_REJECTED_SEATS,
+                            "still frozen"),
+                    new Defect(
                             "a certificate outlasts its closed set",
                             "node.finality.store.BufferedStore",
                             "counts",

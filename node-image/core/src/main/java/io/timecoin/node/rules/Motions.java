@@ -64,7 +64,7 @@ public record Motions(
      */
     public record Standby(Member member, boolean listed, Optional<Duration> atHead, Duration absent) {}
 
-    /** Returns all changes that this voter would propose, the most urgent first. A block carries one change. */
+    /** Returns all changes that this voter would propose. A block carries one, which {@link ProposalBackoff} picks. */
     public Stream<BlockTerms> proposals() {
         return Stream.of(
                         activation().stream(),

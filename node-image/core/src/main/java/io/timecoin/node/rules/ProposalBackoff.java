@@ -1,14 +1,22 @@
 package io.timecoin.node.rules;
 
 import io.timecoin.node.chain.BlockTerms;
+import io.timecoin.node.masternode.Motion;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Delays a change that this leader proposed without success, since each attempt costs a round. Other changes are not
  * delayed. The pause starts short, because a round also fails when a voter is merely slow, and doubles up to a limit.
+ * The changes that are due take turns, so that no number of them keeps another one waiting.
  */
 public final class ProposalBackoff {
     /** The first pause, in block intervals. */
@@ -20,14 +28,33 @@ public final class ProposalBackoff {
     private final Duration longest;
     private final Map<BlockTerms, Pause> pauses = new LinkedHashMap<>();
 
+    /** The changes that are still wanted after a proposal, the least recently proposed first. */
+    private final SequencedSet<BlockTerms> turns = new LinkedHashSet<>();
+
     /** Creates a backoff whose pauses grow up to {@code longest}. */
     public ProposalBackoff(Duration blockInterval, Duration longest) {
         this.first = blockInterval.multipliedBy(FIRST_BLOCKS);
         this.longest = longest;
     }
 
+    /**
+     * Returns those of the wanted changes that may be proposed now, in the order of their turns. New ones come first,
+     * in the given order. Absences come last, because any stranger can cause a new one for every block.
+     */
+    public List<BlockTerms> due(List<BlockTerms> wanted, Instant now) {
+        turns.retainAll(Set.copyOf(wanted));
+        return Stream.concat(wanted.stream().filter(change -> !turns.contains(change)), turns.stream())
+                .filter(change -> allows(change, now))
+                .sorted(Comparator.comparing(ProposalBackoff::isAbsence))
+                .toList();
+    }
+
+    private static boolean isAbsence(BlockTerms change) {
+        return change.motion().filter(motion -> motion.kind() == Motion.Kind.ABSENT).isPresent();
+    }
+
     /** Whether the change may be proposed now. */
-    public boolean allows(BlockTerms change, Instant now) {
+    boolean allows(BlockTerms change, Instant now) {
         Pause pause = pauses.get(change);
         return pause == null || !now.isBefore(pause.until());
     }
@@ -39,6 +66,7 @@ public final class ProposalBackoff {
         Duration length = doubled.compareTo(longest) < 0 ? doubled : longest;
         pauses.values().removeIf(old -> old.until().plus(longest).isBefore(now));
         pauses.put(change, new Pause(length, now.plus(length)));
+        turns.addLast(change);
     }
 
     /** Clears the pause of a change that a block has committed. */

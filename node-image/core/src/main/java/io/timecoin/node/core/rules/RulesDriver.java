@@ -128,7 +128,7 @@ public final class RulesDriver {
     /** Later rounds propose no change, so that a rejection costs few rounds. */
     private Stream<BlockTerms> changes(int round) {
         if (round == 0) {
-            return wanted().filter(this::isDue);
+            return backoff.due(wanted().toList(), step.now()).stream();
         }
         return round <= LAST_CLOSING_ROUND
                 ? Stream.concat(pausedFor.stream(), wanted().filter(terms -> terms.closes()))
@@ -171,10 +171,6 @@ public final class RulesDriver {
 
     private boolean isAgreedClosing(BlockTerms terms) {
         return terms.closes() && isAgreed(terms);
-    }
-
-    private boolean isDue(BlockTerms change) {
-        return backoff.allows(change, step.now());
     }
 
     /**
