@@ -31,7 +31,7 @@ public final class SeatDefects {
                     new Defect(
                             "all motions share one pause",
                             "node.rules.ProposalBackoff",
-                            "allows|proposed",
+                            "allows|pause",
                             new Defect.IgnoresArgument(),
                             Scenario.SEVEN_SHRINK_TO_FOUR,
                             "do not propose to unseat",

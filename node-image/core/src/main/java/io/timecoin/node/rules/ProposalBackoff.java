@@ -59,14 +59,18 @@ public final class ProposalBackoff {
         return pause == null || !now.isBefore(pause.until());
     }
 
-    /** Starts a pause for the change, which counts as rejected until it is {@link #carried}. */
+    /** Ends the change's turn and starts its pause. It counts as rejected until it is {@link #carried}. */
     public void proposed(BlockTerms change, Instant now) {
+        turns.addLast(change);
+        pause(change, now);
+    }
+
+    private void pause(BlockTerms change, Instant now) {
         Pause last = pauses.get(change);
         Duration doubled = last == null ? first : last.length().multipliedBy(2);
         Duration length = doubled.compareTo(longest) < 0 ? doubled : longest;
         pauses.values().removeIf(old -> old.until().plus(longest).isBefore(now));
         pauses.put(change, new Pause(length, now.plus(length)));
-        turns.addLast(change);
     }
 
     /** Clears the pause of a change that a block has committed. */
