@@ -1,21 +1,16 @@
 package io.timecoin.operator.controller.jobs;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,12 +139,17 @@ public final class BackupTransfer {
         }
     }
 
+    /** {@code FileChannel.transferFrom} would report a full disk as a short transfer. */
     private static void receive(DataInputStream in, Path file) throws IOException {
         Files.createDirectories(file.getParent());
-        long size = in.readLong();
-        try (FileChannel out = FileChannel.open(file, CREATE, TRUNCATE_EXISTING, WRITE)) {
-            if (out.transferFrom(Channels.newChannel(in), 0, size) < size) {
-                throw new EOFException();
+        byte[] buffer = new byte[BUFFER_BYTES];
+        try (OutputStream out = Files.newOutputStream(file)) {
+            long left = in.readLong();
+            while (left > 0) {
+                int length = (int) Math.min(left, buffer.length);
+                in.readFully(buffer, 0, length);
+                out.write(buffer, 0, length);
+                left -= length;
             }
         }
     }
