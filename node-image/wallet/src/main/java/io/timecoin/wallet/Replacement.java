@@ -23,13 +23,15 @@ import java.util.stream.Stream;
  */
 final class Replacement {
     private final WalletNode node;
+    private final Set<Address> own;
     private final List<WalletNode.Dispute> disputes = new ArrayList<>();
 
     /** The forgotten transactions that can still become final, each with its unspent inputs. */
     private final Map<PendingSpend, List<WalletNode.Output>> forgotten = new LinkedHashMap<>();
 
-    private Replacement(WalletNode node) {
+    private Replacement(WalletNode node, Set<Address> own) {
         this.node = node;
+        this.own = own;
     }
 
     /**
@@ -41,7 +43,7 @@ final class Replacement {
     static Replacement read(Outbox outbox, Set<Address> own) throws NodeException, InterruptedException {
         WalletNode node = outbox.node();
         Wallet wallet = outbox.file().wallet();
-        Replacement found = new Replacement(node);
+        Replacement found = new Replacement(node, own);
         for (List<Address> batch : OutputScan.batches(own)) {
             node.disputes(batch).stream().filter(dispute -> !isCollateral(dispute)).forEach(found.disputes::add);
         }
@@ -67,7 +69,9 @@ final class Replacement {
      */
     List<Coin> requiredCoins(Wallet wallet, Order order) throws WalletException, NodeException, InterruptedException {
         Set<OutPoint> reserved = wallet.reserved();
-        requireNoFreedCoinIn(reserved);
+        if (order.id().isPresent() || !order.recipients().stream().map(Recipient::address).allMatch(own::contains)) {
+            requireNoFreedCoinIn(reserved);
+        }
         // All that are disputed, because any may be the one that a rival shares.
         Set<Coin> required =
                 new LinkedHashSet<>(spendable(disputes.stream().map(WalletNode.Dispute::output).toList(), reserved));
@@ -108,7 +112,7 @@ final class Replacement {
             if (dispute.output().hold().isEmpty() && reserved.contains(dispute.output().coin().outpoint())) {
                 throw new WalletException(
                         WalletException.Reason.UNCONFIRMED,
-                        "the voters have freed the coins of a pending payment, and a conflicting one may make this payment too. Nothing was sent; first run time-cli wallet resend");
+                        "the voters have freed the coins of a pending payment, and a conflicting one may make this payment too. Nothing was sent; first run time-cli wallet resend, or time-cli wallet forget TXID if that payment cannot or should not complete");
             }
         }
     }

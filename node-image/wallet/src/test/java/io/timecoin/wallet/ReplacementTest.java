@@ -126,6 +126,18 @@ class ReplacementTest {
     }
 
     @Test
+    void aPaymentToItselfDoesNotWaitForThat() throws Exception {
+        freeze("w-1");
+        node.closeSet();
+        Address to = own.getFirst();
+        long before = node.received(to);
+
+        pay(Order.pay(Optional.empty(), List.of(new Recipient(to, TIME))));
+
+        assertThat(node.received(to)).isGreaterThanOrEqualTo(before + TIME);
+    }
+
+    @Test
     void aSweepWaitsForAFrozenTransactionThatMayPayItsId() throws Exception {
         node.freeze(coin);
         node.mint(own.getLast(), TIME);
