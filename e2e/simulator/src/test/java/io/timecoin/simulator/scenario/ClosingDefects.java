@@ -36,8 +36,8 @@ public final class ClosingDefects {
                     new Defect(
                             "rejected motions keep their place",
                             "node.rules.ProposalBackoff",
-                            "due",
-                            new Defect.CallReturns("contains", false),
+                            "lastTurn",
+                            new Defect.IgnoresArgument(),
                             Scenario.FROZEN_AMID_REJECTED_SEATS,
                             "still frozen"),
                     new Defect(

@@ -160,7 +160,7 @@ public record Motions(
                 .filter(motion -> motion.isAdmissible(membership, inForce, admission));
     }
 
-    /** Silent voters weaken the quorum, so they come first. A newcomer is seated before a departure shrinks the set. */
+    /** Silent voters weaken the quorum, so they are tried first, and a seat before a departure shrinks the set. */
     private Stream<Motion> seatMotions() {
         return Stream.of(
                         voterMotions(Kind.UNSEAT, this::isAway),

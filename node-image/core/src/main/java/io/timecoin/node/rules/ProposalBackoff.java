@@ -2,16 +2,13 @@ package io.timecoin.node.rules;
 
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.masternode.Motion;
+import io.timecoin.node.step.BoundedMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Delays a change that this leader proposed without success, since each attempt costs a round. Other changes are not
@@ -22,14 +19,17 @@ public final class ProposalBackoff {
     /** The first pause, in block intervals. */
     private static final int FIRST_BLOCKS = 4;
 
+    /** Several motions for each of the most seats. A change whose turn is forgotten only gets an early one. */
+    private static final int MAX_TURNS = 10 * Motion.MAX_SEATS;
+
     private record Pause(Duration length, Instant until) {}
 
     private final Duration first;
     private final Duration longest;
     private final Map<BlockTerms, Pause> pauses = new LinkedHashMap<>();
 
-    /** The changes that are still wanted after a proposal, the least recently proposed first. */
-    private final SequencedSet<BlockTerms> turns = new LinkedHashSet<>();
+    /** When each change but an absence was last proposed. It outlasts the change, which may be wanted again. */
+    private final Map<BlockTerms, Instant> turns = new BoundedMap<>(MAX_TURNS);
 
     /** Creates a backoff whose pauses grow up to {@code longest}. */
     public ProposalBackoff(Duration blockInterval, Duration longest) {
@@ -42,11 +42,14 @@ public final class ProposalBackoff {
      * in the given order. Absences come last, because any stranger can cause a new one for every block.
      */
     public List<BlockTerms> due(List<BlockTerms> wanted, Instant now) {
-        turns.retainAll(Set.copyOf(wanted));
-        return Stream.concat(wanted.stream().filter(change -> !turns.contains(change)), turns.stream())
+        return wanted.stream()
                 .filter(change -> allows(change, now))
-                .sorted(Comparator.comparing(ProposalBackoff::isAbsence))
+                .sorted(Comparator.comparing(ProposalBackoff::isAbsence).thenComparing(this::lastTurn))
                 .toList();
+    }
+
+    private Instant lastTurn(BlockTerms change) {
+        return turns.getOrDefault(change, Instant.MIN);
     }
 
     private static boolean isAbsence(BlockTerms change) {
@@ -61,7 +64,10 @@ public final class ProposalBackoff {
 
     /** Ends the change's turn and starts its pause. It counts as rejected until it is {@link #carried}. */
     public void proposed(BlockTerms change, Instant now) {
-        turns.addLast(change);
+        if (!isAbsence(change)) {
+            turns.remove(change);
+            turns.put(change, now);
+        }
         pause(change, now);
     }
 

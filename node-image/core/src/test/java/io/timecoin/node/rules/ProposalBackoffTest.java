@@ -47,18 +47,17 @@ class ProposalBackoffTest {
     void aSettlementThatIsWantedAfterEveryBlockLetsARejectedSeatTryAgain() {
         BlockTerms seat = motion(Kind.SEAT, 1);
         backoff.proposed(seat, Instant.EPOCH);
-        backoff.proposed(SETTLE, Instant.EPOCH);
+        backoff.proposed(SETTLE, Instant.EPOCH.plusSeconds(1));
         backoff.carried(SETTLE);
 
-        assertThat(leadDaily(List.of(seat, SETTLE), 2)).containsExactly(seat, SETTLE);
+        assertThat(leadDaily(List.of(SETTLE, seat), 2)).containsExactly(seat, SETTLE);
     }
 
     @Test
-    void aChangeThatIsWantedAgainAfterABreakComesBeforeTheRejectedOnes() {
+    void aRejectedChangeGainsNoTurnByABreak() {
         BlockTerms seat = motion(Kind.SEAT, 1);
         backoff.proposed(seat, Instant.EPOCH);
-        backoff.proposed(SETTLE, Instant.EPOCH);
-        assertThat(backoff.due(List.of(seat), LATER)).containsExactly(seat);
+        leadDaily(List.of(motion(Kind.SEAT, 2)), 1);
 
         assertThat(backoff.due(List.of(seat, SETTLE), LATER)).containsExactly(SETTLE, seat);
     }
