@@ -105,6 +105,7 @@ class FrozenCoinsIT {
         Rivals recent = spendTwice(10 * TIME);
         assertThat(Instant.parse(recent.balance().at("/unspendable/0/free_at").asText()))
                 .isAfter(Instant.ofEpochSecond(recent.own().timestamp()));
+        showEachSideItsRival(recent);
         payAgainFromTheBackup(backup, recent);
 
         assertThat(json(wallet, at(voters().getFirst(), "wallet", "pending")))
@@ -191,6 +192,31 @@ class FrozenCoinsIT {
             return new Rivals(spends.getFirst().transaction(), spends.getLast().transaction(), balance);
         } finally {
             first.forEach(NodeProcess::thaw);
+        }
+    }
+
+    /**
+     * The stored chain is behind its schedule, so a block is always due, and the side that first hears of its rival
+     * stops relaying. The other side would then complete its payment after the closing block.
+     */
+    private void showEachSideItsRival(Rivals rivals) {
+        List<NodeFolder> voters = voters();
+        for (NodeFolder voter : voters) {
+            Transaction rival = voters.indexOf(voter) < 2 ? rivals.other() : rivals.own();
+            Eventually.await(voter.name() + " to refuse " + rival.txid(), () -> reportsConflict(voter, rival));
+        }
+    }
+
+    private boolean reportsConflict(NodeFolder voter, Transaction rival) {
+        try (RpcClient node = client(voter)) {
+            node.call(Calls.send(rival));
+            throw new AssertionError(voter.name() + " accepts both spends");
+        } catch (RpcException e) {
+            boolean isConflict = e.reason().equals("CONFLICT");
+            assertThat(isConflict || e.isTemporary()).as(e.getMessage()).isTrue();
+            return isConflict;
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("interrupted", e);
         }
     }
 
