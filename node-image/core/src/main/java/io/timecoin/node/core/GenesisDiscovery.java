@@ -63,6 +63,7 @@ public final class GenesisDiscovery implements StateMachine {
                     NodeEvent.Endorsed _,
                     NodeEvent.PaymentsNamed _,
                     NodeEvent.HistoryKnown _,
+                    NodeEvent.DiskKnown _,
                     NodeEvent.ShutdownRequested _ -> {}
         }
         return step.end();

@@ -152,7 +152,7 @@ class EventLoopTest {
         CountDownLatch bothWait = new CountDownLatch(1);
         start(event ->
                 switch (event) {
-                    case NodeEvent.Started() -> {
+                    case NodeEvent.Started _ -> {
                         await(bothWait);
                         yield List.of();
                     }
@@ -220,7 +220,7 @@ class EventLoopTest {
         NodeEvent next = new NodeEvent.TimerFired(new NodeTimer.ValidationDue());
         start(event ->
                 switch (event) {
-                    case NodeEvent.Started() ->
+                    case NodeEvent.Started _ ->
                             List.of(
                                     new NodeEffect.Arm(new NodeTimer.HeartbeatDue(), Duration.ZERO),
                                     new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
@@ -341,7 +341,7 @@ class EventLoopTest {
     void anArmedTimerFires() throws Exception {
         start(event ->
                 switch (event) {
-                    case NodeEvent.Started() ->
+                    case NodeEvent.Started _ ->
                             List.of(new NodeEffect.Arm(new NodeTimer.SlotOpens(7), Duration.ofNanos(5_000)));
                     case NodeEvent.TimerFired(NodeTimer timer) -> List.of(persist(timer));
                     default -> List.of();

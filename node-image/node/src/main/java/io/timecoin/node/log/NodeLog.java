@@ -124,6 +124,8 @@ public final class NodeLog {
                             .with("reason", differ.reason())
                             .log(
                                     "the outputs here are not those that the masternodes certified: rebuilding it from the blocks, with signing suspended");
+            case NodeReport.DiskSettled() ->
+                    LogLine.at(Level.INFO, CONSENSUS).log("the signing record on this disk is current");
             case Halted halted ->
                     LogLine.at(Level.ERROR, CONSENSUS)
                             .with("reason", halted.reason())

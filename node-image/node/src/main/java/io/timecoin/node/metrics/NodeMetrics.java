@@ -145,6 +145,7 @@ public final class NodeMetrics {
             case Halted _ -> halted.set(1);
             case ShutdownDelayed _,
                     ShuttingDown _,
+                    NodeReport.DiskSettled _,
                     NodeReport.SlotOpenedEarly _,
                     NodeReport.RuleSetActivated _,
                     NodeReport.LockConflict _,

@@ -51,6 +51,7 @@ public record NotificationPublisher(NoticeFeed feed, NetworkType network, LongFu
                     NodeReport.Resent _,
                     NodeReport.UtxoMismatch _,
                     NodeReport.Halted _,
+                    NodeReport.DiskSettled _,
                     NodeReport.RuleSetActivated _,
                     NodeReport.Recovered _,
                     NodeReport.Rewound _,

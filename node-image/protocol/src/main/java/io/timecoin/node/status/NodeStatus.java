@@ -221,6 +221,20 @@ public record NodeStatus(
                 earlyBlocks);
     }
 
+    /**
+     * Whether this node, if it has a seat, counts towards the quorum: it can sign blocks and judge a closing block or,
+     * below rule set 4, approve payments. A full mempool or the pause of a closing block does not change that. A node
+     * of 1.7.0 is ready without its locks, so its payments are checked too.
+     */
+    public boolean counts() {
+        return readiness.ready() && payments.code() != Payments.Code.STORE_INCOMPLETE;
+    }
+
+    /** Whether this node, if it has a seat, signs blocks, and so keeps the chain from halting. It may not count. */
+    public boolean signsBlocks() {
+        return readiness.ready() || readiness.code() == Readiness.Code.BLOCKS_ONLY;
+    }
+
     /** Returns what this node is waiting for, as a sentence fragment, if it is delaying its shutdown. */
     public Optional<String> waitsToStop() {
         return waitingToStop.stream()
@@ -239,12 +253,13 @@ public record NodeStatus(
     }
 
     /**
-     * Whether the node has caught up with its network and, if it is a masternode, takes part in consensus.
+     * Whether the node has caught up with its network and, if it is a voter, {@linkplain NodeStatus#counts counts}.
      *
      * @param reason the node's current activity or what blocks it; a sentence fragment about the node
      * @param code the reason for programs, which must not read the sentence
+     * @param abstention present for a voter whose store was lost or repaired, once it knows how long it must wait
      */
-    public record Readiness(boolean ready, String reason, Readiness.Code code) {
+    public record Readiness(boolean ready, String reason, Readiness.Code code, Optional<VoterAbstention> abstention) {
         /** The prefix of a halted node's reason. */
         public static final String HALTED = "has stopped to sign: ";
 
@@ -258,6 +273,12 @@ public record NodeStatus(
             /** It follows a branch that a rewind or a recovery has dropped. */
             @JsonProperty("Conflict")
             CONFLICT,
+            /** It is a voter whose store was lost or repaired, and it signs no blocks yet. */
+            @JsonProperty("Abstains")
+            ABSTAINS,
+            /** It is a voter that signs blocks, but can neither approve payments nor judge a closing block. */
+            @JsonProperty("BlocksOnly")
+            BLOCKS_ONLY,
             /** Any other reason not to be ready, also one that a later version has added. */
             @JsonEnumDefaultValue
             @JsonProperty("Other")
@@ -266,6 +287,11 @@ public record NodeStatus(
 
         public Readiness {
             code = requireNonNullElseGet(code, () -> EarlierReasons.ofReadiness(ready, reason));
+        }
+
+        /** Creates the readiness of a node that does not abstain. */
+        public Readiness(boolean ready, String reason, Readiness.Code code) {
+            this(ready, reason, code, Optional.empty());
         }
 
         private static Readiness untold(boolean synced) {

@@ -15,8 +15,18 @@ import java.util.Set;
 
 /** An input to the node's state machine. */
 public sealed interface NodeEvent {
-    /** Starts the node. This is the first event and occurs once. */
-    record Started() implements NodeEvent {}
+    /**
+     * Starts the node. This is the first event and occurs once.
+     *
+     * @param disk what a platform knows about the disk by now. Only here does {@link DiskState#UNVERIFIED} come before
+     *     the key signs
+     */
+    record Started(Optional<DiskState> disk) implements NodeEvent {
+        /** Starts a node that judges its disk by the store alone. */
+        public Started() {
+            this(Optional.empty());
+        }
+    }
 
     /** An event about a connection or the configured peers. */
     record Peers(PeerEvent event) implements NodeEvent {}
@@ -66,6 +76,9 @@ public sealed interface NodeEvent {
 
     /** A platform says whether the chain has blocks, or may have, so that no voter must decide the first one again. */
     record HistoryKnown(boolean hasHistory) implements NodeEvent {}
+
+    /** A platform says what it has learned about the node's disk since the start. */
+    record DiskKnown(DiskState state) implements NodeEvent {}
 
     /** Replaces the list of masternodes that the node's owner endorses for a seat. */
     record Endorsed(Set<NodeId> masternodes) implements NodeEvent {

@@ -79,6 +79,12 @@ public sealed interface NodeReport extends NodeAction {
     /** A certified block does not apply to this node's UTXO set. The node stops signing until the set is rebuilt. */
     record UtxoMismatch(long height, String reason) implements NodeReport {}
 
+    /**
+     * The store no longer depends on what a platform has said about its disk: the key has a signing record after {@link
+     * DiskState#FIRST}, or has waited out {@link DiskState#UNVERIFIED} as a lost disk. That is durable by now.
+     */
+    record DiskSettled() implements NodeReport {}
+
     record Halted(String reason) implements NodeReport {}
 
     /** The node has committed a rewind block, which begins the voter set with this number. */
