@@ -42,7 +42,7 @@
     <!-- In virtual machines, tests mostly wait for memory. The flag exists only on Linux. -->
     <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
     <!-- The version of all modules, programs and images. VersionTest names the manifests that repeat it. -->
-    <revision>1.7.0</revision>
+    <revision>1.8.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The timestamp of archive entries, for reproducible builds. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>

@@ -5,7 +5,7 @@ kind: TimeNetwork
 metadata:
   name: busy
 spec:
-  image: time-node:1.7.0
+  image: time-node:1.8.0
   chain:
     network: Testnet
     blockInterval: 2s

@@ -20,7 +20,7 @@ kind: TimeNetwork
 metadata:
   name: mainnet
 spec:
-  image: time-node:1.7.0
+  image: time-node:1.8.0
   chain:
     network: Mainnet
     blockInterval: 10m

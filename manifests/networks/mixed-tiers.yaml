@@ -4,7 +4,7 @@ kind: TimeNetwork
 metadata:
   name: mixed-tiers
 spec:
-  image: time-node:1.7.0
+  image: time-node:1.8.0
   chain:
     network: Testnet
   masternodes:

@@ -26,7 +26,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: time-operator}
       containers:
         - name: operator
-          image: time-operator:1.7.0
+          image: time-operator:1.8.0
           imagePullPolicy: IfNotPresent
           ports:
             - {name: http, containerPort: 8080}

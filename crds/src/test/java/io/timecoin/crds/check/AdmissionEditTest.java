@@ -17,7 +17,7 @@ class AdmissionEditTest {
             kind: TimeNetwork
             metadata: {name: testnet}
             spec:
-              image: time-node:1.7.0
+              image: time-node:1.8.0
               chain: {network: Testnet, %s}
               masternodes: [{name: gold, tier: Gold, replicas: 4}]
             """;

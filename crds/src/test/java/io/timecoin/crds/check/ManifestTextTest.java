@@ -18,7 +18,7 @@ class ManifestTextTest {
             kind: TimeNetwork
             metadata: {name: testnet}
             spec:
-              image: time-node:1.7.0
+              image: time-node:1.8.0
               chain: {network: Testnet}
               masternodes:
                 - {name: gold, tier: Gold, replicas: &count 3}

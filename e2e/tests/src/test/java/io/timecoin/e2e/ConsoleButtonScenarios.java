@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
  * state.
  */
 abstract class ConsoleButtonScenarios {
-    private static final String FIRST = "time-node:1.7.0";
-    private static final String SECOND = "time-node:1.7.1";
-    private static final String THIRD = "time-node:1.7.8";
+    private static final String FIRST = "time-node:1.8.0";
+    private static final String SECOND = "time-node:1.8.1";
+    private static final String THIRD = "time-node:1.8.8";
 
     private final Timenet timenet;
     @AutoClose private final TestBrowser browser = TestBrowser.open();

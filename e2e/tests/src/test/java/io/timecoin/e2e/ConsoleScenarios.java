@@ -222,7 +222,7 @@ abstract class ConsoleScenarios {
         try (TestBrowser.Window window = browser.newWindow()) {
             Page page = window.page(keyedAddress);
             new ConsoleTab(page).follow("Rollout");
-            StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.7.1");
+            StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.8.1");
             assertThat(page.locator(".node.busy").first()).isVisible();
             page.locator("#pause").click();
             assertThat(page.locator("#resume")).isVisible();
@@ -237,17 +237,17 @@ abstract class ConsoleScenarios {
             assertThat(page.locator(".waves > .current .gates .waits").first()).isVisible();
 
             timenet.run("up").succeeded();
-            assertThat(page.locator("#image")).hasText("time-node:1.7.1");
+            assertThat(page.locator("#image")).hasText("time-node:1.8.1");
             assertThat(page.locator("#step")).hasText("Complete");
-            assertThat(status().version()).isEqualTo("1.7.1");
+            assertThat(status().version()).isEqualTo("1.8.1");
             upgrade.finish();
 
-            timenet.run("image", "build", "time-node:1.7.9", "--env", "TIME_NETWORK=Mainnet").succeeded();
-            assertThat(timenet.run("upgrade", "--image", "time-node:1.7.9").exitCode()).isOne();
+            timenet.run("image", "build", "time-node:1.8.9", "--env", "TIME_NETWORK=Mainnet").succeeded();
+            assertThat(timenet.run("upgrade", "--image", "time-node:1.8.9").exitCode()).isOne();
 
             RolloutStatus failed = Objects.requireNonNull(status().rollout());
             assertThat(page.locator("#step")).hasText("Rolled back");
-            assertThat(page.locator("#image")).hasText("time-node:1.7.1");
+            assertThat(page.locator("#image")).hasText("time-node:1.8.1");
             assertThat(page.locator("#pause")).isDisabled();
             assertThat(page.locator(".node.failed")).containsText(Objects.requireNonNull(failed.failure()));
             assertThat(page.locator("#history tbody tr").first()).containsText("Rolled back");

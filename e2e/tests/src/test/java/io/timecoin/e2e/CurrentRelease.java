@@ -16,7 +16,7 @@ import java.util.List;
  * @param nodeConfig the configuration of the node image, as pushed
  */
 public record CurrentRelease(String registry, JsonNode nodeIndex, JsonNode nodeConfig) {
-    public static final String VERSION = "1.7.0";
+    public static final String VERSION = "1.8.0";
 
     private static final Path FOLDER = Path.of("target", "release").toAbsolutePath();
 

@@ -34,7 +34,7 @@ class FirstBlockIT {
      */
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(100);
 
-    private static final String VERSION = "1.7.1";
+    private static final String VERSION = "1.8.1";
     private static final String IMAGE = "time-node:" + VERSION;
 
     private final Timenet timenet;

@@ -28,7 +28,7 @@ final class HostPackages {
                 """,
                 packages.toString(),
                 "next.deb",
-                "1.7.1");
+                "1.8.1");
         return packages;
     }
 }

@@ -33,15 +33,15 @@ class ImageBuildIT {
         String said = timenet.run("image", "build").succeeded().output();
 
         assertThat(said)
-                .contains("built time-node:1.7.0", "wrote time-node:1.7.0 to ", "wrote time-operator:1.7.0 to ");
-        assertThat(timenet.run("image", "ls").succeeded().output()).contains("time-node:1.7.0");
+                .contains("built time-node:1.8.0", "wrote time-node:1.8.0 to ", "wrote time-operator:1.8.0 to ");
+        assertThat(timenet.run("image", "ls").succeeded().output()).contains("time-node:1.8.0");
     }
 
     @Test
     void theArchiveOfANodeIsSmall() throws Exception {
         Path archive = folder.resolve("node.tar");
 
-        timenet.run("image", "build", "time-node:1.7.0", "--output", archive.toString()).succeeded();
+        timenet.run("image", "build", "time-node:1.8.0", "--output", archive.toString()).succeeded();
 
         assertThat(Files.size(archive)).isPositive().isLessThanOrEqualTo(NODE_BYTES);
     }
@@ -52,13 +52,13 @@ class ImageBuildIT {
             String java = registry.pushJavaIndex();
             registry.requireLogin(folder);
 
-            push(registry.address() + "/time/time-node:1.7.0", java).succeeded();
-            push(registry.address() + "/time/time-operator:1.7.0", java).succeeded();
+            push(registry.address() + "/time/time-node:1.8.0", java).succeeded();
+            push(registry.address() + "/time/time-operator:1.8.0", java).succeeded();
 
-            JsonNode node = config(registry, "time/time-node", "1.7.0");
+            JsonNode node = config(registry, "time/time-node", "1.8.0");
             assertRunsJavaAsNobody(node);
             assertThat(node.path("Volumes").has("/var/lib/time")).as("a volume for the chain in %s", node).isTrue();
-            assertRunsJavaAsNobody(config(registry, "time/time-operator", "1.7.0"));
+            assertRunsJavaAsNobody(config(registry, "time/time-operator", "1.8.0"));
         }
     }
 
@@ -80,7 +80,7 @@ class ImageBuildIT {
         assertThat(config.path("Env").valueStream().map(JsonNode::asText))
                 .as("settings of the base stay")
                 .contains("JAVA_VERSION=25");
-        assertThat(config.path("Labels").path("org.opencontainers.image.version").asText()).isEqualTo("1.7.0");
+        assertThat(config.path("Labels").path("org.opencontainers.image.version").asText()).isEqualTo("1.8.0");
     }
 
     @Test
@@ -90,11 +90,11 @@ class ImageBuildIT {
             address = registry.address();
         }
 
-        CommandResult answer = push(address + "/time-node:1.7.0", address + "/java:25");
+        CommandResult answer = push(address + "/time-node:1.8.0", address + "/java:25");
 
         assertThat(answer.exitCode()).isEqualTo(1);
         assertThat(answer.output())
-                .contains("image " + address + "/time-node:1.7.0 was not written", "refused")
+                .contains("image " + address + "/time-node:1.8.0 was not written", "refused")
                 .doesNotContain("Exception", "\tat ");
     }
 }

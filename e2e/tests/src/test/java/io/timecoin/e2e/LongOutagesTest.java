@@ -80,7 +80,7 @@ class LongOutagesTest {
         kind: TimeNetwork
         metadata: {name: testnet}
         spec:
-          image: time-node:1.7.0
+          image: time-node:1.8.0
           chain: {network: Testnet, blockInterval: %ds}
           masternodes: [{name: free, tier: Free, replicas: %d}]
         """

@@ -48,9 +48,9 @@ class ReleaseIT {
 
     @Test
     void theProgramsOfTheArchiveRunWithoutAJdk() {
-        assertThat(installed("timenet", "--version")).startsWith("timenet 1.7.0");
-        assertThat(installed("time-cli", "--version")).startsWith("time-cli 1.7.0");
-        assertThat(installed("time-node", "--version")).startsWith("time-node 1.7.0");
+        assertThat(installed("timenet", "--version")).startsWith("timenet 1.8.0");
+        assertThat(installed("time-cli", "--version")).startsWith("time-cli 1.8.0");
+        assertThat(installed("time-node", "--version")).startsWith("time-node 1.8.0");
     }
 
     @Test
@@ -62,7 +62,7 @@ class ReleaseIT {
 
     @Test
     void theArchiveHasTheExamplesAndBuildsTheOperatorsImage(@TempDir Path home) throws Exception {
-        Path install = folder.resolve("unpacked/time-1.7.0");
+        Path install = folder.resolve("unpacked/time-1.8.0");
         assertThat(install.resolve("share/doc/time-node/examples/testnet.yaml")).isNotEmptyFile();
         try (LoopbackRegistry images = new LoopbackRegistry(home)) {
             run(
@@ -71,19 +71,19 @@ class ReleaseIT {
                     "timenet",
                     "image",
                     "build",
-                    images.address() + "/time-operator:1.7.0",
+                    images.address() + "/time-operator:1.8.0",
                     "--push",
                     "--base",
                     images.pushJava());
 
-            assertThat(images.manifest("time-operator", "1.7.0")).isPresent();
+            assertThat(images.manifest("time-operator", "1.8.0")).isPresent();
         }
     }
 
     /** Only the OS name is faked. The native libraries are the Linux ones that a macOS build would fetch. */
     @Test
     void onMacOsAnImageForKindStandsOnALinuxJava(@TempDir Path home) throws Exception {
-        Path install = folder.resolve("unpacked/time-1.7.0");
+        Path install = folder.resolve("unpacked/time-1.8.0");
         Path natives = install.resolve("lib/time-coin").resolve(Distribution.NATIVES);
         Files.createSymbolicLink(
                 natives.resolveSibling("native-" + Architecture.current().label()), natives.getFileName());
@@ -96,7 +96,7 @@ class ReleaseIT {
                             "timenet",
                             "image",
                             "build",
-                            "time-node:1.7.0",
+                            "time-node:1.8.0",
                             "--output=" + archive,
                             "--base=" + images.pushJava());
             build.environment().put("JAVA_TOOL_OPTIONS", "-Dos.name=Darwin");
@@ -111,7 +111,7 @@ class ReleaseIT {
     /** Follows install.md, Upgrade to a new release. */
     @Test
     void aNetworkOfAnEarlierArchiveIsUpgradedAndOutlivesIt(@TempDir Path home) throws IOException {
-        Path current = folder.resolve("unpacked/time-1.7.0");
+        Path current = folder.resolve("unpacked/time-1.8.0");
         Path earlier = earlierArchive(current, home);
         Path manifest =
                 Files.writeString(
@@ -130,9 +130,9 @@ class ReleaseIT {
         try (PortClaim ports = PortClaim.any(3)) {
             run(earlier, home, "timenet", "up", manifest.toString(), "--port-base=" + ports.block().base());
 
-            assertThat(run(current, home, "timenet", "up")).contains("timenet upgrade --image time-node:1.7.0");
-            assertThat(run(current, home, "timenet", "upgrade", "--image", "time-node:1.7.0"))
-                    .contains("RolloutComplete: time-node:1.7.0")
+            assertThat(run(current, home, "timenet", "up")).contains("timenet upgrade --image time-node:1.8.0");
+            assertThat(run(current, home, "timenet", "upgrade", "--image", "time-node:1.8.0"))
+                    .contains("RolloutComplete: time-node:1.8.0")
                     .doesNotContain("same build");
             assertThat(Processes.runningFrom(earlier)).isEmpty();
 
@@ -179,7 +179,7 @@ class ReleaseIT {
 
     @Test
     void everyCommandHasAManPage() throws IOException {
-        Path pages = folder.resolve("unpacked/time-1.7.0/share/man/man1");
+        Path pages = folder.resolve("unpacked/time-1.8.0/share/man/man1");
 
         assertThat(pages.resolve("timenet-image-build.1"))
                 .content()
@@ -196,7 +196,7 @@ class ReleaseIT {
 
         assertThat(debian.resolve("control"))
                 .content()
-                .contains("Version: 1.7.0\n")
+                .contains("Version: 1.8.0\n")
                 .containsPattern("Depends: .*libstdc\\+\\+6")
                 .containsPattern("Installed-Size: \\d+\n");
         assertThat(debian.resolve("postinst")).isExecutable();
@@ -221,14 +221,14 @@ class ReleaseIT {
     @Test
     void aNodeOfTheImageReportsTheVersionThatANetworkAsksFor() {
         assertThat(release.nodeConfig().at("/config/Env").valueStream().map(JsonNode::asText))
-                .contains("TIME_VERSION=1.7.0");
+                .contains("TIME_VERSION=1.8.0");
     }
 
     /**
      * With HOME alone, a program would first print a notice if the user who runs the tests has a network or a wallet.
      */
     private static String installed(String program, String... arguments) {
-        ProcessBuilder command = bare(folder.resolve("unpacked/time-1.7.0"), folder, program, arguments);
+        ProcessBuilder command = bare(folder.resolve("unpacked/time-1.8.0"), folder, program, arguments);
         command.environment().putAll(Directories.of(Map.of(), folder).asEnvironment());
         return Command.run(command);
     }

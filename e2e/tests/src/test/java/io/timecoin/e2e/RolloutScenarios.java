@@ -62,7 +62,7 @@ abstract class RolloutScenarios {
 
     private CommandResult upWithHeldVariable(String name, String value) throws IOException {
         String file =
-                Files.readString(sameFileWithImageAndHold("time-node:1.7.0"))
+                Files.readString(sameFileWithImageAndHold("time-node:1.8.0"))
                         .replace("replicas: 1}", "replicas: 1, env: [{name: %s, value: %s}]}".formatted(name, value));
         return timenet.run("up", Files.writeString(timenet.file("env.yaml"), file).toString());
     }
@@ -76,7 +76,7 @@ abstract class RolloutScenarios {
     void anUpgradeUnderLoadSurvivesItsSupervisorAndIsRolledBackOnRequest() throws Exception {
         long before = nodes.getFirst().height();
         JsonNode token = printedAccess().path("token");
-        Path upgraded = sameFileWithImageAndHold("time-node:1.7.1");
+        Path upgraded = sameFileWithImageAndHold("time-node:1.8.1");
 
         Load.during(
                 timenet.start(Load.arguments(20)),
@@ -89,9 +89,9 @@ abstract class RolloutScenarios {
                             .contains("RolloutPromoted", "RolloutComplete");
                 });
 
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.7.1"));
+        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.8.1"));
         TimeNetworkStatus after = status();
-        assertThat(after.version()).isEqualTo("1.7.1");
+        assertThat(after.version()).isEqualTo("1.8.1");
         assertThat(after.history().getFirst().waves()).isEqualTo(MASTERNODES);
         assertThat(nodes.getFirst().height()).isGreaterThan(before);
         assertOneHash();
@@ -108,7 +108,7 @@ abstract class RolloutScenarios {
         assertThat(nodes)
                 .extracting(node -> node.status().orElseThrow())
                 .allSatisfy(node -> {
-                    assertThat(node.version()).isEqualTo("1.7.0");
+                    assertThat(node.version()).isEqualTo("1.8.0");
                     assertThat(node.handshakes().failedWithStrangers()).isPositive();
                 });
     }
@@ -145,14 +145,14 @@ abstract class RolloutScenarios {
     }
 
     private void startAnUpgradeAndKillTheSupervisor() {
-        RunningCommand upgrade = timenet.startProcess("upgrade", "--image", "time-node:1.7.1");
+        RunningCommand upgrade = timenet.startProcess("upgrade", "--image", "time-node:1.8.1");
         Eventually.await(
                 "a masternode with the new version",
-                () -> nodes.stream().anyMatch(node -> node.version().equals("1.7.1")));
+                () -> nodes.stream().anyMatch(node -> node.version().equals("1.8.1")));
         assertThat(upgrade.terminate().output())
                 .contains("it continues in the background", "timenet status --watch -n testnet");
         timenet.killSupervisor();
-        assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.7.0"));
+        assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.8.0"));
     }
 
     private TimeNetworkStatus status() {
@@ -162,7 +162,7 @@ abstract class RolloutScenarios {
     private Path sameFileWithImageAndHold(String image) throws IOException {
         String file =
                 Files.readString(timenet.testnet())
-                        .replace("time-node:1.7.0", image)
+                        .replace("time-node:1.8.0", image)
                         .replace("  rollout:\n", "  rollout:\n    canary: 1\n    promotion: Manual\n");
         return Files.writeString(timenet.file("changed.yaml"), file);
     }

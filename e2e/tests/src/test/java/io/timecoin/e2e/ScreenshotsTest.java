@@ -79,7 +79,7 @@ class ScreenshotsTest {
                     });
 
             new ConsoleTab(page).follow("Rollout");
-            StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.7.1");
+            StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.8.1");
             Eventually.await("the last gate of the second wave of two", () -> isLateInWave(page));
             capture(page, "rollout", ".waves");
             assertThat(page.locator(".verdict.changing:not(.troubled)")).isVisible();

@@ -16,7 +16,7 @@ import java.util.Map;
 /** This build's images, shared by all tests of a run because writing their startup caches is slow. */
 public final class SharedImages {
     /** The tag is specific to the tests, so that loading it into Docker overwrites no other image. */
-    public static final String TESTNET = "time-testnet:1.7.0-containers";
+    public static final String TESTNET = "time-testnet:1.8.0-containers";
 
     private SharedImages() {}
 
@@ -40,24 +40,24 @@ public final class SharedImages {
         private static Path build() {
             CliContext context = machine();
             ImageSource source = new ImageSource(context);
-            for (String version : List.of("1.7.0", "1.7.1")) {
+            for (String version : List.of("1.8.0", "1.8.1")) {
                 source.build(new ImageReference("time-node", version), Map.of());
             }
             return context.directories().images();
         }
     }
 
-    /** The directory with the local images {@code time-node:1.7.0} and {@code 1.7.1}. */
+    /** The directory with the local images {@code time-node:1.8.0} and {@code 1.8.1}. */
     static Path ofNodes() {
         return OfNodes.FOLDER;
     }
 
     private static final class OfProduct {
         private static final List<Path> ARCHIVES =
-                List.of(archive("time-node:1.7.0", Map.of()), archive("time-operator:1.7.0", Map.of()));
+                List.of(archive("time-node:1.8.0", Map.of()), archive("time-operator:1.8.0", Map.of()));
     }
 
-    /** The archives of {@code time-node:1.7.0} and {@code time-operator:1.7.0}. */
+    /** The archives of {@code time-node:1.8.0} and {@code time-operator:1.8.0}. */
     public static List<Path> productArchives() {
         return OfProduct.ARCHIVES;
     }

@@ -42,7 +42,7 @@ final class ThreeOwners implements AutoCloseable, Reportable {
             kind: TimeNetwork
             metadata: {name: testnet}
             spec:
-              image: time-node:1.7.0
+              image: time-node:1.8.0
               chain: {network: Testnet, blockInterval: 5s, admission: Free}
               masternodes: [{name: free, tier: Free, replicas: 4}]
             """;

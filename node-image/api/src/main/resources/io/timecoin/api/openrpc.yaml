@@ -3,7 +3,7 @@
 openrpc: 1.3.2
 info:
   title: TIME Coin node
-  version: 1.7.0
+  version: 1.8.0
   description: >-
     JSON-RPC 2.0 over HTTP POST at / and /rpc (single calls, batches of up to 100, notifications), and over a WebSocket
     at /ws, where subscriptions work too. Present the node's cookie or token as "Authorization: Bearer SECRET", or as the

@@ -20,7 +20,7 @@ import org.testcontainers.utility.MountableFile;
  * A network of real masternodes in one container, with ten funded accounts.
  *
  * <pre>{@code
- * try (var testnet = new TimeTestnetContainer("time-testnet:1.7.0")) {
+ * try (var testnet = new TimeTestnetContainer("time-testnet:1.8.0")) {
  *     testnet.start();
  *     List<String> accounts = testnet.getAccounts();
  *     testnet.pay(accounts.get(0), accounts.get(1), new BigDecimal("12.5"));

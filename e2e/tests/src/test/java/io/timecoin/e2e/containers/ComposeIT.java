@@ -37,9 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
 class ComposeIT {
     /** The tags are specific to this test, so that it overwrites no other image. */
-    private static final String IMAGE = "time-node:1.7.0-containers";
+    private static final String IMAGE = "time-node:1.8.0-containers";
 
-    private static final String NEXT_IMAGE = "time-node:1.7.1-containers";
+    private static final String NEXT_IMAGE = "time-node:1.8.1-containers";
     private static final List<String> MASTERNODES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
 
     /** The first address of the documented recovery phrase. */
@@ -131,10 +131,10 @@ class ComposeIT {
 
         compose("--file", upgrade.toString(), "up", "--detach", "free-0");
 
-        Eventually.await("free-0 reports its new version", () -> node("free-0").version().equals("1.7.1-containers"));
+        Eventually.await("free-0 reports its new version", () -> node("free-0").version().equals("1.8.1-containers"));
         awaitBlocks(1);
         assertThat(node("free-0").height()).isGreaterThan(before);
-        assertThat(node("gold-0").version()).isEqualTo("1.7.0-containers");
+        assertThat(node("gold-0").version()).isEqualTo("1.8.0-containers");
     }
 
     /** Waits until every node is this many blocks above the first node's current height. */

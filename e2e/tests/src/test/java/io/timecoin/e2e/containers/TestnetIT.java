@@ -73,7 +73,7 @@ class TestnetIT {
 
         String output =
                 new OutsideProject(folder)
-                        .test(java17.get(), example("xml"), example("java").replace("time-testnet:1.7.0", IMAGE));
+                        .test(java17.get(), example("xml"), example("java").replace("time-testnet:1.8.0", IMAGE));
 
         assertThat(output).contains("Java version: 17", "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     }
@@ -88,7 +88,7 @@ class TestnetIT {
                         kind: TimeNetwork
                         metadata: {name: own}
                         spec:
-                          image: time-node:1.7.0
+                          image: time-node:1.8.0
                           chain: {network: Mainnet}
                           masternodes: [{name: own, tier: Gold, replicas: 3}]
                         """);

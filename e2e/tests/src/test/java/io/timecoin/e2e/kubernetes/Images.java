@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 
 /** The images that the tests use, built from this checkout once for all clusters. */
 final class Images {
-    static final String NODE = "time-node:1.7.0";
-    static final String NEXT_NODE = "time-node:1.7.1";
+    static final String NODE = "time-node:1.8.0";
+    static final String NEXT_NODE = "time-node:1.8.1";
 
     /** Its nodes claim to belong to another network, so all their handshakes fail. */
-    static final String FOREIGN_NODE = "time-node:1.7.2";
+    static final String FOREIGN_NODE = "time-node:1.8.2";
 
     static final String NOWHERE = "time-node:9.9.9";
 

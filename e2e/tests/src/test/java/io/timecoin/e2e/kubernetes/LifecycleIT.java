@@ -105,7 +105,7 @@ class LifecycleIT {
         network.awaitComplete();
 
         assertThat(other.uids()).isEqualTo(before);
-        assertThat(other.status().version()).isEqualTo("1.7.0");
+        assertThat(other.status().version()).isEqualTo("1.8.0");
         network.assertOneHash();
         other.assertOneHash();
 

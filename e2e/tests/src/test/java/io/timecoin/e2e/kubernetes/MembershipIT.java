@@ -69,8 +69,8 @@ class MembershipIT {
         first.upgradeTo(Images.NEXT_NODE);
         second.upgradeTo(Images.NEXT_NODE);
 
-        assertThat(first.awaitComplete().version()).isEqualTo("1.7.1");
-        assertThat(second.awaitComplete().version()).isEqualTo("1.7.1");
+        assertThat(first.awaitComplete().version()).isEqualTo("1.8.1");
+        assertThat(second.awaitComplete().version()).isEqualTo("1.8.1");
         Eventually.await(
                 "a connection with each masternode of the first owner",
                 () -> second.node("free-0").filter(node -> node.peers().size() == 4).isPresent());
@@ -99,7 +99,7 @@ class MembershipIT {
         kind: TimeNetwork
         metadata: {name: testnet, namespace: %s}
         spec:
-          image: time-node:1.7.0
+          image: time-node:1.8.0
           chain:
             network: Testnet
             join: {genesisHash: "%s", trusted: {height: %d, hash: "%s"}}

@@ -56,7 +56,7 @@ class RolloutIT {
     @BeforeAll
     void bringUp() {
         assertThat(run("up", timenet.testnet().toString()).succeeded().output())
-                .contains("RolloutComplete", "testnet  Running  version 1.7.0", "connections 6/6");
+                .contains("RolloutComplete", "testnet  Running  version 1.8.0", "connections 6/6");
     }
 
     @AfterAll
@@ -82,15 +82,15 @@ class RolloutIT {
         assertEveryMasternodeIsReplacedOnce();
 
         assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output()).contains("nothing to do");
-        assertThat(printedStatus().version()).isEqualTo("1.7.1");
+        assertThat(printedStatus().version()).isEqualTo("1.8.1");
         assertThat(run("up", timenet.testnet().toString(), "-o", "json").succeeded().output())
                 .contains(
-                        "testnet stays with time-node:1.7.1",
+                        "testnet stays with time-node:1.8.1",
                         "http://testnet-rpc." + network.namespace() + ".svc:24101")
                 .containsPattern("\"token\" : \"[0-9a-f]{64}\"");
 
         run("rollback").succeeded();
-        assertThat(printedStatus().version()).isEqualTo("1.7.0");
+        assertThat(printedStatus().version()).isEqualTo("1.8.0");
     }
 
     private void assertEveryMasternodeIsReplacedOnce() {
@@ -100,14 +100,14 @@ class RolloutIT {
 
             TimeNetworkStatus after = network.awaitComplete();
 
-            assertThat(after.version()).isEqualTo("1.7.1");
+            assertThat(after.version()).isEqualTo("1.8.1");
             assertThat(TestNetwork.lastRollout(after).waves()).isEqualTo(4);
             assertThat(TestNetwork.MASTERNODES)
                     .allSatisfy(node ->
                             assertThat(pods.made(network.pod(node))).as("Pods that %s has had", node).isEqualTo(2));
         }
         assertThat(network.height()).isGreaterThan(height);
-        assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, "1.7.1"));
+        assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, "1.8.1"));
         network.assertEncrypted();
         network.assertOneHash();
     }

@@ -129,7 +129,7 @@ final class TestNetwork implements Reportable {
         kind: TimeNetwork
         metadata: {name: %s, namespace: %s}
         spec:
-          image: time-node:1.7.0
+          image: time-node:1.8.0
           chain: {network: Testnet, blockInterval: 4s, admission: Free}
           masternodes:
           - {name: gold, tier: Gold, replicas: 1, %3$s}

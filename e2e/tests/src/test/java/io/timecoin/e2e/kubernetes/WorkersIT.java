@@ -52,7 +52,7 @@ class WorkersIT {
     private static final ExternalProgram DOCKER = ExternalProgram.of("docker", "install docker and put it in PATH");
 
     /** Healthy until the test kills its processes. */
-    private static final String CRASHING_NODE = "time-node:1.7.3";
+    private static final String CRASHING_NODE = "time-node:1.8.3";
 
     private static final String RPC_POOL_AND_HOLD =
             """
@@ -158,7 +158,7 @@ class WorkersIT {
 
             assertThat(client.failures()).isEmpty();
             client.settle();
-            assertThat(after.version()).isEqualTo("1.7.1");
+            assertThat(after.version()).isEqualTo("1.8.1");
             assertThat(TestNetwork.lastRollout(after).waves()).isGreaterThan(1);
         }
         network.assertOneHash();

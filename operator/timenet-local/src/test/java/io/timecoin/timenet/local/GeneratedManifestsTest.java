@@ -62,7 +62,7 @@ class GeneratedManifestsTest {
             kind: TimeNetwork
             metadata: {name: testnet}
             spec:
-              image: time-node:1.7.0
+              image: time-node:1.8.0
               chain: {network: Testnet}
               masternodes: [{name: gold, tier: Gold}, {name: bronze, tier: Bronze, replicas: 3}]
             """;

@@ -77,7 +77,7 @@ public final class TimenetCommand {
                             new Task("In a checkout", "test", "sim", "bench", "release")),
                     List.of(
                             "timenet up",
-                            "timenet upgrade time-node:1.7.1",
+                            "timenet upgrade time-node:1.8.1",
                             "timenet up --on kind -f manifests/networks/testnet.yaml"));
 
     /** Words from other tools, and the commands that do their job. */

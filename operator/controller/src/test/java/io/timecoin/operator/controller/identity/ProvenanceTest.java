@@ -68,7 +68,7 @@ class ProvenanceTest {
                         kind: TimeNetwork
                         metadata: {name: testnet}
                         spec:
-                          image: time-node:1.7.0
+                          image: time-node:1.8.0
                           chain: {network: Testnet, firstRuleSet: %d}
                           masternodes: [{name: gold, tier: Gold, replicas: 4}]
                         """

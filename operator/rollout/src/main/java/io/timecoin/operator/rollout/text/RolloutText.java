@@ -12,7 +12,7 @@ public final class RolloutText {
 
     private RolloutText() {}
 
-    /** Names the change, such as {@code time-node:1.7.1} or {@code the change of masternodes[free].resources}. */
+    /** Names the change, such as {@code time-node:1.8.1} or {@code the change of masternodes[free].resources}. */
     public static String change(RolloutStatus rollout) {
         List<String> others = rollout.changes().stream().filter(path -> !path.equals(IMAGE)).toList();
         if (others.isEmpty()) {

@@ -46,7 +46,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
             paramLabel = "IMAGE",
             arity = "0..*",
             description =
-                    "name:tag, such as time-node:1.7.1, time-operator:1.7.0 or time-testnet:1.7.0, or only a node's "
+                    "name:tag, such as time-node:1.8.1, time-operator:1.8.0 or time-testnet:1.8.0, or only a node's "
                             + "tag. Nodes report the tag as their version.")
     private List<String> names = new ArrayList<>();
 

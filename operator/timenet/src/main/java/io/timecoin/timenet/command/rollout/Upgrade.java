@@ -28,7 +28,7 @@ public final class Upgrade extends RolloutCommand {
     @Option(
             names = "--image",
             paramLabel = "NAME:TAG",
-            description = "The image, such as time-node:1.7.1; built from this checkout if missing.")
+            description = "The image, such as time-node:1.8.1; built from this checkout if missing.")
     private Optional<String> option = Optional.empty();
 
     @Parameters(arity = "0..1", paramLabel = "IMAGE", description = "The image, in place of --image.")
