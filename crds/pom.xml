@@ -71,14 +71,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <!-- Removed since the last release. The manual never showed it. -->
-            <excludes>
-              <exclude>io.timecoin.crds.v1alpha1.status.ProofStatus#withFirstBlock(long)</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
       </plugin>
     </plugins>
   </build>

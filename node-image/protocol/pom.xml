@@ -46,15 +46,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <!-- Removed since the last release. The manual never showed them. -->
-            <excludes>
-              <exclude>io.timecoin.node.masternode.AdmissionRule#admits(io.timecoin.node.masternode.MasternodeTier)</exclude>
-              <exclude>io.timecoin.node.chain.RuleSet#allowsLongChains()</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
       </plugin>
       <!-- Golden vectors and the readers of the manual are shared with the tests of other modules. -->
       <plugin>

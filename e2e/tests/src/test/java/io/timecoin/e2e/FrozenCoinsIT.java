@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The network that the previous release stored runs that release, and freezes a coin. It is upgraded under payments,
- * activates rule set 4 once its owner has named the rivals, replaces a voter, and frees a second coin by itself.
+ * The network that release 1.6.0 stored runs that release, and freezes a coin. It is upgraded under payments, activates
+ * rule set 4 once its owner has named the rivals, replaces a voter, and frees a second coin by itself.
  */
 class FrozenCoinsIT {
     private static final JsonMapper JSON = new JsonMapper();
@@ -85,7 +85,7 @@ class FrozenCoinsIT {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void theStoredNetworkActivatesRuleSetFourReplacesAVoterAndFreesItsCoins() throws Exception {
-        runThePreviousRelease();
+        runTheReleaseWithRuleSetThree();
         Rivals old = spendTwice(5 * TIME);
         assertThat(old.balance().at("/unspendable/0").has("free_at")).as("locks of rule set 3 never end").isFalse();
 
@@ -114,17 +114,17 @@ class FrozenCoinsIT {
         assertThat(json(wallet, "wallet", "balance", "--gap=20").path("unspendable")).isEmpty();
     }
 
-    private void runThePreviousRelease() throws IOException {
-        timenet.restoreReleased(PreviousRelease.COMMIT);
-        timenet.copyImages(PreviousRelease.require().images(), "time-node/" + PreviousRelease.VERSION);
+    private void runTheReleaseWithRuleSetThree() throws IOException {
+        PreviousRelease old = PreviousRelease.requireBeforeRuleSet4();
+        timenet.restoreReleased(old.commit());
+        timenet.copyImages(old.images(), "time-node/" + old.version());
         timenet.copyImages(SharedImages.ofNodes(), "time-node/" + CurrentRelease.VERSION);
 
         timenet.run("up").succeeded();
 
         assertThat(voters())
                 .hasSize(5)
-                .allSatisfy(
-                        voter -> assertThat(status(voter).orElseThrow().commit()).startsWith(PreviousRelease.COMMIT));
+                .allSatisfy(voter -> assertThat(status(voter).orElseThrow().commit()).startsWith(old.commit()));
     }
 
     private void activateAfterForgetting(List<String> rivals) {

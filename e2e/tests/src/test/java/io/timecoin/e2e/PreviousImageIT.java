@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Creates a network with the node of the previous release, which cannot read a genesis that names its rule set. */
+/** Creates a network with the node of release 1.6.0, which cannot read a genesis that names its rule set. */
 class PreviousImageIT {
     private final Path folder;
     private final Timenet timenet;
@@ -26,8 +26,8 @@ class PreviousImageIT {
 
     @Test
     void theRefusalNamesTheFieldWithWhichTheNetworkStarts() throws IOException {
-        PreviousRelease previous = PreviousRelease.require();
-        timenet.copyImages(previous.images(), "time-node/" + PreviousRelease.VERSION);
+        PreviousRelease previous = PreviousRelease.requireBeforeRuleSet4();
+        timenet.copyImages(previous.images(), "time-node/" + previous.version());
         String example = Files.readString(previous.checkout().resolve("manifests/networks/testnet.yaml"));
 
         CommandResult refused = up(example);
@@ -37,7 +37,7 @@ class PreviousImageIT {
 
         up(example.replace("blockInterval: 2s", "blockInterval: 2s\n    firstRuleSet: 1")).succeeded();
 
-        assertThat(timenet.status().getStatus().version()).isEqualTo(PreviousRelease.VERSION);
+        assertThat(timenet.status().getStatus().version()).isEqualTo(previous.version());
     }
 
     private CommandResult up(String yaml) throws IOException {

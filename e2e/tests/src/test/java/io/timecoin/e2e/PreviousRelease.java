@@ -12,17 +12,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The release before this version, built from its commit by its own launcher. The build takes minutes, so it is kept in
- * the user's cache directory.
+ * A release before this version, built from its commit by its own launcher. The build takes minutes, so it is kept in
+ * the user's cache directory. The constants describe the latest one.
+ *
+ * @param commit as the release's programs report it
  */
-public record PreviousRelease(Path folder) {
-    public static final String VERSION = "1.6.0";
+public record PreviousRelease(String version, String commit) {
+    public static final String VERSION = "1.7.0";
     public static final String NODE_IMAGE = "time-node:" + VERSION;
 
-    /** The commit as the release's programs report it. */
-    public static final String COMMIT = "cc3321cf";
+    public static final String COMMIT = "363a602d";
+
+    private static final PreviousRelease LATEST = new PreviousRelease(VERSION, COMMIT);
+    private static final PreviousRelease BEFORE_RULE_SET_4 = new PreviousRelease("1.6.0", "cc3321cf");
+
+    private static final Path CACHE =
+            Path.of(
+                    System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
+                    "time-releases");
 
     /** The files of its checkout that its archive ships, besides the Java runtime. */
     static final List<String> PRODUCT =
@@ -32,8 +42,6 @@ public record PreviousRelease(Path folder) {
                     "time-node",
                     "operator/timenet/target/lib",
                     "node-image/time-cli/target/lib",
-                    "e2e/bench/target/time-bench.jar",
-                    "e2e/simulator/target/time-simulator.jar",
                     "node-image/node/target/time-node.jar",
                     "node-image/node/target/jvm.options",
                     "node-image/node/target/lib",
@@ -42,22 +50,32 @@ public record PreviousRelease(Path folder) {
                     "crds/timenetworks.time-coin.io.yaml",
                     "manifests");
 
-    /** Builds it if it is not cached. Skips the test in a shallow clone that lacks the commit. */
-    public static synchronized PreviousRelease require() {
-        assumeFalse(isCutOff(), "the previous release is not in this shallow clone; run git fetch --unshallow");
-        Path cache =
-                Path.of(
-                        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
-                        "time-releases");
-        PreviousRelease release = new PreviousRelease(cache.resolve(COMMIT));
+    /** Returns the latest release, built. Skips the test in a shallow clone that lacks its commit. */
+    public static PreviousRelease require() {
+        return built(LATEST);
+    }
+
+    /**
+     * Like {@link #require}, for the last release without rule set 4, which is the oldest that users may upgrade from.
+     */
+    static PreviousRelease requireBeforeRuleSet4() {
+        return built(BEFORE_RULE_SET_4);
+    }
+
+    static void buildIfAvailable() {
+        Stream.of(LATEST, BEFORE_RULE_SET_4).filter(release -> !release.isCutOff()).forEach(PreviousRelease::built);
+    }
+
+    private static synchronized PreviousRelease built(PreviousRelease release) {
+        assumeFalse(release.isCutOff(), "the previous release is not in this shallow clone; run git fetch --unshallow");
         // Other checkouts share the cache.
         try (FileChannel lock =
                         FileChannel.open(
-                                Files.createDirectories(cache).resolve("lock"),
+                                Files.createDirectories(CACHE).resolve("lock"),
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE);
                 FileLock _ = lock.lock()) {
-            Path complete = release.folder.resolve("complete");
+            Path complete = release.folder().resolve("complete");
             if (!Files.exists(complete)) {
                 release.build();
                 Files.createFile(complete);
@@ -68,14 +86,12 @@ public record PreviousRelease(Path folder) {
         return release;
     }
 
-    static void buildIfAvailable() {
-        if (!isCutOff()) {
-            require();
-        }
+    private Path folder() {
+        return CACHE.resolve(commit);
     }
 
-    private static boolean isCutOff() {
-        return git("cat-file", "-e", COMMIT).exitCode() != 0
+    private boolean isCutOff() {
+        return git("cat-file", "-e", commit).exitCode() != 0
                 && git("rev-parse", "--is-shallow-repository").output().startsWith("true");
     }
 
@@ -86,9 +102,9 @@ public record PreviousRelease(Path folder) {
     }
 
     private void build() {
-        StateFiles.deleteTree(folder);
+        StateFiles.deleteTree(folder());
         git("clone", "--quiet", "--no-checkout", ".", checkout().toString()).succeeded();
-        git("-C", checkout().toString(), "checkout", "--quiet", "--detach", COMMIT).succeeded();
+        git("-C", checkout().toString(), "checkout", "--quiet", "--detach", commit).succeeded();
         ProcessBuilder build = timenet("image", "build");
         build.environment().putAll(directories().asEnvironment());
         Command.run(build);
@@ -106,7 +122,7 @@ public record PreviousRelease(Path folder) {
 
     /** The release's built source tree. */
     public Path checkout() {
-        return folder.resolve("checkout");
+        return folder().resolve("checkout");
     }
 
     /** The container images of its node and operator. */
@@ -122,6 +138,6 @@ public record PreviousRelease(Path folder) {
     }
 
     private Directories directories() {
-        return new Directories(folder.resolve("state"), folder.resolve("data"));
+        return new Directories(folder().resolve("state"), folder().resolve("data"));
     }
 }

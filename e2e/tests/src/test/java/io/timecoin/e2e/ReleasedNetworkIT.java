@@ -110,6 +110,14 @@ class ReleasedNetworkIT {
                         72,
                         "4b30003b60c6e32d1f2047d79a5278a6e897eda1802fa845367fe949a15739d4",
                         "487.4875",
+                        1),
+                new Stored(
+                        "363a602d",
+                        "1.7.0",
+                        5,
+                        100,
+                        "a2e06f5d8665bbdba4446fc54e8519fe4da9679479c3a43f394fcb61ed317420",
+                        "487.4875",
                         1));
     }
 

@@ -44,7 +44,7 @@ class ThreeOwnersIT {
         long missed = owners.chain().missedSlots();
 
         for (int round = 1; round <= Integer.getInteger("owners.rounds", 1); round++) {
-            owners.upgrade("time-node:1.7." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
+            owners.upgrade("time-node:1.8." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
 
             if (IS_IDLE) {
                 assertThat(owners.chain().missedSlots()).as("missed slots after round %d", round).isEqualTo(missed);

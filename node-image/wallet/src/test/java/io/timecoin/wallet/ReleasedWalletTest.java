@@ -21,7 +21,21 @@ class ReleasedWalletTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String PASSPHRASE = "released-main";
 
-    record Release(String file, List<String> addresses, AddressBook book, List<Order> orders) {
+    record Release(String file, List<String> addresses, AddressBook book, List<Order> orders, ReconciliationMark mark) {
+        /** A file without a mark, whose payments carry no tag. */
+        Release(String file, List<String> addresses, AddressBook book, List<Order> orders) {
+            this(
+                    file,
+                    addresses,
+                    book,
+                    orders,
+                    new ReconciliationMark(
+                            false,
+                            0,
+                            orders.stream().map(one -> one.txids().getFirst()).findFirst(),
+                            KnownSpends.NONE));
+        }
+
         @Override
         public String toString() {
             return file;
@@ -72,7 +86,13 @@ class ReleasedWalletTest {
                         "wallet-cc3321cf",
                         List.of("TIME04z5GSz3vxX5HK21cB1suVJbhedETH9dxr"),
                         AddressBook.EMPTY,
-                        List.of(order("1b8d76e9ad60ebdd8cf6b5aa319bc2729c7124e308fc4c323fcc237186e7a182"))));
+                        List.of(order("1b8d76e9ad60ebdd8cf6b5aa319bc2729c7124e308fc4c323fcc237186e7a182"))),
+                new Release(
+                        "wallet-363a602d",
+                        List.of("TIME048ukRG5A8HEUnPgmiPaYci5cdo9T8vNnh"),
+                        AddressBook.EMPTY,
+                        List.of(order("fde21f37e7c6d8431dad1d7905db34c61b3daefff1ba4284067d0cfca4326531")),
+                        new ReconciliationMark(false, 11, Optional.empty(), new KnownSpends(15, List.of()))));
     }
 
     private static Order order(String txid) {
@@ -100,13 +120,7 @@ class ReleasedWalletTest {
             assertThat(wallet.wallet()).isEqualTo(changed);
             assertThat(wallet.wallet().book()).isEqualTo(release.book());
             assertThat(wallet.wallet().orders()).isEqualTo(release.orders());
-            assertThat(wallet.wallet().reconciliation())
-                    .isEqualTo(
-                            new ReconciliationMark(
-                                    false,
-                                    0,
-                                    release.orders().stream().map(one -> one.txids().getFirst()).findFirst(),
-                                    KnownSpends.NONE));
+            assertThat(wallet.wallet().reconciliation()).isEqualTo(release.mark());
         }
     }
 }

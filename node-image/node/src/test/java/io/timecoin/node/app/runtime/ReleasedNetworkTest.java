@@ -100,10 +100,20 @@ class ReleasedNetworkTest {
                     72,
                     "4b30003b60c6e32d1f2047d79a5278a6e897eda1802fa845367fe949a15739d4");
 
-    private static final Set<Release> WITH_ARCHIVE =
-            Set.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0, WITH_VERIFIED_MARK, OF_1_6_0);
+    /** The same steps, under rule set 4 and in store 3. */
+    private static final Release OF_1_7_0 =
+            new Release(
+                    "363a602d",
+                    "/fixture",
+                    "snapshot",
+                    5,
+                    100,
+                    "a2e06f5d8665bbdba4446fc54e8519fe4da9679479c3a43f394fcb61ed317420");
 
-    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-06T00:00:00Z");
+    private static final Set<Release> WITH_ARCHIVE =
+            Set.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0, WITH_VERIFIED_MARK, OF_1_6_0, OF_1_7_0);
+
+    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-09T00:00:00Z");
 
     static Stream<Release> releases() {
         return Stream.of(
@@ -126,7 +136,8 @@ class ReleasedNetworkTest {
                 WITH_KNOWN_PEERS,
                 OF_1_4_0,
                 WITH_VERIFIED_MARK,
-                OF_1_6_0);
+                OF_1_6_0,
+                OF_1_7_0);
     }
 
     @TempDir private Path folder;
