@@ -14,6 +14,8 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.consensus.Abstention;
+import io.timecoin.node.core.consensus.RepairMarks;
+import io.timecoin.node.core.consensus.ReplacedStore;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
@@ -108,33 +110,22 @@ public final class VirtualDisk {
 
     /** Erases everything except the signing state, like {@code time-node resync}. */
     public void clearBlocks() {
-        long stored = payments.abstainsThrough();
-        boolean mayHaveLostLocks = mayHaveLostLocks();
-        long known = Math.max(height(), record().map(ConsensusRecord::height).orElse(0L));
-        long through =
-                mayHaveLostLocks
-                        ? Abstention.afterLoss(stored, Math.max(known, origin.heightDue().getAsLong()))
-                        : Abstention.afterRepair(stored, height());
-        if (through > 0) {
-            payments.abstain(through);
-        }
-        payments.keepOnlySigningState(height(), head.hash());
-        payments.countAsAdoptedBeforeRepair(membership.branch().firstSet());
-        if (mayHaveLostLocks) {
-            payments.dropKeptHandover();
-            payments.locksLost(
-                    Math.max(
-                            payments.locksLostThrough(),
-                            Abstention.locksLostThrough(Math.max(known, origin.heightDue().getAsLong()))));
-        }
+        repair();
+    }
+
+    private RepairMarks repair() {
+        ReplacedStore old =
+                new ReplacedStore(
+                        new ReplacedStore.Head.At(height(), head.hash()),
+                        membership.number(),
+                        membership.branch().firstSet(),
+                        record().map(ConsensusRecord::height).orElse(0L),
+                        ReplacedStore.Loss.NOTHING);
+        RepairMarks marks = payments.keepOnlySigningState(old, origin.state().hash(), origin.heightDue().getAsLong());
         rewind = Optional.empty();
         rewindWitnesses = RewindWitnesses.NONE;
         startAtGenesis();
-    }
-
-    private boolean mayHaveLostLocks() {
-        return Abstention.mayHaveLostLocks(
-                payments.abstainsThrough(), payments.adoptedBeforeRepair(), height(), membership.number());
+        return marks;
     }
 
     private void startAtGenesis() {
@@ -178,11 +169,10 @@ public final class VirtualDisk {
 
     /**
      * Replaces the data with another disk's, like {@code time-node restore}: it keeps its signing state, and adds the
-     * other's locks. A lock handover counts as complete if both had completed it.
+     * other's locks.
      */
     public void restore(VirtualDisk other) {
-        long adopted = mayHaveLostLocks() ? 0 : Math.min(payments.adopted(), other.payments.adopted());
-        clearBlocks();
+        long adopted = repair().adoptedWithBackup(other.payments.adopted());
         blocks.putAll(other.blocks);
         certificatesOfPruned.putAll(other.certificatesOfPruned);
         changeHeights.addAll(other.changeHeights);

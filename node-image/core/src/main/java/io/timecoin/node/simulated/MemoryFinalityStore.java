@@ -5,6 +5,8 @@ import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.consensus.RepairMarks;
+import io.timecoin.node.core.consensus.ReplacedStore;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.FinalityStore;
@@ -183,31 +185,23 @@ public final class MemoryFinalityStore implements FinalityStore {
     }
 
     /**
-     * Erases everything except the locks, their payments, the reported ones and the abstention, and sets the
-     * certificates aside.
+     * Erases everything except the locks, their payments and the reported ones, sets the certificates aside, and stores
+     * {@link RepairMarks#afterRepair}, which it returns.
      */
-    public void keepOnlySigningState(long height, Hash head) {
-        RepairedStore reached = new RepairedStore(height, head, adopted, true);
-        repaired = Optional.of(repaired.map(earlier -> earlier.followedBy(reached)).orElse(reached));
+    public RepairMarks keepOnlySigningState(ReplacedStore old, Hash chainId, long heightDue) {
+        RepairMarks marks =
+                new RepairMarks(abstainsThrough, locksLostThrough, adopted, adoptedBeforeRepair, repaired)
+                        .afterRepair(old, chainId, heightDue);
+        abstainsThrough = marks.abstainsThrough();
+        locksLostThrough = marks.locksLostThrough();
+        adoptedBeforeRepair = marks.adoptedBeforeRepair();
+        repaired = marks.repaired();
+        adopted = 0;
         pending.keySet().forEach(txid -> certificate(txid).ifPresent(found -> beforeRepair.put(txid, found)));
         clearBlocks();
         certificates.clear();
         rivals.clear();
-        adoptedBeforeRepair = Math.max(adoptedBeforeRepair, adopted);
-        adopted = 0;
-    }
-
-    /**
-     * After {@link #keepOnlySigningState}, adds a voter set that needed no lock handover, as the first of a branch
-     * does.
-     */
-    public void countAsAdoptedBeforeRepair(long set) {
-        adoptedBeforeRepair = Math.max(adoptedBeforeRepair, set);
-    }
-
-    /** After {@link #keepOnlySigningState}, makes the key repeat its lock handover, because locks may be missing. */
-    public void dropKeptHandover() {
-        repaired = repaired.map(RepairedStore::withoutHandover);
+        return marks;
     }
 
     /** After {@link #keepOnlySigningState}, drops what a repair by release 1.5.0 does not keep. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -94,8 +93,8 @@ class CarriedPaymentsTest extends ScriptedVoters {
         handOver(List.of());
         show(payment, 1);
         repairAtHeightOne();
-        world.disk.keepOnlySigningState(2, Hash.ZERO);
-        world.disk.abstain(Abstention.afterRepair(0, 2));
+        world.repairDisk(2, Hash.ZERO);
+
         restart();
         become(Standing.CURRENT);
 
@@ -134,13 +133,13 @@ class CarriedPaymentsTest extends ScriptedVoters {
 
     @Test
     void aHigherHeadOfADroppedBranchDoesNotCostTheCertificatesOfASecondRepair() {
-        world.disk.keepOnlySigningState(2, FinalityWorld.CHAIN);
+        world.repairDisk(2, FinalityWorld.CHAIN);
         restart();
         commitRewindBlock();
         show(payment, 1);
         assertThat(finalPayments()).containsExactly(payment);
 
-        world.disk.keepOnlySigningState(1, Hash.ZERO);
+        world.repairDisk(1, Hash.ZERO);
         restart();
         commit(Hash.ZERO);
 
@@ -150,7 +149,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
     @Test
     void aStartOnTheBackupOfARehearsalKeepsTheOldHeadForTheResyncThatFollows() {
         commitRewindBlock();
-        world.disk.keepOnlySigningState(5, FinalityWorld.CHAIN);
+        world.repairDisk(5, FinalityWorld.CHAIN);
 
         restart();
 
@@ -160,7 +159,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
     @Test
     void aCertificateOfTheRestoredBranchShowsThatItIsNoRehearsal() {
         commitRewindBlock();
-        world.disk.keepOnlySigningState(5, FinalityWorld.CHAIN);
+        world.repairDisk(5, FinalityWorld.CHAIN);
         restart();
 
         show(payment, 1);
@@ -173,7 +172,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
     void aRepairOnARewoundChainKeepsItsCertificatesWhileItIsBelowItsOldHead() {
         commitRewindBlock();
         show(payment, 1);
-        world.disk.keepOnlySigningState(2, FinalityWorld.CHAIN);
+        world.repairDisk(2, FinalityWorld.CHAIN);
         restart();
         assertThat(finalPayments()).isEmpty();
 
@@ -186,7 +185,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
     void aRepairOnARewoundChainKeepsAnOldHeadThatHasAHandoverOfThatBranch() {
         commitRewindBlock();
         world.disk.adopt(2);
-        world.disk.keepOnlySigningState(2, FinalityWorld.CHAIN);
+        world.repairDisk(2, FinalityWorld.CHAIN);
 
         restart();
 
@@ -416,7 +415,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
 
     /** The old head has the hash {@link FinalityWorld#CHAIN}. */
     private void repairAtHeightOne() {
-        world.disk.keepOnlySigningState(1, FinalityWorld.CHAIN);
+        world.repairDisk(1, FinalityWorld.CHAIN);
         world.standing = Standing.BEHIND;
         restart();
     }

@@ -89,7 +89,7 @@ class KeptHandoverTest extends ScriptedVoters {
     @Test
     void locksThatAnOlderReleaseHasDroppedNeedTheReports() {
         handOver(List.of());
-        world.disk.keepOnlySigningState(1, OLD_HEAD);
+        world.repairDisk(1, OLD_HEAD);
         world.disk.endRepair();
         restart();
 
@@ -101,7 +101,7 @@ class KeptHandoverTest extends ScriptedVoters {
     @Test
     void aRepairByAnOlderReleaseNeedsTheReports() {
         handOver(List.of(world.paymentAfter(payment)));
-        world.disk.keepOnlySigningState(1, OLD_HEAD);
+        world.repairDisk(1, OLD_HEAD);
         world.disk.dropWhatOlderRepairsDrop();
         restart();
 
@@ -125,8 +125,8 @@ class KeptHandoverTest extends ScriptedVoters {
     @Test
     void aSecondRepairDoesNotAttachTheHandoverToAHeadOfAnotherBranch() {
         handOver(List.of());
-        world.disk.keepOnlySigningState(1, OLD_HEAD);
-        world.disk.keepOnlySigningState(2, FinalityWorld.CHAIN);
+        world.repairDisk(1, OLD_HEAD);
+        world.repairDisk(2, FinalityWorld.CHAIN);
         restart();
 
         commit(Hash.ZERO);
@@ -149,7 +149,7 @@ class KeptHandoverTest extends ScriptedVoters {
     }
 
     private void repair() {
-        world.disk.keepOnlySigningState(1, OLD_HEAD);
+        world.repairDisk(1, OLD_HEAD);
         restart();
     }
 

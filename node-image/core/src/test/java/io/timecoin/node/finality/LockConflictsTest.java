@@ -306,7 +306,7 @@ class LockConflictsTest extends ScriptedVoters {
 
     /** The chain lacks the old head, so the takeover is repeated. */
     private void repair() {
-        world.disk.keepOnlySigningState(0, Hash.ZERO);
+        world.repairDisk(0, Hash.ZERO);
         restart();
     }
 

@@ -19,7 +19,7 @@ import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoSource;
-import io.timecoin.node.core.consensus.Abstention;
+import io.timecoin.node.core.consensus.ReplacedStore;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -198,12 +198,23 @@ final class OneApprover {
 
     /** Takes the chain back to the genesis under these rules, as a resync does. */
     void resync(RuleSet first) {
-        disk.abstain(Abstention.afterRepair(0, blocks.size() - 1L));
-        disk.keepOnlySigningState(blocks.size() - 1L, blocks.getLast());
+        repairDisk(blocks.size() - 1L, blocks.getLast());
         blocks.subList(1, blocks.size()).clear();
         sets.subList(1, sets.size()).clear();
         inForce = first;
         firstOpenSet = 0;
+    }
+
+    /** Repairs the disk as if its head were this block, and leaves the chain as it is. */
+    void repairDisk(long height, Hash head) {
+        ReplacedStore old =
+                new ReplacedStore(
+                        new ReplacedStore.Head.At(height, head),
+                        sets.size() - 1L,
+                        firstSet,
+                        0,
+                        ReplacedStore.Loss.NOTHING);
+        disk.keepOnlySigningState(old, FinalityWorld.CHAIN, height);
     }
 
     static Block block(Instant slot, List<Transaction> payments) {

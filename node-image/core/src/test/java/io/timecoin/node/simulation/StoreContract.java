@@ -10,6 +10,8 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.consensus.Abstention;
+import io.timecoin.node.core.consensus.RepairMarks;
+import io.timecoin.node.core.consensus.ReplacedStore;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
@@ -27,6 +29,7 @@ import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RewindWitnesses;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -609,6 +612,62 @@ public abstract class StoreContract<S> {
             assertThat(finality.abstainsThrough()).isGreaterThanOrEqualTo(Abstention.afterLoss(0, due));
             assertThat(finality.repaired()).map(RepairedStore::adopted).contains(0L);
         }
+    }
+
+    @ParameterizedTest(name = "abstains through {0}, locks lost through {1}, adopted {2}")
+    @CsvSource({"0, 0, 0", "9, 4, 2", "0, 9223372036854775807, 1800000000000"})
+    void everyRepairStoresTheMarksThatTheCoreDecides(long abstains, long lost, long adopted) {
+        // Above the height that is due, so that no decision depends on the clock.
+        long signed = Abstention.heightDue(GENESIS, Instant.now().plus(Duration.ofDays(1)));
+        S source = started();
+        commitEmpty(source, 1);
+        write(source, List.of(new Write.Adopted(1)));
+        S store = started();
+        StoreWrites own = new StoreWrites(1);
+        own.commit(List.of());
+        own.commit(List.of());
+        own.add(new Write.SaveRecord(ConsensusRecord.committed(signed).toBytes()));
+        own.add(new Write.Abstain(abstains));
+        own.add(new Write.LocksLost(lost));
+        own.add(new Write.Adopted(adopted));
+        write(store, own.takeBatch());
+
+        assertStoresDecidedMarks(store, () -> restore(store, source), 1);
+        assertStoresDecidedMarks(store, () -> importSnapshot(store, source), 0);
+        assertStoresDecidedMarks(store, () -> resync(store), 0);
+    }
+
+    private void assertStoresDecidedMarks(S store, Runnable repair, long adoptedInBackup) {
+        StoredChain before = start(store);
+        ReplacedStore old =
+                new ReplacedStore(
+                        new ReplacedStore.Head.At(before.head().height(), before.head().hash()),
+                        before.membership().number(),
+                        before.membership().branch().firstSet(),
+                        before.record().orElseThrow().height(),
+                        ReplacedStore.Loss.NOTHING);
+        RepairMarks decided = marks(before.finality()).afterRepair(old, GENESIS.hash(), 0);
+
+        repair.run();
+
+        RepairMarks stored = marks(start(store).finality());
+        assertThat(stored)
+                .isEqualTo(
+                        new RepairMarks(
+                                decided.abstainsThrough(),
+                                decided.locksLostThrough(),
+                                decided.adoptedWithBackup(adoptedInBackup),
+                                decided.adoptedBeforeRepair(),
+                                decided.repaired()));
+    }
+
+    private static RepairMarks marks(FinalityStore store) {
+        return new RepairMarks(
+                store.abstainsThrough(),
+                store.locksLostThrough(),
+                store.adopted(),
+                store.adoptedBeforeRepair(),
+                store.repaired());
     }
 
     @Test

@@ -3,15 +3,17 @@ package io.timecoin.node.store;
 import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.consensus.Abstention;
+import io.timecoin.node.core.consensus.RepairMarks;
+import io.timecoin.node.core.consensus.ReplacedStore;
+import io.timecoin.node.core.consensus.ReplacedStore.Head;
+import io.timecoin.node.core.consensus.ReplacedStore.Loss;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.OutputLock;
-import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.MembershipCodec;
@@ -39,11 +41,11 @@ import java.util.stream.Stream;
 /**
  * What a key takes from its store into the one that replaces it: its consensus record, recovery state, pause, locks,
  * claimed and approved transactions with their claims, the certificates of those that are final, the reported payments
- * that wait for their check, and the {@link Abstention} that stands in for the blocks left behind.
+ * that wait for their check, and the {@link RepairMarks} that stand in for the blocks left behind.
  */
 public final class SigningState {
     /** The state of a key that has no store. */
-    static final SigningState NONE = new SigningState(List.of(), Optional.empty(), 0, 0);
+    static final SigningState NONE = new SigningState(List.of(), Optional.empty(), RepairMarks.NONE);
 
     /** One faulty voter can report 64 MB, so the reported payments are copied in batches of this size. */
     private static final int COPIED_AT_ONCE_BYTES = 4_000_000;
@@ -53,10 +55,7 @@ public final class SigningState {
     /** The database whose reported payments are kept; empty if there are none, or one is unreadable. */
     private final Optional<Path> reportedIn;
 
-    private final long abstainsThrough;
-
-    /** The latest voter set whose lock handover these locks reflect. */
-    private final long adopted;
+    private final RepairMarks marks;
 
     /** A row with its column. */
     record Entry(Column column, Bytes key, Bytes value) {
@@ -65,11 +64,10 @@ public final class SigningState {
         }
     }
 
-    private SigningState(List<Entry> entries, Optional<Path> reportedIn, long abstainsThrough, long adopted) {
+    private SigningState(List<Entry> entries, Optional<Path> reportedIn, RepairMarks marks) {
         this.reportedIn = reportedIn;
         this.entries = List.copyOf(entries);
-        this.abstainsThrough = abstainsThrough;
-        this.adopted = adopted;
+        this.marks = marks;
     }
 
     /**
@@ -82,12 +80,8 @@ public final class SigningState {
         Reader reader = new Reader(directory, genesis, forget);
         Optional<Database> opened = reader.signingPart(() -> Database.open(place));
         if (opened.isEmpty()) {
-            long due = heightDue(genesis);
             return new SigningState(
-                    List.of(locksLost(Abstention.locksLostThrough(due))),
-                    Optional.empty(),
-                    Abstention.afterLoss(0, due),
-                    0);
+                    List.of(), Optional.empty(), decide(RepairMarks.NONE, ReplacedStore.UNREADABLE, genesis));
         }
         try (Database database = opened.get()) {
             return reader.read(database, place);
@@ -114,28 +108,33 @@ public final class SigningState {
     /** Adds all but the {@linkplain #copyReportedPayments reported payments} to a write of the new store. */
     public void put(RowWriter writes) {
         entries.forEach(entry -> entry.put(writes));
-        if (abstainsThrough > 0) {
-            writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, StoreCodec.key(abstainsThrough));
+        putUnlessZero(writes, LedgerStore.ABSTAINS, marks.abstainsThrough());
+        putUnlessZero(writes, LedgerStore.LOCKS_LOST, marks.locksLostThrough());
+        putUnlessZero(writes, LedgerStore.ADOPTED_BEFORE_REPAIR, marks.adoptedBeforeRepair());
+        marks.repaired()
+                .ifPresent(reached -> {
+                    writes.put(Column.CONSENSUS, RepairTable.HEAD, reached.toBytes());
+                    if (reached.isWhole()) {
+                        writes.put(Column.META, RepairTable.WHOLE, Bytes.EMPTY);
+                    }
+                });
+    }
+
+    /** Adds it to a restored backup, whose locks it replaces. */
+    void putIntoBackup(RowReader backup, RowWriter writes) {
+        put(writes);
+        long adopted = marks.adoptedWithBackup(LedgerStore.adopted(backup));
+        writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(adopted));
+    }
+
+    private static void putUnlessZero(RowWriter writes, Bytes key, long value) {
+        if (value > 0) {
+            writes.put(Column.CONSENSUS, key, StoreCodec.key(value));
         }
     }
 
-    /**
-     * Adds it to a restored backup. The key's locks replace the backup's, so a lock handover counts as complete only if
-     * both stores had completed it: otherwise the key would approve a spend that it had locked before a conflicting one
-     * became final.
-     */
-    void putIntoBackup(RowReader backup, RowWriter writes) {
-        put(writes);
-        long common = Math.min(adopted, LedgerStore.adopted(backup));
-        writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(common));
-    }
-
-    private static Entry locksLost(long through) {
-        return new Entry(Column.CONSENSUS, LedgerStore.LOCKS_LOST, StoreCodec.key(through));
-    }
-
-    private static long heightDue(Genesis genesis) {
-        return Abstention.heightDue(genesis, Instant.now());
+    private static RepairMarks decide(RepairMarks found, ReplacedStore old, Genesis genesis) {
+        return found.afterRepair(old, genesis.hash(), Abstention.heightDue(genesis, Instant.now()));
     }
 
     /** Reads each part by itself, so that damage to one does not cost the others. */
@@ -162,57 +161,45 @@ public final class SigningState {
             if (entries.stream().anyMatch(Reader::isLockOfOneSet)) {
                 entries.add(StorageFormats.withClaims());
             }
-            long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
-            long lostThrough = signingPart(() -> LedgerStore.locksLostThrough(rows)).orElse(0L);
-            long adopted = unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L);
-            long adoptedBefore = signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L);
-            Optional<Membership> membership = membership(rows);
-            // The first set of a branch needs no handover, so none is stored.
-            long firstSet = membership.map(found -> found.branch().firstSet()).orElse(0L);
-            long everAdopted = Math.max(Math.max(adopted, firstSet), adoptedBefore);
             entries.removeIf(entry -> entry.column() == Column.CONSENSUS && isRewritten(entry.key()));
-            // It vouches for the locks, which may just have been dropped.
-            if (everAdopted > 0 && !hasForgotten && !isOfAnotherChain(rows)) {
-                entries.add(
-                        new Entry(Column.CONSENSUS, LedgerStore.ADOPTED_BEFORE_REPAIR, StoreCodec.key(everAdopted)));
-            }
+            RepairMarks found = marks(rows);
+            Optional<Membership> membership = membership(rows);
             Optional<ConsensusRecord> record =
-                    signingPart(() -> ChainStore.consensusRecord(rows)).flatMap(found -> found);
-
-            Optional<Long> head = isOfAnotherChain(rows) ? Optional.of(0L) : head(rows);
-            // Without a readable head, the store may have any number of blocks.
-            boolean hasAllLocks =
-                    !hasForgotten
-                            && !Abstention.mayHaveLostLocks(
-                                    stored,
-                                    adoptedBefore,
-                                    head.orElse(Long.MAX_VALUE),
-                                    membership.map(Membership::number).orElse(0L));
-            Optional<Path> reportedIn = Optional.empty();
-            if (isOfAnotherChain(rows)) {
+                    signingPart(() -> ChainStore.consensusRecord(rows)).flatMap(stored -> stored);
+            Head head = head(rows);
+            Optional<Long> reported;
+            if (head instanceof Head.OfAnotherChain) {
                 entries.removeIf(entry -> entry.column() == Column.CONSENSUS && isOfOneChain(entry.key()));
+                reported = Optional.empty();
             } else {
                 entries.addAll(certificates(database, entries));
-                Optional<Long> reported = unlessDamaged(() -> countReportedPayments(rows));
-                reportedIn = reported.filter(count -> count > 0).map(_ -> place);
-                RepairedStore reached = reached(rows, adopted, hasAllLocks && reported.isPresent());
-                entries.add(new Entry(Column.CONSENSUS, RepairTable.HEAD, reached.toBytes()));
-                if (reached.isWhole()) {
-                    entries.add(new Entry(Column.META, RepairTable.WHOLE, Bytes.EMPTY));
-                }
+                reported = unlessDamaged(() -> countReportedPayments(rows));
             }
-            if (head.isPresent() && hasAllLocks) {
-                return new SigningState(entries, reportedIn, Abstention.afterRepair(stored, head.get()), adopted);
+            ReplacedStore old =
+                    new ReplacedStore(
+                            head,
+                            membership.map(Membership::number).orElse(0L),
+                            membership.map(known -> known.branch().firstSet()).orElse(0L),
+                            record.map(ConsensusRecord::height).orElse(0L),
+                            loss(reported.isPresent()));
+            return new SigningState(
+                    entries, reported.filter(count -> count > 0).map(_ -> place), decide(found, old, genesis));
+        }
+
+        private RepairMarks marks(RowReader rows) {
+            return new RepairMarks(
+                    signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L),
+                    signingPart(() -> LedgerStore.locksLostThrough(rows)).orElse(0L),
+                    unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L),
+                    signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L),
+                    unlessDamaged(new RepairTable(rows)::head).flatMap(found -> found));
+        }
+
+        private Loss loss(boolean keepsReportedPayments) {
+            if (hasForgotten) {
+                return Loss.SIGNING_STATE;
             }
-            // The store's own heights count too, in case the clock is behind.
-            long known =
-                    Math.max(
-                            Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L)),
-                            heightDue(genesis));
-            if (!hasAllLocks) {
-                entries.add(locksLost(Math.max(lostThrough, Abstention.locksLostThrough(known))));
-            }
-            return new SigningState(entries, reportedIn, Abstention.afterLoss(stored, known), 0);
+            return keepsReportedPayments ? Loss.NOTHING : Loss.REPORTED_PAYMENTS;
         }
 
         private static boolean isLockOfOneSet(Entry entry) {
@@ -220,12 +207,14 @@ public final class SigningState {
         }
 
         private static boolean isOfOneChain(Bytes key) {
-            return RepairTable.isPage(key) || key.equals(LedgerStore.PAUSE) || key.equals(LedgerStore.LOCKS_LOST);
+            return RepairTable.isPage(key) || key.equals(LedgerStore.PAUSE);
         }
 
-        /** A declared rewind is about the blocks that the repair replaces. */
+        /** The marks are decided anew, and a declared rewind is about the blocks that the repair replaces. */
         private static boolean isRewritten(Bytes key) {
-            return key.equals(LedgerStore.ADOPTED_BEFORE_REPAIR)
+            return key.equals(LedgerStore.ABSTAINS)
+                    || key.equals(LedgerStore.LOCKS_LOST)
+                    || key.equals(LedgerStore.ADOPTED_BEFORE_REPAIR)
                     || key.equals(RepairTable.HEAD)
                     || key.equals(LedgerStore.REWIND)
                     || key.equals(LedgerStore.REWIND_WITNESSES);
@@ -237,21 +226,6 @@ public final class SigningState {
          */
         private static long countReportedPayments(RowReader rows) {
             return new ReportedPaymentTable(rows).all().count();
-        }
-
-        private RepairedStore reached(RowReader rows, long adopted, boolean isAllKept) {
-            RepairedStore now =
-                    unlessDamaged(() -> rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead))
-                            .flatMap(found -> found)
-                            .map(head -> new RepairedStore(head.height(), head.hash(), adopted, true))
-                            .orElseGet(() -> new RepairedStore(0, genesis.hash(), 0, false));
-            RepairedStore known =
-                    unlessDamaged(new RepairTable(rows)::head)
-                            .flatMap(found -> found)
-                            .map(earlier -> earlier.followedBy(now))
-                            .orElse(now);
-            // It vouches for the locks and the reported payments, which may just have been dropped.
-            return isAllKept ? known : known.withoutHandover();
         }
 
         /** Returns the readable certificates of the payments among these rows, in their order. */
@@ -333,13 +307,15 @@ public final class SigningState {
                     .isPresent();
         }
 
-        /** Returns the height of the head; 0 for a store that has no blocks yet, and empty if the head is damaged. */
-        private static Optional<Long> head(RowReader rows) {
+        private Head head(RowReader rows) {
+            if (isOfAnotherChain(rows)) {
+                return new Head.OfAnotherChain();
+            }
             return unlessDamaged(() ->
                             rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead)
-                                    .map(ChainState::height)
-                                    .or(() -> hasBlocks(rows) ? Optional.empty() : Optional.of(0L)))
-                    .flatMap(found -> found);
+                                    .<Head>map(head -> new Head.At(head.height(), head.hash()))
+                                    .orElseGet(() -> hasBlocks(rows) ? new Head.Unreadable() : new Head.Empty()))
+                    .orElseGet(Head.Unreadable::new);
         }
 
         /** Returns the membership after the head; empty if it is damaged, or that of the genesis. */

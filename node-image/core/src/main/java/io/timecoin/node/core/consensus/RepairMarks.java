@@ -1,0 +1,85 @@
+package io.timecoin.node.core.consensus;
+
+import io.timecoin.node.core.consensus.ReplacedStore.Head;
+import io.timecoin.node.core.consensus.ReplacedStore.Loss;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.RepairedStore;
+import java.util.Optional;
+
+/**
+ * What a store says about how far its key may rely on its locks. {@link #afterRepair} holds every decision of {@code
+ * resync}, {@code restore} and {@code snapshot import} (repairs.md); the real store and the simulated one only read and
+ * write these values. For each number, 0 means none.
+ *
+ * @param abstainsThrough the last height at which the key approves no payments
+ * @param locksLostThrough the height above which a closing block ends a loss of the locks
+ * @param adopted the latest voter set whose lock handover the locks reflect. After a repair it counts only {@linkplain
+ *     #adoptedWithBackup together with a backup}
+ * @param adoptedBeforeRepair the latest such set before a repair that has not ended yet
+ * @param repaired how far the store had got before that repair
+ */
+public record RepairMarks(
+        long abstainsThrough,
+        long locksLostThrough,
+        long adopted,
+        long adoptedBeforeRepair,
+        Optional<RepairedStore> repaired) {
+    /** The marks of a new store. */
+    public static final RepairMarks NONE = new RepairMarks(0, 0, 0, 0, Optional.empty());
+
+    /**
+     * Returns the marks of the store that replaces the one with these.
+     *
+     * @param chainId the hash of the genesis block
+     * @param heightDue the {@linkplain Abstention#heightDue highest block that can have been decided}
+     */
+    public RepairMarks afterRepair(ReplacedStore old, Hash chainId, long heightDue) {
+        Optional<Long> height =
+                switch (old.head()) {
+                    case Head.At at -> Optional.of(at.height());
+                    case Head.Empty _, Head.OfAnotherChain _ -> Optional.of(0L);
+                    case Head.Unreadable _ -> Optional.empty();
+                };
+        boolean isOfThisChain = !(old.head() instanceof Head.OfAnotherChain);
+        boolean hasAllLocks =
+                old.loss() != Loss.SIGNING_STATE
+                        && !Abstention.mayHaveLostLocks(
+                                abstainsThrough, adoptedBeforeRepair, height.orElse(Long.MAX_VALUE), old.set());
+        boolean isTrusted = hasAllLocks && height.isPresent();
+        // The store's own heights count too, in case the clock is behind.
+        long known = Math.max(Math.max(height.orElse(0L), old.signedHeight()), heightDue);
+        long keptLoss = isOfThisChain ? locksLostThrough : 0;
+        // The first set of a branch needs no handover, so none is stored.
+        long everAdopted = Math.max(Math.max(adopted, old.firstSet()), adoptedBeforeRepair);
+        return new RepairMarks(
+                isTrusted
+                        ? Abstention.afterRepair(abstainsThrough, height.orElseThrow())
+                        : Abstention.afterLoss(abstainsThrough, known),
+                hasAllLocks ? keptLoss : Math.max(locksLostThrough, Abstention.locksLostThrough(known)),
+                isTrusted ? adopted : 0,
+                // It vouches for the locks, which may just have been dropped.
+                isOfThisChain && old.loss() != Loss.SIGNING_STATE ? everAdopted : 0,
+                isOfThisChain
+                        ? Optional.of(reached(old.head(), chainId, hasAllLocks && old.loss() == Loss.NOTHING))
+                        : Optional.empty());
+    }
+
+    /**
+     * Returns the latest lock handover that counts as complete after a restore. The key's locks replace the backup's,
+     * so both stores must have completed it: otherwise the key would approve a spend that it had locked before a
+     * conflicting one became final.
+     */
+    public long adoptedWithBackup(long adoptedInBackup) {
+        return Math.min(adopted, adoptedInBackup);
+    }
+
+    /** The handover vouches for the locks and the reported payments, so it is kept only with all of them. */
+    private RepairedStore reached(Head head, Hash chainId, boolean isAllKept) {
+        RepairedStore now =
+                head instanceof Head.At(long height, Hash hash)
+                        ? new RepairedStore(height, hash, adopted, true)
+                        : new RepairedStore(0, chainId, 0, false);
+        RepairedStore known = repaired.map(earlier -> earlier.followedBy(now)).orElse(now);
+        return isAllKept ? known : known.withoutHandover();
+    }
+}
