@@ -1,6 +1,7 @@
 package io.timecoin.bench.harness;
 
 import io.timecoin.api.NodeAccess;
+import io.timecoin.api.file.UnusedKeyMark;
 import io.timecoin.bench.metrics.NodeLogTimings;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
@@ -94,6 +95,7 @@ public final class UnsupervisedNetwork implements AutoCloseable {
         for (int i = 0; i < variants.size(); i++) {
             MasternodeKey key = MasternodeKey.generate();
             StateFiles.createSecret(nodes.key(name(i)), key.pem());
+            new UnusedKeyMark(nodes.key(name(i))).give(key.publicKey().toHex());
             members.add(member(name(i), key.publicKey()));
         }
         Instant now = context.clock().instant();

@@ -106,7 +106,12 @@ public final class EventLoop {
      * was sent.
      */
     public ExitReason run() throws InterruptedException {
-        start();
+        return run(new NodeEvent.Started());
+    }
+
+    /** Like {@link #run()}, with this first event. */
+    public ExitReason run(NodeEvent.Started first) throws InterruptedException {
+        start(first);
         while (!stopping) {
             tick(inbox.poll(nanosToNextTimer().orElse(IDLE.toNanos())));
         }
@@ -115,8 +120,13 @@ public final class EventLoop {
 
     /** Starts the state machine. Call it once, before the first tick. */
     public void start() {
+        start(new NodeEvent.Started());
+    }
+
+    /** Like {@link #start()}, with this first event. */
+    public void start(NodeEvent.Started first) {
         List<NodeEffect> effects = new ArrayList<>();
-        step(new NodeEvent.Started(), effects);
+        step(first, effects);
         flush(effects);
     }
 

@@ -15,10 +15,12 @@ import io.timecoin.node.rpc.http.Route.Endpoint;
 import io.timecoin.node.rpc.methods.NodeQuery;
 import io.timecoin.node.rpc.methods.NodeQuery.Finalization;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
+import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -38,6 +40,7 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                 open("/openrpc.json", _ -> Response.json(200, OpenRpc.read().document())),
                 new Route("POST", "/finalize", Audience.TRUSTED, available(_ -> finalizeVersion())),
                 new Route("POST", "/open-slot", Audience.TRUSTED, available(this::openSlot)),
+                new Route("POST", "/volume", Audience.TRUSTED, available(this::verifyVolume)),
                 calls("/", jsonRpc),
                 calls("/rpc", jsonRpc));
     }
@@ -151,6 +154,26 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                     : OptionalLong.empty();
         } catch (JsonProcessingException notJson) {
             return OptionalLong.empty();
+        }
+    }
+
+    private Response verifyVolume(Request request) throws InterruptedException {
+        Optional<VolumeNotice> notice = noticeIn(request);
+        if (notice.isEmpty()) {
+            return Response.error(
+                    400,
+                    "the body must name the volume and its origin, which is first, known, replaced or vouched, such as {\"id\": \"vol-7\", \"origin\": \"known\"}");
+        }
+        return Response.json(200, Json.object().put("verified", node.verifyVolume(notice.get())));
+    }
+
+    private static Optional<VolumeNotice> noticeIn(Request request) {
+        try {
+            JsonNode body = Json.parse(request.body().toUtf8());
+            return Optional.ofNullable(body.path("id").textValue())
+                    .flatMap(id -> VolumeNotice.of(id, body.path("origin").asText()));
+        } catch (JsonProcessingException notJson) {
+            return Optional.empty();
         }
     }
 

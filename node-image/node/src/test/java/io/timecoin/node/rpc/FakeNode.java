@@ -38,6 +38,7 @@ import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.rpc.methods.NodeQuery;
 import io.timecoin.node.rpc.methods.NodeQuery.Finalization;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
+import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import java.time.Duration;
@@ -313,6 +314,11 @@ public final class FakeNode implements NodeQuery {
         boolean changed = !finalized;
         finalized = true;
         return new Finalization("1.0.1", changed);
+    }
+
+    @Override
+    public boolean verifyVolume(VolumeNotice notice) {
+        return notice.origin() != VolumeNotice.Origin.REPLACED;
     }
 
     @Override

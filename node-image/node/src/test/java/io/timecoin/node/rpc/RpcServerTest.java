@@ -158,9 +158,9 @@ class RpcServerTest extends ServedNode {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/finalize", "/open-slot"})
+    @ValueSource(strings = {"/finalize", "/open-slot", "/volume"})
     void aRolloutsRequestNeedsATokenOnLoopbackToo(String path) throws Exception {
-        String body = "{\"height\": 8}";
+        String body = "{\"height\": 8, \"id\": \"a\", \"origin\": \"known\"}";
         HttpRequest anonymous = HttpRequest.newBuilder(uri(path)).POST(BodyPublishers.ofString(body)).build();
 
         assertThat(client.send(anonymous, BodyHandlers.ofString()).statusCode()).isEqualTo(401);
@@ -191,6 +191,30 @@ class RpcServerTest extends ServedNode {
 
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(error(answer)).contains("must name the height");
+    }
+
+    @Test
+    void aNoticeIsAnsweredWithWhetherTheVolumeIsVerified() throws Exception {
+        assertThat(post("/volume", "{\"id\": \"a\", \"origin\": \"vouched\"}").body()).contains("\"verified\":true");
+        assertThat(post("/volume", "{\"id\": \"a\", \"origin\": \"replaced\"}").body()).contains("\"verified\":false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "{",
+                "{\"id\": \"a\"}",
+                "{\"id\": 7, \"origin\": \"known\"}",
+                "{\"id\": \"\", \"origin\": \"known\"}",
+                "{\"id\": \"a\\nb\", \"origin\": \"known\"}",
+                "{\"id\": \"a\", \"origin\": \"new\"}"
+            })
+    void aNoticeMustNameAVolumeAndItsOrigin(String body) throws Exception {
+        HttpResponse<String> answer = post("/volume", body);
+
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(error(answer)).contains("must name the volume");
     }
 
     @Test

@@ -30,6 +30,10 @@ public enum Setting {
             "",
             "Genesis hash. Without a genesis file, the node fetches the genesis from its peers and caches it in dataDir."),
     KEY_FILE("keyFile", "/etc/time/key.pem", "Private key file; create one with time-node keys generate."),
+    USED_KEYS_DIR(
+            "usedKeysDir",
+            "",
+            "Folder that outlives dataDir and lists the keys that have run. A key that it lacks counts as new and votes at once, so never set it for a key that has run without it. timenet compose sets it."),
     STOP_TIMEOUT("stopTimeout", "10m", "Maximum time that a masternode delays its shutdown to protect the quorum."),
     NEW_RULES_AFTER("newRulesAfter", "24h", "Uptime after which a masternode signals its release's protocol upgrade."),
     UNSEAT_AFTER(

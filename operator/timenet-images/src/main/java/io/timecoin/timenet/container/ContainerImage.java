@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param arguments the default program arguments
  * @param ports the ports to expose
  * @param data the data volume, if any
+ * @param mountPoints further folders that the program may write, so that it may write a volume that is mounted there
  * @param nativeLibraries paths on this machine; the image includes their dependencies
  * @param healthCheck JVM arguments of a probe that exits with 0 while the container is healthy; empty for none
  */
@@ -29,6 +30,7 @@ record ContainerImage(
         List<String> arguments,
         List<Integer> ports,
         Optional<Path> data,
+        List<Path> mountPoints,
         List<Path> nativeLibraries,
         List<FileEntriesLayer> layers,
         List<String> healthCheck) {
@@ -43,6 +45,7 @@ record ContainerImage(
         javaArguments = List.copyOf(javaArguments);
         arguments = List.copyOf(arguments);
         ports = List.copyOf(ports);
+        mountPoints = List.copyOf(mountPoints);
         nativeLibraries = List.copyOf(nativeLibraries);
         layers = List.copyOf(layers);
         healthCheck = List.copyOf(healthCheck);
@@ -62,6 +65,7 @@ record ContainerImage(
                 arguments,
                 ports,
                 data,
+                mountPoints,
                 nativeLibraries,
                 layers.stream().map(layer -> Layers.dated(layer, time)).toList(),
                 healthCheck);
@@ -81,6 +85,7 @@ record ContainerImage(
         private List<String> arguments = List.of();
         private List<Integer> ports = List.of();
         private Optional<Path> data = Optional.empty();
+        private List<Path> mountPoints = List.of();
         private List<Path> nativeLibraries = List.of();
         private List<FileEntriesLayer> layers = List.of();
         private List<String> healthCheck = List.of();
@@ -116,6 +121,11 @@ record ContainerImage(
             return this;
         }
 
+        Builder mountPoints(List<Path> mountPoints) {
+            this.mountPoints = mountPoints;
+            return this;
+        }
+
         Builder nativeLibraries(List<Path> nativeLibraries) {
             this.nativeLibraries = nativeLibraries;
             return this;
@@ -141,6 +151,7 @@ record ContainerImage(
                     arguments,
                     ports,
                     data,
+                    mountPoints,
                     nativeLibraries,
                     layers,
                     healthCheck);

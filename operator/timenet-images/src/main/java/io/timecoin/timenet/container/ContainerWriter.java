@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Writes container images with Jib, without a container daemon.
@@ -222,7 +223,10 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
                     }
                     case BaseImage.Jre(String name) -> Jib.from(inRegistry(jibName(name)));
                 };
-        layers.add(SystemFiles.writable(folder.resolve("empty"), image.data().stream().toList()));
+        layers.add(
+                SystemFiles.writable(
+                        folder.resolve("empty"),
+                        Stream.concat(image.data().stream(), image.mountPoints().stream()).toList()));
         NativeCode nativeCode = new NativeCode(architecture, folder.resolve("jars"));
         for (FileEntriesLayer layer : image.layers()) {
             // A scratch image targets this machine, and its AOT cache requires unmodified jars.

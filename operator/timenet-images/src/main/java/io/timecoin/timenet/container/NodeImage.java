@@ -5,6 +5,7 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.Image;
+import io.timecoin.timenet.testnet.TestnetLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ final class NodeImage {
                 .arguments(RUN)
                 .ports(PORTS)
                 .data(DATA)
+                .mountPoints(List.of(TestnetLayout.USED_KEYS))
                 .nativeLibraries(image.nativeLibraries())
                 .layers(layers(source, cache))
                 .build();

@@ -45,6 +45,12 @@ public final class ComposeProject {
     private static final String SETTINGS = "/etc/time/";
     private static final String DATA = "/var/lib/time";
 
+    /**
+     * The volume that all masternodes share, and that lists the keys that have run. A mark beside a key would come back
+     * with each new container. Its name has an underscore, which the name of a masternode's volume cannot have.
+     */
+    private static final String USED_KEYS_VOLUME = "used_keys";
+
     /** Root owns the files and the node reads them by its group: older daemons cannot copy files as a numeric user. */
     private static final String FILE_GROUP = "0";
 
@@ -112,6 +118,7 @@ public final class ComposeProject {
             masternodes.add(new KeyedMasternode(wanted, key.publicKey()));
             peers.add(new PeerList.Entry(wanted.name(), key.publicKey(), wanted.name() + ":" + type.p2pPort()));
         }
+        project.withObjectProperty("volumes").putObject(USED_KEYS_VOLUME);
         boolean isTestnet = type == NetworkType.TESTNET;
         addConfig("settings", settingsFile());
         addConfig("token", isTestnet ? Credentials.KNOWN_TOKEN : Console.newKey());
@@ -148,11 +155,13 @@ public final class ComposeProject {
         service.putArray("cap_drop").add("ALL");
         service.putArray("group_add").add(FILE_GROUP);
         ObjectNode environment = service.putObject("environment").put(Setting.NAME.variable(), name);
+        // A variable, because a node before 1.8.0 refuses the setting in its file.
+        environment.put(Setting.USED_KEYS_DIR.variable(), TestnetLayout.USED_KEYS.toString());
         settings.literalEnvironment(masternode.pool())
                 .forEach((variable, value) -> environment.put(variable, literal(value)));
         String published = ports.map(block -> Integer.toString(block.rpc(slot))).orElse("");
         service.putArray("ports").add("127.0.0.1:" + published + ":" + type.rpcPort());
-        service.putArray("volumes").add(name + ":" + DATA);
+        service.putArray("volumes").add(name + ":" + DATA).add(USED_KEYS_VOLUME + ":" + TestnetLayout.USED_KEYS);
         ArrayNode configs = service.putArray("configs");
         mount(configs, "settings", "node.yaml");
         mount(configs, "genesis", "genesis.json");

@@ -17,6 +17,9 @@ public final class TestnetLayout {
     /** The volume with the chain and the keys. */
     public static final Path STATE = Path.of("/var/lib/time");
 
+    /** A folder of the node's image that its user may write. A Compose project mounts a volume there. */
+    public static final Path USED_KEYS = Path.of("/var/lib/time-keys");
+
     /** The data directory of {@code timenet}, which holds the node's image. */
     public static final Path DATA = Path.of("/app/data");
 

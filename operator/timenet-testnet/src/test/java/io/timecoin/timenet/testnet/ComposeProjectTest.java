@@ -42,6 +42,18 @@ class ComposeProjectTest {
     }
 
     @Test
+    void theListOfUsedKeysOutlivesEachMasternodesVolume() throws IOException {
+        JsonNode project = new YAMLMapper().readTree(render("Testnet", "env: []"));
+
+        assertThat(project.path("volumes").fieldNames()).toIterable().containsExactly("gold-0", "gold-1", "used_keys");
+        assertThat(project.path("services"))
+                .hasSize(2)
+                .allSatisfy(service ->
+                        assertThat(service.at("/volumes/1").asText())
+                                .isEqualTo("used_keys:" + service.at("/environment/TIME_USED_KEYS_DIR").asText()));
+    }
+
+    @Test
     void mainnetGetsNoKnownSecrets() throws IOException {
         String project = render("Mainnet", "env: []");
 

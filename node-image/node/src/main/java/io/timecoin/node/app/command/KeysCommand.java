@@ -68,7 +68,9 @@ public final class KeysCommand {
     static final class Generate extends KeyFileCommand {
         @Override
         Bytes seed(Path file) throws ConfigException {
-            return KeyFile.generate(file);
+            Bytes seed = KeyFile.generate(file);
+            KeyFile.markUnused(file, seed);
+            return seed;
         }
     }
 

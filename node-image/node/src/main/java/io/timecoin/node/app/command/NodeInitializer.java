@@ -6,12 +6,15 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.timecoin.api.JoinLine;
 import io.timecoin.api.file.Fsync;
+import io.timecoin.api.file.UnusedKeyMark;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.app.config.ConfigException;
 import io.timecoin.node.app.config.KeyFile;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,11 +96,10 @@ record NodeInitializer(Path directory, Path data) {
     /** Writes all files, the configuration last so that it marks a complete setup. An existing key is reused. */
     void write(Answers answers) throws IOException, ConfigException {
         Fsync.createDirectories(directory);
-        if (Files.exists(key())) {
-            KeyFile.read(key());
-        } else {
-            KeyFile.generate(key());
-        }
+        boolean isGenerated = !Files.exists(key());
+        Bytes seed = isGenerated ? KeyFile.generate(key()) : KeyFile.read(key());
+        boolean isUnused =
+                isGenerated || new UnusedKeyMark(key()).isValid(new Ed25519().signer(seed).publicKey().toHex());
         List<Path> written = new ArrayList<>(List.of(key()));
         if (answers.chain() instanceof Chain.Known(Genesis genesis)) {
             Fsync.file(Files.writeString(genesis(), genesis.toJson() + "\n"));
@@ -113,6 +115,10 @@ record NodeInitializer(Path directory, Path data) {
             if (!Files.getOwner(file).equals(owner)) {
                 Files.setOwner(file, owner);
             }
+        }
+        if (isUnused) {
+            // Written again, because a change of its owner would void it.
+            KeyFile.markUnused(key(), seed);
         }
     }
 

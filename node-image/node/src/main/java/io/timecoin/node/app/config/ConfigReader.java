@@ -80,6 +80,7 @@ public final class ConfigReader {
         NodeConfig node = reader.check(reader::rpc);
         reader.given.remove(Setting.KEEP_BLOCKS);
         reader.given.remove(Setting.P2P_ADVERTISE);
+        reader.given.remove(Setting.USED_KEYS_DIR);
         reader.given.addFlags(
                 Map.of(
                         Setting.NAME.key(), "mirror",
@@ -105,6 +106,7 @@ public final class ConfigReader {
                         given(Setting.GENESIS_HASH, ConfigReader::hash),
                         value(Setting.GENESIS_FILE, this::path),
                         value(Setting.KEY_FILE, this::path),
+                        given(Setting.USED_KEYS_DIR, this::path),
                         value(Setting.STOP_TIMEOUT, Durations::parsePositive),
                         value(Setting.NEW_RULES_AFTER, Durations::parsePositive),
                         value(Setting.UNSEAT_AFTER, Durations::parsePositive),

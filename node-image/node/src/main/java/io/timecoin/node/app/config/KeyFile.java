@@ -1,6 +1,7 @@
 package io.timecoin.node.app.config;
 
 import io.timecoin.api.file.Fsync;
+import io.timecoin.api.file.UnusedKeyMark;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.PrivateKeyText;
@@ -88,6 +89,20 @@ public final class KeyFile {
         Bytes seed = Bytes.of(random);
         create(file, seed);
         return seed;
+    }
+
+    /**
+     * Leaves the mark beside a key that no node has run with.
+     *
+     * @throws ConfigException if it cannot be written
+     */
+    public static void markUnused(Path file, Bytes seed) throws ConfigException {
+        UnusedKeyMark mark = new UnusedKeyMark(file);
+        try {
+            mark.give(new Ed25519().signer(seed).publicKey().toHex());
+        } catch (IOException e) {
+            throw new ConfigException(mark.file() + ": cannot be written: " + FileErrors.describe(e));
+        }
     }
 
     private static void createEmpty(Path file) throws IOException {

@@ -25,6 +25,7 @@ import org.slf4j.event.Level;
  * @param version the image tag that the node reports, from {@code TIME_VERSION}, which the image build sets
  * @param commit the source commit, from {@code TIME_COMMIT}
  * @param genesisHash if present, lets the node fetch the genesis from its peers
+ * @param usedKeysDir a folder with a file for each key that has run
  * @param stopTimeout how long a shutdown waits for the quorum before the node stops regardless
  * @param newRulesAfter the uptime after which a masternode signals the rule set of its release
  * @param unseatAfter the silence after which a masternode votes to unseat a voter
@@ -44,6 +45,7 @@ public record NodeConfig(
         Optional<Hash> genesisHash,
         Path genesisFile,
         Path keyFile,
+        Optional<Path> usedKeysDir,
         Duration stopTimeout,
         Duration newRulesAfter,
         Duration unseatAfter,

@@ -51,6 +51,7 @@ final class SettingWarnings {
                     RPC_TLS_CERT_FILE,
                     RPC_TLS_KEY_FILE,
                     PEERS_FILE,
+                    USED_KEYS_DIR,
                     ENDORSEMENTS_FILE ->
                     Optional.of(paths.apply(text))
                             .filter(path -> text.isEmpty() || !Files.exists(path))

@@ -20,6 +20,7 @@ record ActionPerformer(
         NotificationPublisher notices,
         Submissions submissions,
         RecoveryRequests recoveryRequests,
+        VolumeCheck volume,
         CommitPreparer commits,
         GcScheduler gcScheduler)
         implements Consumer<List<NodeAction>> {
@@ -43,6 +44,10 @@ record ActionPerformer(
                 gcScheduler.onPaymentActivity();
             }
             case NodeReport report -> {
+                if (report instanceof NodeReport.DiskSettled) {
+                    // One small write, at most once in a process.
+                    volume.settle();
+                }
                 log.write(report);
                 metrics.count(report);
                 notices.publish(report);

@@ -25,6 +25,7 @@ import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.rpc.methods.NodeQuery;
 import io.timecoin.node.rpc.methods.NodeQuery.Finalization;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
+import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housekeeping;
@@ -49,6 +50,7 @@ record NodeQueries(
         LoopClock clock,
         Submissions submissions,
         RecoveryRequests recoveryRequests,
+        VolumeCheck volume,
         Inbox inbox)
         implements NodeQuery {
     /**
@@ -156,6 +158,13 @@ record NodeQueries(
             inbox.add(new NodeEvent.SlotRequested(height));
         }
         return refusal;
+    }
+
+    @Override
+    public boolean verifyVolume(VolumeNotice notice) throws InterruptedException {
+        volume.told(notice);
+        // Through the loop, so that the core's reaction is durable before the platform has its answer.
+        return query(volume::isVerified);
     }
 
     @Override

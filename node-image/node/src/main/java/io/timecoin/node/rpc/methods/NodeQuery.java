@@ -19,6 +19,7 @@ import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.RecoveryAnswer;
 import io.timecoin.node.recovery.RecoveryRequest;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.query.LedgerIndex;
 import java.util.List;
@@ -103,6 +104,13 @@ public interface NodeQuery {
      * @return why the node refuses, as a sentence fragment; empty if it opens the slot
      */
     Optional<String> openSlot(long height) throws InterruptedException;
+
+    /**
+     * Takes a platform's word on the volume that the node runs on.
+     *
+     * @return whether the node's data counts as current; if not, it acts as after a lost disk
+     */
+    boolean verifyVolume(VolumeNotice notice) throws InterruptedException;
 
     /** Returns the node's stored recovery state. */
     RecoveryState recovery() throws InterruptedException;

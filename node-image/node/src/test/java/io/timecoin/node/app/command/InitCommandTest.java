@@ -2,9 +2,12 @@ package io.timecoin.node.app.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.api.file.UnusedKeyMark;
+import io.timecoin.node.app.Main;
 import io.timecoin.node.app.config.ConfigException;
 import io.timecoin.node.app.config.ConfigReader;
 import io.timecoin.node.app.config.GenesisLoader;
+import io.timecoin.node.app.config.KeyFile;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.config.SetupFiles;
@@ -22,6 +25,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** The command that sets up a node on a new host. */
@@ -87,6 +92,21 @@ class InitCommandTest {
         assertThat(said.toString())
                 .contains("time-node run --config " + node.resolve("node.yaml"))
                 .contains("time-cli masternode join --key " + node.resolve("key.pem"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, true", "generated, true", "imported, false"})
+    void onlyAKeyThatWasGeneratedHereIsMarkedUnused(String found, boolean isUnused) throws Exception {
+        Path key = Files.createDirectories(node).resolve("key.pem");
+        if (found.equals("generated")) {
+            Main.commandLine().setOut(new PrintWriter(said)).execute("keys", "generate", key.toString());
+        } else if (found.equals("imported")) {
+            KeyFile.generate(key);
+        }
+
+        assertThat(init(Optional.empty(), "--genesis=" + genesis)).as("%s", said).isEqualTo(NodeExitCode.STOPPED);
+
+        assertThat(new UnusedKeyMark(key).isValid(written().signer().publicKey().toHex())).isEqualTo(isUnused);
     }
 
     @Test

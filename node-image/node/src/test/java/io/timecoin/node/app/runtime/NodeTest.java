@@ -3,6 +3,7 @@ package io.timecoin.node.app.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.api.file.UnusedKeyMark;
 import io.timecoin.node.app.Main;
 import io.timecoin.node.app.command.NodeExitCode;
 import io.timecoin.node.app.config.NodeSetup;
@@ -129,8 +130,11 @@ class NodeTest {
             }
         }
 
+        Path mark = new UnusedKeyMark(node.setup(Map.of()).config().keyFile()).file();
+        assertThat(mark).as("a failed start leaves the key unused").exists();
         node.start();
         node.awaitHeight(1);
+        assertThat(mark).doesNotExist();
     }
 
     private static ChainStore openStore(TestNode node) throws Exception {

@@ -88,6 +88,7 @@ public final class TestNode {
             String name = "free-" + i;
             Path identity = directory.resolve("nodes").resolve(name).resolve("identity");
             KeyFile.create(Files.createDirectories(identity).resolve("key.pem"), seed(i));
+            KeyFile.markUnused(identity.resolve("key.pem"), seed(i));
             TestNode node = new TestNode(directory, name);
             String address = Address.of(node.publicKey(), NetworkType.TESTNET).toString();
             members.add(new Member(node.publicKey(), MasternodeTier.FREE, address, node.name()));

@@ -78,6 +78,12 @@ public final class Labels {
     /** Annotation of a StatefulSet and of its claim: an id that the two share until the volume is replaced. */
     public static final String VOLUME = "time-coin.io/volume";
 
+    /**
+     * Annotation of a TimeNetwork: the UIDs of the claims whose data the owner vouches for, separated by spaces or
+     * commas. A restored copy of the annotation vouches for nothing, because restored claims have other UIDs.
+     */
+    public static final String DISKS_CURRENT = "time-coin.io/disks-current";
+
     /** Annotation of a claim: when the operator last expanded it towards {@code storage.maxSize}. */
     public static final String GROWN_AT = "time-coin.io/grown-at";
 

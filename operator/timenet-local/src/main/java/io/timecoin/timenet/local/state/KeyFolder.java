@@ -1,11 +1,13 @@
 package io.timecoin.timenet.local.state;
 
 import io.timecoin.api.file.Fsync;
+import io.timecoin.api.file.UnusedKeyMark;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
@@ -34,6 +36,15 @@ public final class KeyFolder {
                                                 + " down --data -n NAME")));
     }
 
+    /** Removes the mark of an unused key once a node runs with it. A node before 1.8.0 would leave it there. */
+    public static void markUsed(NodeFolder node) {
+        try {
+            new UnusedKeyMark(node.key()).remove();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static void generate(NodeFolder node) throws IOException {
         Fsync.createDirectories(node.path());
         Path making = Files.createTempDirectory(node.path(), ".identity-", permissions("rwx------"));
@@ -41,6 +52,7 @@ public final class KeyFolder {
             MasternodeKey key = MasternodeKey.generate();
             StateFiles.createSecret(making.resolve(NodeFolder.KEY), key.pem());
             Files.writeString(making.resolve(NodeFolder.PUBLIC_KEY), key.publicKey().toHex() + "\n");
+            new UnusedKeyMark(making.resolve(NodeFolder.KEY)).give(key.publicKey().toHex());
             Fsync.rename(making, node.identity());
         } finally {
             StateFiles.deleteTree(making);

@@ -32,6 +32,7 @@ import io.timecoin.timenet.local.process.ProcessStep;
 import io.timecoin.timenet.local.process.RevisionStore;
 import io.timecoin.timenet.local.process.RevisionTemplate;
 import io.timecoin.timenet.local.state.JoinedGenesis;
+import io.timecoin.timenet.local.state.KeyFolder;
 import io.timecoin.timenet.local.state.NodeFiles;
 import io.timecoin.timenet.local.state.NodeProvisioner;
 import io.timecoin.timenet.state.Assignment;
@@ -158,6 +159,9 @@ public final class LocalDriver implements AutoCloseable {
                         ? client.healthForGates(
                                 ports.rpcUri(node.slot()), instance.map(Instance::id).orElse(""), timeout)
                         : new Health.NotRunning();
+        if (health instanceof Health.Answered) {
+            KeyFolder.markUsed(node);
+        }
         return new Masternode(
                 nodeSlot.name(),
                 nodeSlot.pool(),

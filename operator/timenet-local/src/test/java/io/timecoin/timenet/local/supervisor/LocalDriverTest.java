@@ -2,6 +2,7 @@ package io.timecoin.timenet.local.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.api.file.UnusedKeyMark;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.StateFiles;
@@ -108,6 +109,23 @@ class LocalDriverTest {
         assertThat(gold.container()).isEqualTo(new ContainerState.Running());
         assertThat(gold.status().map(NodeStatus::version)).contains("1.0.0");
         assertThat(gold.status().map(NodeStatus::name)).contains("gold-0");
+    }
+
+    /** The fake node ignores the mark, as one of 1.7.0 does. */
+    @Test
+    void aKeyIsMarkedUnusedUntilANodeRunsWithItAndNeverAgain() throws IOException {
+        assertThat(isUnused("gold-0")).isTrue();
+
+        assign("gold-0", first);
+        await("gold-0", Masternode::ready);
+        new NodeProvisioner(network, driver.ports()).prepare(first);
+
+        assertThat(isUnused("gold-0")).isFalse();
+        assertThat(isUnused("silver-0")).isTrue();
+    }
+
+    private boolean isUnused(String name) throws IOException {
+        return new UnusedKeyMark(network.node(name).key()).isValid(network.node(name).publicKey().orElseThrow());
     }
 
     @Test
