@@ -10,6 +10,7 @@ import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import io.timecoin.node.wire.StopMessage;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.HashMap;
@@ -18,9 +19,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the limit of what a lost disk excuses (consensus.md, Persist before send): a key that finds a signature of its
- * former store in a block approves nothing until that block is no longer recent. Under rule set 4 it also stays silent
- * in every voter set in which that store has signed.
+ * Checks the limit of what a lost disk excuses (consensus.md, Lost disks). Under rule set 4, the key stays silent in
+ * every voter set in which its lost store has signed, and does not promise to stay there. Under earlier rule sets, a
+ * key that finds a signature of that store in a block approves nothing until the block is no longer recent.
+ *
+ * <p>A disk snapshot that no platform reports, and a loss before the first block, are excused until the node notices.
  */
 final class AbstentionChecker implements Checker {
     private static final int RECENT_BLOCKS = 16;
@@ -39,8 +42,11 @@ final class AbstentionChecker implements Checker {
     /** The highest voter set in which a lost store of each key had signed. */
     private final Map<VirtualNode, Long> lostSets = new HashMap<>();
 
-    /** The nodes whose new store has recorded the loss. No repair may make them forget it. */
+    /** The nodes that can know of their loss. No repair may make them forget it. */
     private final Set<VirtualNode> aware = new HashSet<>();
+
+    /** The nodes that have not started since their loss. */
+    private final Set<VirtualNode> stopped = new HashSet<>();
 
     /** The keys that have lost a disk or been repaired. */
     private final Set<PublicKey> damaged = new HashSet<>();
@@ -53,6 +59,7 @@ final class AbstentionChecker implements Checker {
     void lostDisk(VirtualNode node) {
         signedBefore.put(node, 0L);
         aware.remove(node);
+        stopped.add(node);
         damaged.add(node.publicKey());
         lostSets.merge(node, history.of(node).highestSet(), Math::max);
     }
@@ -72,11 +79,20 @@ final class AbstentionChecker implements Checker {
         signedBefore.clear();
         lostSets.clear();
         aware.clear();
+        stopped.clear();
     }
 
     @Override
     public void started(VirtualNode node) {
         recorded.put(node, node.disk().record().map(ConsensusRecord::height).orElse(0L));
+        if (node.isDiskDoubted()) {
+            damaged.add(node.publicKey());
+        }
+        // A quorum may still lack the first block.
+        boolean hasBegun = history.chain().height() > 1;
+        if (stopped.remove(node) && hasBegun && (node.disk().record().isEmpty() || node.isDiskDoubted())) {
+            aware.add(node);
+        }
     }
 
     @Override
@@ -91,6 +107,8 @@ final class AbstentionChecker implements Checker {
             requireLocks(node, history.chain().setAfter(history.of(node).height()), "counts its locks as complete");
         } else if (effect instanceof Write.LocksLost) {
             aware.add(node);
+        } else if (effect instanceof NodeAction.Send(_, StopMessage.StopAnswer answer) && answer.stays()) {
+            requireLocks(node, history.chain().setAfter(history.of(node).height()), "promises to stay");
         } else if (effect instanceof NodeAction.Send(_, TransactionApprovals approvals)
                 && approvals.voter().equals(node.publicKey())) {
             if (ClaimChecker.isRequest(approvals)) {
@@ -99,7 +117,7 @@ final class AbstentionChecker implements Checker {
             requireLocks(node, approvals.set(), "claims or approves");
             long height = history.of(node).height();
             require(
-                    found == 0 || height - found >= RECENT_BLOCKS,
+                    found == 0 || history.chain().hasClaims(approvals.set()) || height - found >= RECENT_BLOCKS,
                     "%s approves at height %d, although its lost store has signed block %d",
                     node,
                     height,

@@ -57,6 +57,17 @@ public enum Situation {
     RESTORE,
     SNAPSHOT_IMPORT,
     DISK_SNAPSHOT,
+    /** The platform of a node with such a snapshot says that the disk may be outdated. */
+    UNVERIFIED_SNAPSHOT,
+    /** A node starts on a current disk, which its platform verifies only later. */
+    VERIFIED_DISK,
+    /** A voter loses its disk right after its seating. */
+    LOST_DISK_OF_NEWCOMER,
+    /** Voters lose their disks, each as soon as the one before is ready. */
+    DISKS_IN_TURN,
+    DEPARTURE_BESIDE_LOST_DISKS,
+    /** A voter misses blocks while its connections stay open. */
+    LAGGING_VOTER,
     REWIND,
     /** A backup serves a second rewind. */
     REPEATED_REWIND,

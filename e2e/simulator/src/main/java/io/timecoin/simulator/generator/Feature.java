@@ -16,7 +16,10 @@ public enum Feature {
     INTERRUPTIONS(40),
     /** A node is down for some seconds, and the others go through blocks and voter sets without it. */
     OUTAGES(30),
-    /** One node loses its disk, or gets a snapshot of it back. */
+    /**
+     * One node loses its disk, or gets a snapshot of it back, and others start on disks that are verified late. At the
+     * end come the {@link DiskReplacements}.
+     */
     LOST_DISK(25),
     PARTITIONS(25),
     MESSAGE_LOSS(40),

@@ -26,6 +26,8 @@ public final class Owners {
     /** More blocks than those in which a node looks for its own signature. */
     private static final int LONG_ABSENCE_BLOCKS = 20;
 
+    private static final int VERIFIED_WITHIN_MILLIS = 8_000;
+
     private static final Duration CATCH_UP = Duration.ofSeconds(12);
 
     private final Simulation simulation;
@@ -105,6 +107,25 @@ public final class Owners {
         if (repaired.size() > 1) {
             simulation.reached(Situation.SEVERAL_REPAIRS);
         }
+    }
+
+    /** Restarts a node in a new Pod. Its platform verifies the disk a moment later, or after some blocks. */
+    public void restartUnverified(VirtualNode node) {
+        if (node.isDiskDoubted() || !node.isUp()) {
+            return;
+        }
+        VirtualDisk disk = node.disk();
+        node.crash();
+        node.doubtDisk();
+        network.start(node);
+        network.after(
+                Duration.ofMillis(random.nextInt(VERIFIED_WITHIN_MILLIS)),
+                () -> {
+                    if (node.disk() == disk) {
+                        node.vouchForDisk();
+                    }
+                });
+        simulation.reached(Situation.VERIFIED_DISK);
     }
 
     /** Takes a backup that a later repair or rewind may use. */

@@ -110,6 +110,14 @@ public final class VoterProgress {
                 "%s may approve, and approved none of %d fresh payments".formatted(waiting.get(), ATTEMPTS));
     }
 
+    /** Gives the voters a payment to approve, so that each has locks to lose. */
+    void payOnce() {
+        if (payments.hasSpareCoins()) {
+            payments.submitTo(honestVoters().toList());
+            network.run(APPROVED_WITHIN);
+        }
+    }
+
     /** Requires that nothing keeps an honest voter from approving. */
     void requireNoObstacles() {
         network.pollUntilNone(

@@ -71,9 +71,9 @@ final class VirtualProcess implements StateMachine {
     }
 
     /** Starts the loop, with these events in its inbox. */
-    void start(List<NodeEvent> queued) {
+    void start(NodeEvent.Started first, List<NodeEvent> queued) {
         queued.forEach(inbox::add);
-        run(loop::start);
+        run(() -> loop.start(first));
     }
 
     void deliver(NodeEvent event) {

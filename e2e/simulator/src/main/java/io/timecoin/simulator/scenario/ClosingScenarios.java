@@ -21,6 +21,7 @@ import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.forgery.ClosingLeader;
 import io.timecoin.simulator.forgery.ClosingLeader.Flaw;
+import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
@@ -268,7 +269,7 @@ final class ClosingScenarios {
         forgetful.crash();
         simulation.loseDisk(forgetful);
         network.start(forgetful);
-        network.poll(SOON, () -> forgetful.disk().load().finality().abstainsThrough() > 0, "it dates its loss");
+        network.poll(SOON, () -> forgetful.status().readiness().abstention().isPresent(), "it dates its loss");
         simulation.require(network.highest().height() < closing, "the quorum is not behind, as planned");
         network.conditions().stopDropping();
 
@@ -285,9 +286,9 @@ final class ClosingScenarios {
     }
 
     /**
-     * A voter loses its disk in the set after a closing block. It first meets two resynced voters, with which it is a
-     * quorum without blocks. That old closing block must not end its silence, nor must a resync of its own, and a new
-     * closing block must.
+     * A voter loses its disk in the set after a closing block. It first meets two repaired voters, with which it is a
+     * quorum without blocks, or with only the first ones. That old closing block must not end its silence, nor must a
+     * resync of its own, and a new closing block must.
      */
     static void lostDiskAmongRepaired(Simulation simulation) {
         VirtualNetwork network = simulation.network(4, FreshPayments.allocations());
@@ -295,6 +296,8 @@ final class ClosingScenarios {
         FreshPayments payer = new FreshPayments(network, spender);
         settleSoon(network);
         QuorumLossScenarios.running(simulation, network);
+        VirtualDisk early = network.node(1).disk().snapshot();
+        network.awaitHeight(SOON, early.head().height() + 3, "that backup is outdated");
         payer.freeze();
         network.poll(Duration.ofMinutes(1), () -> network.lowest().disk().membership().number() > 0, "the set closes");
         payer.submitTo(network.nodes());
@@ -304,9 +307,19 @@ final class ClosingScenarios {
         network.crashAll();
         simulation.loseDisk(forgetful);
         simulation.forgetVotes(forgetful);
-        network.nodes().subList(1, 3).forEach(simulation::resetBlocks);
+        boolean hasBlocks = simulation.random().nextInt(3) > 0;
+        for (VirtualNode repaired : network.nodes().subList(1, 3)) {
+            if (hasBlocks) {
+                simulation.restore(repaired, early);
+            } else {
+                simulation.resetBlocks(repaired);
+            }
+        }
         network.nodes().subList(0, 3).forEach(network::start);
-        network.await(SOON, () -> forgetful.disk().record().isPresent(), "the voter signs at the first height");
+        network.poll(
+                SOON,
+                () -> forgetful.disk().record().isPresent() || forgetful.status().readiness().abstention().isPresent(),
+                "the voter takes their word for the height of the chain");
 
         network.conditions().drop((from, _, message) -> from == forgetful && isAboutPayments(message));
         network.startAll();

@@ -2,6 +2,7 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.simulator.actor.Churn;
@@ -27,6 +28,7 @@ import io.timecoin.simulator.forgery.FormerKeys;
 import io.timecoin.simulator.forgery.Withholder;
 import io.timecoin.simulator.generator.Activation;
 import io.timecoin.simulator.generator.Boundaries;
+import io.timecoin.simulator.generator.DiskReplacements;
 import io.timecoin.simulator.generator.DoubleSpends;
 import io.timecoin.simulator.generator.EarlyRequests;
 import io.timecoin.simulator.generator.Episodes;
@@ -34,6 +36,7 @@ import io.timecoin.simulator.generator.FaultInjector;
 import io.timecoin.simulator.generator.Feature;
 import io.timecoin.simulator.generator.GeneratedChain;
 import io.timecoin.simulator.generator.GeneratedSetup;
+import io.timecoin.simulator.generator.LaggingVoter;
 import io.timecoin.simulator.generator.Mishaps;
 import io.timecoin.simulator.generator.Owners;
 import io.timecoin.simulator.generator.PausedVoters;
@@ -361,7 +364,11 @@ final class GeneratedScenario {
             case CRASHES -> faults.crashAtWrite(node);
             case INTERRUPTIONS -> faults.interrupt(node);
             case OUTAGES -> faults.takeDown(node);
-            case LOST_DISK -> owners.loseDisk();
+            case LOST_DISK -> {
+                if (!owners.loseDisk() || random.nextBoolean()) {
+                    owners.restartUnverified(node);
+                }
+            }
             case PARTITIONS -> faults.partitionOrHeal();
             case MESSAGE_LOSS -> faults.loseMessages();
             case SPLIT_VOTES -> faults.splitVotes(node);
@@ -494,6 +501,32 @@ final class GeneratedScenario {
         requireNoFalseAlarm();
         if (has(Feature.FROZEN_SEATS)) {
             episodes.repairWithoutReports();
+        }
+        if (has(Feature.OUTAGES) && !roles.liar().isByzantine()) {
+            new LaggingVoter(simulation, network).requireSync(progress.honestVoters().toList().getLast());
+        }
+        if (has(Feature.LOST_DISK) && activation.isComplete()) {
+            replaceDisks();
+        }
+    }
+
+    private void replaceDisks() {
+        DiskReplacements disks =
+                new DiskReplacements(
+                        simulation,
+                        network,
+                        random,
+                        registrar,
+                        progress,
+                        roles.archive(),
+                        setup.settleTimes().interval());
+        boolean changesVoters = chain.admission() != AdmissionRule.CLOSED;
+        if (changesVoters && registrar.hasCoins()) {
+            disks.replaceNewcomer(setup.add("newcomer with a lost disk"));
+        }
+        disks.replaceInTurn();
+        if (changesVoters) {
+            disks.departBesideLostDisks();
         }
     }
 

@@ -2,10 +2,12 @@ package io.timecoin.simulator.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.Capacity;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.shutdown.ShutdownReason;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.Simulation;
@@ -22,8 +24,8 @@ class EarlyBlocksTest {
     private static final Duration SOON = Duration.ofSeconds(15);
 
     private final Simulation simulation = new Simulation(1, List.of());
-    private final VirtualNetwork network = simulation.network(4, INTERVAL, Spender.allocations());
-    private final VirtualNode first = network.node(0);
+    private VirtualNetwork network = simulation.network(4, INTERVAL, Spender.allocations());
+    private VirtualNode first = network.node(0);
 
     @Test
     void theChainRunsTwoSlotsAheadAndNoFurther() {
@@ -170,7 +172,10 @@ class EarlyBlocksTest {
 
     /** A leader leaves out the newest payments, so such blocks may lack the last ones that the lost store approved. */
     @Test
-    void earlyBlocksJustAfterTheLossOfADiskDoNotShortenTheAbstention() {
+    void underRuleSet3EarlyBlocksJustAfterTheLossOfADiskDoNotShortenTheAbstention() {
+        network = simulation.network(4, network.blockInterval(), AdmissionRule.CLOSED, RuleSet.THIRD, List.of());
+        network.nodes().forEach(node -> node.config().postponeActivation());
+        first = network.node(0);
         start();
         VirtualNode node = network.nextLeader() == first ? network.node(1) : first;
         node.crash();

@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which masternodes are reported as approving payments (api.md, Status) after departures and lost stores. */
 class LostStoresTest {
@@ -80,7 +80,8 @@ class LostStoresTest {
      */
     @Test
     @Tag("slow")
-    void theAbstentionOutlastsTheFirstSecondsOfACatchUp() {
+    void underRuleSet3TheAbstentionOutlastsTheFirstSecondsOfACatchUp() {
+        VirtualNetwork network = under(RuleSet.THIRD);
         network.startAll();
         network.run(Duration.ofSeconds(6));
         network.crashAll();
@@ -95,8 +96,10 @@ class LostStoresTest {
         assertThat(node.height()).isLessThan(network.due());
     }
 
-    @Test
-    void aRestartDoesNotEndTheAbstentionOfAMasternodeThatLostItsStore() {
+    @ParameterizedTest
+    @CsvSource({"THIRD, 18", "FOURTH, 2"})
+    void aRestartDoesNotEndTheAbstentionOfAMasternodeThatLostItsStore(RuleSet rules, int blocks) {
+        VirtualNetwork network = under(rules);
         network.startAll();
         network.run(Duration.ofSeconds(6));
         VirtualNode node = network.node(0);
@@ -110,12 +113,13 @@ class LostStoresTest {
         network.start(node);
         simulation.within(network, APPROVING, approves(node), node + " approves payments again");
 
-        assertThat(node.height()).isGreaterThan(lostAt + 18);
+        assertThat(node.height()).isGreaterThan(lostAt + blocks);
     }
 
-    @ParameterizedTest(name = "killed as soon as it has the blocks: {0}")
-    @ValueSource(booleans = {false, true})
-    void aMasternodeThatIsPutBackFromADiskSnapshotAbstains(boolean killed) {
+    @ParameterizedTest(name = "rule set {0}, killed as soon as it has the blocks: {2}")
+    @CsvSource({"THIRD, 18, false", "THIRD, 18, true", "FOURTH, 2, false", "FOURTH, 2, true"})
+    void aMasternodeThatIsPutBackFromADiskSnapshotAbstains(RuleSet rules, int blocks, boolean killed) {
+        VirtualNetwork network = under(rules);
         network.startAll();
         network.run(Duration.ofSeconds(6));
         VirtualNode node = network.node(0);
@@ -132,7 +136,7 @@ class LostStoresTest {
         network.start(node);
 
         simulation.within(network, APPROVING, approves(node), node + " approves payments again");
-        assertThat(node.height()).isGreaterThan(lostAt + 18);
+        assertThat(node.height()).isGreaterThan(lostAt + blocks);
     }
 
     @ParameterizedTest
@@ -169,6 +173,12 @@ class LostStoresTest {
                 return approves;
             }
         };
+    }
+
+    private VirtualNetwork under(RuleSet rules) {
+        VirtualNetwork created = simulation.network(4, AdmissionRule.CLOSED, rules, List.of());
+        created.nodes().forEach(node -> node.config().postponeActivation());
+        return created;
     }
 
     private static Payments payments(VirtualNode node) {

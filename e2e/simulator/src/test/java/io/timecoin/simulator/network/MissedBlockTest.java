@@ -40,7 +40,7 @@ class MissedBlockTest {
         node.crash();
         simulation.loseDisk(node);
         network.start(node);
-        network.await(SOON, () -> node.disk().load().finality().abstainsThrough() > 0, "it abstains");
+        network.await(SOON, () -> node.status().readiness().abstention().isPresent(), "it abstains");
 
         missAndFetchTheSecondBlock(node);
     }

@@ -41,6 +41,7 @@ class ReadinessTest {
     void aNewVoterIsSyncedOnlyAfterAQuorumHasAnsweredAndANewFullNodeAfterAPeerHas() {
         VirtualNetwork network = simulation.network(4);
         VirtualNode follower = network.add(network.keys().signer("follower"));
+        network.nodes().forEach(VirtualNode::runByHand);
         network.start(follower);
         network.run(SOON);
         assertThat(follower.status().synced()).isFalse();
@@ -116,7 +117,7 @@ class ReadinessTest {
     }
 
     @Test
-    void whoDoesNotKnowWhatItsKeyHasSignedIsReadyOnceItSignsAgain() {
+    void whoDoesNotKnowWhatItsKeyHasSignedIsReadyOnlyOnceItApprovesAgain() {
         VirtualNetwork network = OutageScenarios.running(simulation, 4);
         VirtualNode reset = network.node(3);
         reset.crash();
@@ -127,7 +128,15 @@ class ReadinessTest {
                 SOON,
                 () -> readiness(reset).reason().contains("signs again after height"),
                 "it says that it is silent");
-        simulation.within(network, SOON, () -> readiness(reset).ready(), "it takes part");
+        assertThat(readiness(reset).code()).isEqualTo(Readiness.Code.ABSTAINS);
+        simulation.within(network, SOON, () -> reset.status().signsBlocks(), "it signs blocks");
+        assertThat(readiness(reset).ready()).isFalse();
+        assertThat(readiness(reset).reason())
+                .endsWith(
+                        "counts again after a block that settles, at height %d at the earliest"
+                                .formatted(reset.height() + 1));
+        simulation.within(network, SOON, () -> readiness(reset).ready(), "it counts");
+        assertThat(reset.status().payments().approves()).isTrue();
     }
 
     private static Readiness readiness(VirtualNode node) {

@@ -353,9 +353,10 @@ class RewindTest {
         honest.forEach(network::start);
         network.run(SOON);
 
-        assertThat(honest).allMatch(voter -> voter.status().readiness().ready());
+        assertThat(honest).allMatch(voter -> voter.status().signsBlocks());
         network.conditions().stopDropping();
         awaitNewBranch(honest);
+        assertThat(honest).allMatch(voter -> voter.status().readiness().ready());
     }
 
     @Test

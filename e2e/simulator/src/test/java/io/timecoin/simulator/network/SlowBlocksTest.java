@@ -132,7 +132,7 @@ class SlowBlocksTest {
     }
 
     @Test
-    void aMasternodeThatLostItsDiskAbstainsFromTwoBlocks() {
+    void aMasternodeThatLostItsDiskAbstainsFromTwoBlocksAndCountsAfterTheThird() {
         runUntil(2, SOON);
         VirtualNode reset = network.node(3);
         reset.crash();
@@ -140,8 +140,14 @@ class SlowBlocksTest {
         network.start(reset);
 
         runUntil(4, Duration.ofSeconds(-1));
-        assertThat(isReady(reset)).isFalse();
+        assertThat(reset.status().signsBlocks()).isFalse();
         network.run(SOON);
+        assertThat(reset.status().signsBlocks()).isTrue();
+        runUntil(5, Duration.ofSeconds(-1));
+        assertThat(isReady(reset)).isFalse();
+        // A mute leader cannot propose the closing block itself.
+        long closing = network.nextLeader() == reset ? 6 : 5;
+        runUntil(closing, SOON);
 
         assertThat(isReady(reset)).isTrue();
     }

@@ -52,16 +52,17 @@ class WithheldHeadTest {
     @Test
     void aVoterWithoutARecordWaitsForAQuorumAtItsHeadAndIsNotReady() {
         network.nodes().subList(0, 3).forEach(network::start);
-        long kept = keepNextBlock();
+        keepNextBlock();
         network.conditions()
                 .drop((from, to, message) -> from == network.node(1) && to == away && message instanceof ChainStatus);
 
+        away.runByHand();
         network.start(away);
         network.run(SOON);
 
         assertThat(away.disk().record()).isEmpty();
         assertThat(away.status().readiness().ready()).isFalse();
-        assertThat(away.status().readiness().reason()).startsWith("does not vote on the overdue block " + kept);
+        assertThat(away.status().readiness().reason()).endsWith("waits for the heights of a quorum");
     }
 
     private long keepNextBlock() {

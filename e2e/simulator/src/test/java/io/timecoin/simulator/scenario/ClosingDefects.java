@@ -306,8 +306,8 @@ public final class ClosingDefects {
                             Feature.SEAT_UNDER_LOAD),
                     new Planted(
                             new Defect(
-                                    "a lost disk signs again after 18 blocks",
-                                    "node.core.consensus.DoubleSignProtection",
+                                    "a lost disk signs again without a closing block",
+                                    "node.core.consensus.LostLocks",
                                     "isMute",
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
@@ -327,7 +327,7 @@ public final class ClosingDefects {
                             Feature.NEW_RULES),
                     new Planted(
                             new Defect(
-                                    "only recent blocks show a lost disk",
+                                    "no block shows a disk snapshot",
                                     "node.core.consensus.DoubleSignProtection",
                                     "checkRecordAgainst",
                                     new Defect.DoesNothing(),

@@ -336,7 +336,8 @@ class GeneratedScenarioTest {
                                     "the repair of a lost store would assume"),
                             Feature.EARLY_BLOCKS));
 
-    static final List<Planted> DEFECTS = Stream.concat(GENERAL.stream(), ClosingDefects.ALL.stream()).toList();
+    static final List<Planted> DEFECTS =
+            Stream.of(GENERAL, ClosingDefects.ALL, LostDiskDefects.ALL).flatMap(List::stream).toList();
 
     private static final DefectiveBuild BUILD = new DefectiveBuild(DEFECTS.stream().map(Planted::defect).toList());
 

@@ -11,6 +11,7 @@ import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.finality.FinalityPeers;
 import io.timecoin.node.core.heartbeat.HeartbeatDriver;
 import io.timecoin.node.core.heartbeat.HeartbeatStatus;
+import io.timecoin.node.core.peers.CountingVoters;
 import io.timecoin.node.core.peers.MemberNotices;
 import io.timecoin.node.core.peers.MessageRelay;
 import io.timecoin.node.core.peers.PresenceTracker;
@@ -29,6 +30,7 @@ import io.timecoin.node.core.sync.SyncDriver;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.finality.api.KeyState;
+import io.timecoin.node.finality.gate.ApprovalObstacle;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -114,6 +116,7 @@ final class NodeComponents {
                         presence,
                         heartbeats::expiryOf,
                         step);
+        CountingVoters counting = new CountingVoters(own, chain, presence, activity, this::counts);
         seats =
                 new SeatMonitor(
                         settings,
@@ -123,6 +126,7 @@ final class NodeComponents {
                         activity,
                         notices,
                         presence,
+                        counting,
                         heartbeats.standbys(),
                         step);
         rules = new RulesDriver(settings, chain, peers, seats, finality, notices, step);
@@ -150,7 +154,7 @@ final class NodeComponents {
         voters = new VoterConnections(own, chain, peers, peerEffects, sync, presence, activity);
         recovery = new RecoveryDriver(settings, signatures, chain, driver, finality, sync, step);
         rewind = new RewindDriver(own, chain, peers, reported, driver, sync, step);
-        ReadinessCheck readiness = new ReadinessCheck(own, chain, peers, presence, driver, sync, finality);
+        ReadinessCheck readiness = new ReadinessCheck(own, chain, peers, presence, counting, driver, sync, finality);
         shutdown = new ShutdownDriver(settings, chain, peers, readiness, activity, step);
         proposals =
                 new CompactProposalBuffer(
@@ -232,6 +236,10 @@ final class NodeComponents {
 
     private boolean isLeader(ConnectionId connection) {
         return driver.view().flatMap(view -> peers.connection(view.leader())).filter(connection::equals).isPresent();
+    }
+
+    private boolean counts() {
+        return finality.state().obstacles().stream().noneMatch(ApprovalObstacle::endsCounting);
     }
 
     private KeyState keyState() {

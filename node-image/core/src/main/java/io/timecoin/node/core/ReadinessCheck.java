@@ -2,7 +2,9 @@ package io.timecoin.node.core;
 
 import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.core.consensus.ConsensusDriver;
+import io.timecoin.node.core.consensus.DoubleSignProtection;
 import io.timecoin.node.core.finality.FinalityDriver;
+import io.timecoin.node.core.peers.CountingVoters;
 import io.timecoin.node.core.peers.PresenceTracker;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.sync.SyncDriver;
@@ -15,16 +17,16 @@ import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.NodeStatus.Payments;
 import io.timecoin.node.status.NodeStatus.Readiness;
+import io.timecoin.node.status.VoterAbstention;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Computes whether this node is ready (it has caught up and, if it is a voter, takes part in consensus) and whether it
- * approves payments. If not, it reports the first reason that applies, with root causes checked first.
+ * Computes whether this node is ready (it has caught up and, if it is a voter, counts towards the quorum) and whether
+ * it approves payments. If not, it reports the first reason that applies, with root causes checked first.
  */
 final class ReadinessCheck {
     /** The wait for a block after which the chain counts as stalled; it outlasts several failed rounds. */
@@ -33,10 +35,13 @@ final class ReadinessCheck {
     private static final String AWAITS_REWIND =
             "waits for the rewind block, which needs a quorum of voters that have restored this backup with --rewind, and clocks that agree within a minute";
 
+    private static final String UNVERIFIED = "runs on a disk that its platform has not verified as current";
+
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
     private final PresenceTracker presence;
+    private final CountingVoters counting;
     private final ConsensusDriver driver;
     private final SyncDriver sync;
     private final FinalityDriver finality;
@@ -46,6 +51,7 @@ final class ReadinessCheck {
             LocalChain chain,
             PeerTable peers,
             PresenceTracker presence,
+            CountingVoters counting,
             ConsensusDriver driver,
             SyncDriver sync,
             FinalityDriver finality) {
@@ -53,6 +59,7 @@ final class ReadinessCheck {
         this.chain = chain;
         this.peers = peers;
         this.presence = presence;
+        this.counting = counting;
         this.driver = driver;
         this.sync = sync;
         this.finality = finality;
@@ -69,6 +76,19 @@ final class ReadinessCheck {
     }
 
     Readiness at(Instant now) {
+        return unready(outOfStep(now), conflicts() ? Readiness.Code.CONFLICT : Readiness.Code.OTHER)
+                .or(() -> unready(abstaining(now), Readiness.Code.ABSTAINS))
+                .or(() -> unready(notVoting(now), Readiness.Code.OTHER))
+                .or(() -> unready(signingOnlyBlocks(now), Readiness.Code.BLOCKS_ONLY))
+                .orElseGet(() ->
+                        new Readiness(true, describeRole() + clockWarning(now) + seatWarning(), Readiness.Code.READY));
+    }
+
+    private Optional<Readiness> unready(Optional<String> reason, Readiness.Code code) {
+        return reason.map(text -> new Readiness(false, text, code, driver.abstention().status()));
+    }
+
+    private Optional<String> outOfStep(Instant now) {
         return halted().or(driver::suspended)
                 .or(sync::conflict)
                 .or(() -> duplicateKey(now))
@@ -76,13 +96,7 @@ final class ReadinessCheck {
                 .or(this::behind)
                 .or(this::awaitingHistory)
                 .or(this::leftBehind)
-                .or(() -> abstaining(now))
-                .or(() -> notVoting(now))
-                .map(reason ->
-                        new Readiness(false, reason, conflicts() ? Readiness.Code.CONFLICT : Readiness.Code.OTHER))
-                .orElseGet(() ->
-                        new Readiness(
-                                true, describeRole() + clockWarning(now) + approvalsWarning(), Readiness.Code.READY));
+                .or(this::unawareOfSeat);
     }
 
     /** Whether a dropped branch is the first reason not to be ready. */
@@ -195,15 +209,30 @@ final class ReadinessCheck {
                 : Optional.empty();
     }
 
-    private Optional<String> abstaining(Instant now) {
-        OptionalLong through = driver.abstention().abstainsThrough();
-        String cause =
-                driver.abstention().isBehindRecord()
-                        ? "lacks blocks that it had before a resync, restore or import"
-                        : "has no current signing record";
-        return chain.members().contains(own) && through.isPresent()
-                ? Optional.of(cause + ", and signs again after height " + through.getAsLong() + wayOutOfStall(now))
+    /** A voter that syncs from the genesis passes blocks in which it has no seat, and must not seem ready there. */
+    private Optional<String> unawareOfSeat() {
+        return driver.abstention().mayBeUnawareOfSeat() && sync.mayLackBlocks()
+                ? Optional.of("has no current signing record, and has yet to reach the head of its peers")
                 : Optional.empty();
+    }
+
+    private Optional<String> abstaining(Instant now) {
+        DoubleSignProtection protection = driver.abstention();
+        String cause = protection.isUnverified() ? UNVERIFIED : "has no current signing record";
+        if (protection.needsQuorum()) {
+            return Optional.of(protection.isUnverified() ? cause : cause + ", and waits for the heights of a quorum");
+        }
+        return protection
+                .status()
+                .filter(abstention -> abstention.signsAt() > chain.height())
+                .map(abstention ->
+                        "%s, and signs again after height %d%s"
+                                .formatted(
+                                        protection.isBehindRecord()
+                                                ? "lacks blocks that it had before a resync, restore or import"
+                                                : cause,
+                                        abstention.signsAt(),
+                                        wayOutOfStall(now)));
     }
 
     private Optional<String> notVoting(Instant now) {
@@ -212,12 +241,8 @@ final class ReadinessCheck {
             return Optional.empty();
         }
         return Optional.of(
-                "does not vote on the overdue block %d yet: it waits for %s"
-                        .formatted(
-                                next,
-                                sync.isIdle()
-                                        ? "the heights of a quorum, because it has no signing record"
-                                        : "a peer that has shown its certificate"));
+                "does not vote on the overdue block %d yet: it waits for a peer that has shown its certificate"
+                        .formatted(next));
     }
 
     /** A node cannot tell whether the missing voters are down or abstain too, so it names both remedies. */
@@ -226,6 +251,38 @@ final class ReadinessCheck {
                 ? ", but no block comes: start any voter that is down. If all disks were restored from snapshots, stop all nodes, run time-node backup"
                         + " on the highest, and time-node restore --rewind with that backup on each (backups.md, Disk snapshots)"
                 : "";
+    }
+
+    /** Every other obstacle that ends a voter's counting also keeps it from signing blocks. */
+    private Optional<String> signingOnlyBlocks(Instant now) {
+        if (!chain.members().contains(own) || counting.counts(own, now)) {
+            return Optional.empty();
+        }
+        String wait =
+                chain.isRewinding()
+                        ? AWAITS_REWIND
+                        : driver.abstention()
+                                .status()
+                                .map(abstention -> describe(abstention, now))
+                                .orElseGet(() -> finality.state().describeHandover());
+        return Optional.of("signs blocks, but approves no payments: it " + wait);
+    }
+
+    private String describe(VoterAbstention abstention, Instant now) {
+        if (!abstention.needsClosingBlock()) {
+            return "lacks the record of what its key has approved, and counts again at height " + abstention.countsAt();
+        }
+        String cause = abstention.cause() == VoterAbstention.Cause.UNVERIFIED_DISK ? UNVERIFIED : "has lost its locks";
+        MemberSet members = chain.members();
+        if (members.size() == members.quorum()) {
+            return cause + ", and no quorum can settle without it: only a recovery lets it count again";
+        }
+        long others = counting.count(now);
+        return others >= members.quorum()
+                ? "%s, and counts again after a block that settles, at height %d at the earliest"
+                        .formatted(cause, abstention.countsAt())
+                : "%s, and a block that settles needs %d voters that count, not %d: start any voter that is down, or else recover the chain (disaster-recovery.md, A lost quorum)"
+                        .formatted(cause, members.quorum(), others);
     }
 
     private String describeRole() {
@@ -246,28 +303,9 @@ final class ReadinessCheck {
                 : ", but the chain is ahead of its clock until " + head;
     }
 
-    /** The node votes meanwhile, so it stays ready. */
-    private String approvalsWarning() {
-        List<ApprovalObstacle> obstacles = finality.state().obstacles();
-        long from = driver.abstention().approvesFrom();
-        if (obstacles.contains(ApprovalObstacle.NOT_A_VOTER)) {
-            return driver.abstention().isUnfitForSeat() && chain.membership().standby(own).isPresent()
-                    ? "; it has lost its locks, and lets a few blocks pass before it asks for a seat"
-                    : "";
-        }
-        if (obstacles.contains(ApprovalObstacle.REWIND)) {
-            return "; before it approves payments, it " + AWAITS_REWIND;
-        }
-        if (obstacles.contains(ApprovalObstacle.STORE_INCOMPLETE) && chain.height() < from) {
-            return "; it approves payments again at height " + from;
-        }
-        if (driver.abstention().isMute()) {
-            return chain.members().size() > chain.members().quorum()
-                    ? "; it has lost its locks, and approves payments again after the next block that settles"
-                    : "; it has lost its locks, and no quorum can settle without it: only a recovery lets it approve payments again";
-        }
-        return obstacles.contains(ApprovalObstacle.HANDOVER)
-                ? "; before it approves payments, it " + finality.state().describeHandover()
+    private String seatWarning() {
+        return driver.abstention().isUnfitForSeat() && chain.membership().standby(own).isPresent()
+                ? "; it cannot rule out an earlier seat yet, and lets a few blocks pass before it asks for one"
                 : "";
     }
 

@@ -20,6 +20,7 @@ import io.timecoin.node.shutdown.ShutdownCoordinator;
 import io.timecoin.node.shutdown.ShutdownEffect;
 import io.timecoin.node.shutdown.ShutdownEvent;
 import io.timecoin.node.shutdown.ShutdownTimer;
+import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.Message;
@@ -123,10 +124,14 @@ final class ShutdownDriver {
         return coordinator.waiting();
     }
 
+    /** Returns whether this voter counts. One that only signs blocks does not, but the chain may still need it. */
     private boolean updateParticipation() {
-        boolean takesPart = chain.members().contains(own) && readiness.at(step.now()).ready();
-        apartSince = takesPart ? Optional.empty() : Optional.of(apartSince.orElseGet(step::now));
-        return takesPart;
+        Optional<Readiness.Code> state =
+                chain.members().contains(own) ? Optional.of(readiness.at(step.now()).code()) : Optional.empty();
+        boolean counts = state.equals(Optional.of(Readiness.Code.READY));
+        boolean signsBlocks = counts || state.equals(Optional.of(Readiness.Code.BLOCKS_ONLY));
+        apartSince = signsBlocks ? Optional.empty() : Optional.of(apartSince.orElseGet(step::now));
+        return counts;
     }
 
     private void handle(ShutdownEvent event) {

@@ -49,11 +49,11 @@ public record Motions(
      * This node's view of a voter.
      *
      * @param agreed the highest rule set number that it signals
-     * @param live whether it is present and at the head
+     * @param counts whether it is at the head, and can sign blocks and judge a closing block
      * @param silent how long no vote from it was received, according to {@link DowntimeTracker}
      * @param unsigned the slot time spanned by the newest blocks without its signature; it grows quickly after a halt
      */
-    public record Voter(Member member, int agreed, boolean live, Duration silent, Duration unsigned) {}
+    public record Voter(Member member, int agreed, boolean counts, Duration silent, Duration unsigned) {}
 
     /**
      * This node's view of a standby.
@@ -122,7 +122,7 @@ public record Motions(
         if (!tookOver) {
             return Optional.of("the lock handover of the last change");
         }
-        return seesLiveQuorum(live() + 1, voters.size() + 1)
+        return seesLiveQuorum(counting() + 1, voters.size() + 1)
                 ? Optional.empty()
                 : Optional.of("a live quorum of the larger set");
     }
@@ -176,7 +176,7 @@ public record Motions(
                 .filter(voter ->
                         tookOver
                                 && canReportLocks()
-                                && seesLiveQuorum(live() - (voter.live() ? 1 : 0), voters.size() - 1))
+                                && seesLiveQuorum(counting() - (voter.counts() ? 1 : 0), voters.size() - 1))
                 .map(voter -> new Motion(kind, voter.member().publicKey()));
     }
 
@@ -205,11 +205,11 @@ public record Motions(
         return membership.unseated().contains(standby.member().publicKey());
     }
 
-    private long live() {
-        return voters.stream().filter(Voter::live).count();
+    private long counting() {
+        return voters.stream().filter(Voter::counts).count();
     }
 
-    private static boolean seesLiveQuorum(long live, int seats) {
-        return live >= MemberSet.quorumOf(seats);
+    private static boolean seesLiveQuorum(long counting, int seats) {
+        return counting >= MemberSet.quorumOf(seats);
     }
 }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * A snapshot of this node's state and its connected voters, on which shutdown decisions are based.
  *
  * @param members the voters of the next height
- * @param takesPart whether this node is signing blocks and has caught up
+ * @param takesPart whether this node counts towards the quorum, and has caught up
  * @param isNeeded whether this node is helping to commit blocks, or was until a moment ago
  * @param asked the other connected voters that answer shutdown requests
  * @param untilNextBlock the time until the next slot opens; negative after that

@@ -350,6 +350,11 @@ public final class BlockSync {
         return peers.chainsOfMembers().filter(chain -> chain.isAtOrBelow(head)).count() + (ownMember ? 1 : 0) >= quorum;
     }
 
+    /** Whether a peer says that it has a higher block, with a certificate that this node cannot verify yet. */
+    public boolean hasClaimAboveHead() {
+        return peers.chains().anyMatch(chain -> chain.claimed() > head);
+    }
+
     /** Whether any peer has reported its height. */
     public boolean hasAnyPeerResponded() {
         return peers.chains().anyMatch(PeerChain::answered);

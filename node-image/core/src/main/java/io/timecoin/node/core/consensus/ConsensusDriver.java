@@ -17,6 +17,7 @@ import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.consensus.ConsensusTimeout;
 import io.timecoin.node.consensus.ConsensusView;
 import io.timecoin.node.consensus.HeightConsensus;
+import io.timecoin.node.core.event.DiskState;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.NodeTimer;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -113,7 +115,7 @@ public final class ConsensusDriver {
                         settings.slices(),
                         step);
 
-        this.protection = new DoubleSignProtection(chain, own.publicKey(), found, step);
+        this.protection = new DoubleSignProtection(settings.genesis(), chain, own.publicKey(), found, step);
     }
 
     /** Returns the double-signing protection of this node's key. */
@@ -136,6 +138,24 @@ public final class ConsensusDriver {
         boolean awaited = protection.awaitsHistory();
         protection.historyKnown(hasHistory);
         deciding = deciding.filter(_ -> awaited == protection.awaitsHistory());
+    }
+
+    /** Starts the current height again if this changes whether the key may rely on its record. */
+    public void diskKnown(DiskState state) {
+        boolean trusted = protection.trustsRecord();
+        boolean awaitedQuorum = protection.needsQuorum();
+        protection.diskKnown(state);
+        deciding = deciding.filter(_ -> trusted == protection.trustsRecord() && !awaitedQuorum);
+    }
+
+    /**
+     * Notes that the node has caught up, so that a new store without a seat can learn that its key has none. The store
+     * of a mirror becomes a backup, which must hold no record.
+     */
+    public void caughtUp(BooleanSupplier hasQuorumAtHead) {
+        if (protection.mayBeUnawareOfSeat() && !settings.sync().mirror()) {
+            protection.followsWithoutSeat(hasQuorumAtHead.getAsBoolean());
+        }
     }
 
     /** Halts the node because it holds a block that an accepted recovery contradicts. */
@@ -186,9 +206,6 @@ public final class ConsensusDriver {
         Instant slot = settings.genesis().slotTime(next.height());
         dueSince = slot.isAfter(step.now()) ? slot : step.now();
         checks.clear();
-        if (!next.members().contains(own.publicKey())) {
-            protection.followsWithoutSeat(Abstention.heightDue(settings.genesis(), step.now()));
-        }
         Optional<Signer> signer =
                 Optional.of(own)
                         .filter(key -> next.members().contains(key.publicKey()))
@@ -219,6 +236,11 @@ public final class ConsensusDriver {
     /** Whether this node has waited longer than this for the block of the current height, counted from its slot. */
     public boolean hasWaited(Duration duration, Instant now) {
         return deciding.isPresent() && dueSince.isBefore(now.minus(duration));
+    }
+
+    /** Whether the slot of the height has come, so that other nodes may have its block. */
+    boolean isDue(long height) {
+        return !settings.genesis().slotTime(height).isAfter(step.now());
     }
 
     public boolean isDeciding(long height) {

@@ -223,13 +223,19 @@ public final class ConsensusRouter {
                     relay(from, vote.voter(), vote.signature(), vote);
                 }
             }
-            case BlockCommit commit ->
-                    verifyAndDeliver(
-                            from,
-                            height,
-                            ConsensusWire.parse(commit),
-                            verifier::verify,
-                            ConsensusEvent.CertificateReceived::new);
+            case BlockCommit commit -> {
+                boolean mayLag = driver.isDeciding(height) && driver.isDue(height + 1);
+                if (verifyAndDeliver(
+                                from,
+                                height,
+                                ConsensusWire.parse(commit),
+                                verifier::verify,
+                                ConsensusEvent.CertificateReceived::new)
+                        && mayLag) {
+                    // The sender may be much further, and voters send nothing between two slots.
+                    requestStatus(from);
+                }
+            }
             case ConsensusMessage.ConsensusQuery _, ConsensusMessage.ConsensusQueryResponse _ -> {}
         }
     }

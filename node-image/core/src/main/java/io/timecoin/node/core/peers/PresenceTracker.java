@@ -176,6 +176,11 @@ public final class PresenceTracker {
                         || (fresh != null && now.isBefore(fresh.plus(lifetime)) && signed >= chain.height() - 1));
     }
 
+    /** Returns when the voter's connection began, if it has one. */
+    Optional<Instant> connectedSince(PublicKey voter) {
+        return connection(voter).map(PeerStatus::connectedSince);
+    }
+
     /** Whether the voter has a connection, or has not left out a notice. */
     boolean isInTouch(PublicKey voter) {
         Relayed last = relayed.get(voter);

@@ -3,6 +3,7 @@ package io.timecoin.node.core.rules;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.peers.CountingVoters;
 import io.timecoin.node.core.peers.MemberNotices;
 import io.timecoin.node.core.peers.PresenceTracker;
 import io.timecoin.node.core.state.LocalChain;
@@ -38,6 +39,7 @@ public final class SeatMonitor {
     private final VoterActivity activity;
     private final MemberNotices notices;
     private final PresenceTracker presence;
+    private final CountingVoters counting;
     private final StandbyHeartbeats heartbeats;
     private final Step<NodeEffect> step;
     private final DowntimeTracker downtime;
@@ -55,6 +57,7 @@ public final class SeatMonitor {
             VoterActivity activity,
             MemberNotices notices,
             PresenceTracker presence,
+            CountingVoters counting,
             StandbyHeartbeats heartbeats,
             Step<NodeEffect> step) {
         this.settings = settings;
@@ -64,6 +67,7 @@ public final class SeatMonitor {
         this.activity = activity;
         this.notices = notices;
         this.presence = presence;
+        this.counting = counting;
         this.heartbeats = heartbeats;
         this.step = step;
         this.downtime =
@@ -115,7 +119,7 @@ public final class SeatMonitor {
         return new Motions.Voter(
                 member,
                 notices.signalledRules(key),
-                presence.isLive(key, activity.lastSignedHeight(key), now),
+                counting.counts(key, now),
                 downtime.silence(key),
                 Duration.between(genesis.slotTime(signed), genesis.slotTime(chain.height())));
     }
@@ -134,21 +138,21 @@ public final class SeatMonitor {
                 chain.rules().hasSeats() && settings.genesis().admission() != AdmissionRule.CLOSED,
                 chain.membership().number(),
                 finality.adoptedSet(),
-                motions.voters().stream().map(this::status).toList(),
+                motions.voters().stream().map(voter -> status(voter, motions.now())).toList(),
                 motions.standbys().stream().map(standby -> status(standby, motions)).toList(),
                 endorsed.stream().map(NodeId::toHex).toList(),
                 chain.membership().branch().firstSet(),
                 motions.freeze());
     }
 
-    private Seats.Voter status(Motions.Voter voter) {
+    private Seats.Voter status(Motions.Voter voter, Instant now) {
         Member member = voter.member();
         PublicKey key = member.publicKey();
         long set = chain.membership().number();
         return new Seats.Voter(
                 member.nodeId().toHex(),
                 member.name(),
-                voter.live(),
+                presence.isLive(key, activity.lastSignedHeight(key), now),
                 key.equals(own) ? finality.hasTakenOver() : activity.lastApprovedSet(key) == set,
                 chain.membership().asksToLeave(key),
                 voter.silent().toSeconds());

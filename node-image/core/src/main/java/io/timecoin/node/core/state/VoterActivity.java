@@ -31,9 +31,14 @@ public final class VoterActivity {
     private final SortedMap<PublicKey, Long> signedHeights = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> votes = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> signsOfLife = new TreeMap<>();
+    private final SortedMap<PublicKey, Instant> heartbeats = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> approvals = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> probes = new TreeMap<>();
     private final SortedMap<PublicKey, Long> approvedSets = new TreeMap<>();
+    private final SortedMap<PublicKey, Approval> newestApprovals = new TreeMap<>();
+
+    /** A claim, an approval or a probe that was no replay. */
+    private record Approval(long set, Instant at) {}
 
     /** Records that a voter joined after the block at this height, so that earlier blocks do not count as missed. */
     public void joined(PublicKey member, long height) {
@@ -43,6 +48,7 @@ public final class VoterActivity {
     /** Records a new heartbeat. */
     public void heartbeat(PublicKey member, Instant now) {
         signsOfLife.put(member, now);
+        heartbeats.put(member, now);
     }
 
     /** Records a voter's precommit for a block at this height, received directly or in a certificate. */
@@ -56,9 +62,14 @@ public final class VoterActivity {
      * @param at empty if it may be a replay
      */
     public void approved(ApprovalBatch batch, Optional<Instant> at) {
-        if (SettleRequest.of(batch).isPresent()) {
+        Optional<SettleRequest> request = SettleRequest.of(batch);
+        if (request.isPresent()) {
+            if (request.get() == SettleRequest.LOST_LOCKS && at.isPresent()) {
+                newestApprovals.remove(batch.voter());
+            }
             return;
         }
+        at.ifPresent(now -> newestApprovals.put(batch.voter(), new Approval(batch.set(), now)));
         approvedSets.merge(batch.voter(), batch.set(), Math::max);
         boolean hasProbe = batch.txids().contains(ApprovalProbe.TXID);
         if (hasProbe) {
@@ -99,6 +110,19 @@ public final class VoterActivity {
     /** Returns the newest voter set in which the voter was seen to approve, or 0, which needs no lock handover. */
     public long lastApprovedSet(PublicKey member) {
         return approvedSets.getOrDefault(member, 0L);
+    }
+
+    /**
+     * Whether the voter has claimed or approved in this set since that time, and not reported lost locks afterwards.
+     */
+    public boolean hasApproved(PublicKey member, long set, Instant since) {
+        Approval newest = newestApprovals.get(member);
+        return newest != null && newest.set() == set && !newest.at().isBefore(since);
+    }
+
+    /** Returns when the voter's newest heartbeat arrived. */
+    public Optional<Instant> lastHeartbeat(PublicKey member) {
+        return last(heartbeats, member);
     }
 
     /** Returns when the voter's newest vote first arrived. */

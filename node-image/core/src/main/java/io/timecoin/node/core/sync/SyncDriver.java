@@ -327,6 +327,15 @@ public final class SyncDriver {
         return sync.hasQuorumResponded();
     }
 
+    public boolean hasQuorumAtHead() {
+        return sync.hasQuorumAtHead();
+    }
+
+    /** Whether a peer has a higher block, or says so, or none has answered yet. */
+    public boolean mayLackBlocks() {
+        return sync.isBehind() || sync.hasClaimAboveHead() || !sync.hasAnyPeerResponded();
+    }
+
     public boolean hasCaughtUp() {
         return sync.hasCaughtUp();
     }

@@ -29,5 +29,13 @@ public enum ApprovalObstacle {
     /** It is fetching a block. */
     SYNCING,
     /** The parent of a reported payment has arrived, and that payment has yet to get its locks. */
-    UNCHECKED_REPORTS
+    UNCHECKED_REPORTS;
+
+    /** Whether a voter with this obstacle does not count towards the quorum. The others are pauses of a healthy one. */
+    public boolean endsCounting() {
+        return switch (this) {
+            case NOT_A_VOTER, HALTED, RECOVERY, REWIND, BEHIND, STORE_INCOMPLETE, HANDOVER -> true;
+            case PAUSED, BACKLOG, SYNCING, UNCHECKED_REPORTS -> false;
+        };
+    }
 }

@@ -18,7 +18,9 @@ import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.core.UnconnectedNode;
+import io.timecoin.node.core.event.DiskState;
 import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.NodeSettings;
@@ -30,21 +32,23 @@ import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.TestKeys;
 import io.timecoin.node.masternode.Membership;
-import io.timecoin.node.masternode.Motion;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.recovery.RewindWitnesses;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.status.VoterAbstention;
+import io.timecoin.node.status.VoterAbstention.Cause;
 import io.timecoin.node.step.Step;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A node starts at height 10 with a consensus record that is current, stale or lost. */
+/** A node starts at height 30 with a consensus record that is current, stale or lost. */
 class DoubleSignProtectionTest {
-    private static final long HEAD = 10;
+    private static final long HEAD = 30;
     private static final int ROUND = 1;
     private static final Hash BLOCK = Sha256.hash(Bytes.utf8("block"));
     private static final long ABSTAINS_THROUGH = HEAD + DoubleSignProtection.ABSTAINED_HEIGHTS;
@@ -53,6 +57,8 @@ class DoubleSignProtectionTest {
     private final Genesis genesis = TestGenesis.ofFour();
     private final PublicKey voter = genesis.memberSet().keys().first();
     private final PublicKey other = genesis.memberSet().keys().last();
+    private final PublicKey standby = new StubSignatures().signer("standby").publicKey();
+    private Instant now = genesis.slotTime(HEAD);
     private RuleSet inForce = RuleSet.FIRST;
     private final MemoryFinalityStore disk = new MemoryFinalityStore();
     private final Step<NodeEffect> step = new Step<>();
@@ -151,7 +157,7 @@ class DoubleSignProtectionTest {
         assertThat(guard.allows(HEAD + 1)).isFalse();
 
         assertThat(guard.allowsApprovals(APPROVES_ABOVE + 1)).isFalse();
-        assertThat(step.end()).containsExactly(new Write.Abstain(APPROVES_ABOVE + 1));
+        assertThat(step.end()).isEmpty();
     }
 
     @Test
@@ -251,8 +257,34 @@ class DoubleSignProtectionTest {
         assertThat(guard.needsClosing()).isFalse();
 
         guard.committed(block(ABSTAINS_THROUGH + 1, BlockTerms.settling(inForce)));
-        assertThat(guard.allowsApprovals(APPROVES_ABOVE + 1)).isTrue();
+        assertThat(guard.allowsApprovals(ABSTAINS_THROUGH + 1)).isTrue();
         assertThat(step.end()).containsExactly(new Write.LocksLost(0));
+    }
+
+    @Test
+    void theClosingBlockThatEndsALossEndsTheWaitThatARepairOrAnEarlierReleaseHasStoredWithIt() {
+        inForce = RuleSet.FOURTH;
+        disk.abstain(APPROVES_ABOVE);
+        disk.locksLost(ABSTAINS_THROUGH);
+        DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+
+        guard.committed(block(ABSTAINS_THROUGH + 1, BlockTerms.settling(inForce)));
+
+        assertThat(guard.allowsApprovals(ABSTAINS_THROUGH)).isFalse();
+        assertThat(guard.allowsApprovals(ABSTAINS_THROUGH + 1)).isTrue();
+        assertThat(step.end()).containsExactly(new Write.Abstain(ABSTAINS_THROUGH), new Write.LocksLost(0));
+    }
+
+    @Test
+    void thatClosingBlockDoesNotEndALongerWait() {
+        inForce = RuleSet.FOURTH;
+        disk.abstain(APPROVES_ABOVE + 100);
+        disk.locksLost(ABSTAINS_THROUGH);
+        DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+
+        guard.committed(block(ABSTAINS_THROUGH + 1, BlockTerms.settling(inForce)));
+
+        assertThat(guard.allowsApprovals(APPROVES_ABOVE + 100)).isFalse();
     }
 
     @Test
@@ -272,29 +304,126 @@ class DoubleSignProtectionTest {
     }
 
     @Test
-    void aStandbyDatesItsLossByTheClockAndWaitsForItsSeatUntilThen() {
+    void aStandbyThatAQuorumFindsAtTheHeadBetweenTwoSlotsHasNothingToRemember() {
+        now = genesis.slotTime(HEAD + 1).minusSeconds(11);
         inForce = RuleSet.FOURTH;
-        PublicKey standby = new StubSignatures().signer("standby").publicKey();
         DoubleSignProtection guard = start(standby, other, Optional.empty());
-        guard.checkRecordAgainst(certificate(HEAD - NodeStatus.Chain.RECENT, ROUND, standby));
-
-        guard.followsWithoutSeat(HEAD + 5);
-        guard.followsWithoutSeat(HEAD + 6);
-        assertThat(step.end()).endsWith(new Write.LocksLost(HEAD + 7));
+        guard.checkRecordAgainst(certificate(HEAD - 1, ROUND, standby));
         assertThat(guard.isUnfitForSeat()).isTrue();
 
-        guard.committed(block(HEAD + 8, new BlockTerms(inForce, Optional.of(new Motion(Motion.Kind.SEAT, standby)))));
-        assertThat(guard.allows(ABSTAINS_THROUGH + 1)).isTrue();
-        assertThat(guard.isMute()).isFalse();
+        guard.followsWithoutSeat(true);
+
+        assertThat(guard.isUnfitForSeat()).isFalse();
+        assertThat(step.end())
+                .endsWith(new Write.LocksLost(0), new Write.SaveRecord(ConsensusRecord.committed(HEAD - 1).toBytes()));
     }
 
     @Test
-    void aKeyThatHasNeverSignedIsNotMute() {
+    void aStandbyCannotRuleOutASeatWhileAHigherBlockMayExist() {
+        inForce = RuleSet.FOURTH;
+        now = genesis.slotTime(HEAD + 1);
+        DoubleSignProtection guard = start(standby, other, Optional.empty());
+
+        guard.followsWithoutSeat(false);
+        guard.followsWithoutSeat(true);
+
+        assertThat(guard.isUnfitForSeat()).isTrue();
+        assertThat(step.end()).isEmpty();
+    }
+
+    @Test
+    void aClockThatIsBehindTheChainProvesNothing() {
+        inForce = RuleSet.FOURTH;
+        now = genesis.slotTime(1);
+        DoubleSignProtection guard = start(standby, other, Optional.empty());
+
+        guard.followsWithoutSeat(false);
+
+        assertThat(guard.isUnfitForSeat()).isTrue();
+    }
+
+    @Test
+    void beforeRuleSet4AFormerVoterWithoutARecordStillOwesItsLocks() {
+        inForce = RuleSet.THIRD;
+        DoubleSignProtection guard = start(standby, standby, Optional.empty());
+
+        guard.followsWithoutSeat(true);
+
+        assertThat(guard.isIntact()).isFalse();
+    }
+
+    @Test
+    void aVoterWithoutARecordIsMuteAlthoughNoBlockShowsItsSignature() {
         inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, other, Optional.empty());
 
         assertThat(guard.allows(HEAD + 1)).isTrue();
+
+        assertThat(guard.isIntact()).isFalse();
+        assertThat(guard.status()).contains(new VoterAbstention(Cause.LOST_DISK, HEAD, ABSTAINS_THROUGH + 1, true));
+        assertThat(step.end()).containsExactly(new Write.LocksLost(ABSTAINS_THROUGH));
+    }
+
+    @Test
+    void theMarkOfAFirstStartUndoesWhatTheMissingRecordHasCaused() {
+        inForce = RuleSet.FOURTH;
+        DoubleSignProtection guard = start(voter, other, Optional.empty());
+        guard.allows(HEAD + 1);
+
+        guard.diskKnown(DiskState.FIRST);
+
         assertThat(guard.isIntact()).isTrue();
+        assertThat(step.end())
+                .endsWith(
+                        new Write.LocksLost(0),
+                        new Write.SaveRecord(ConsensusRecord.committed(0).toBytes()),
+                        new NodeReport.DiskSettled());
+    }
+
+    @Test
+    void thatMarkDoesNotOutweighASignature() {
+        inForce = RuleSet.FOURTH;
+        DoubleSignProtection guard = start(voter, voter, Optional.empty());
+
+        guard.diskKnown(DiskState.FIRST);
+
+        assertThat(guard.allows(HEAD + 1)).isFalse();
+        assertThat(guard.isIntact()).isFalse();
+    }
+
+    @Test
+    void anUnverifiedDiskCountsAsLostUntilItIsVouchedForAndNothingStoresThat() {
+        inForce = RuleSet.FOURTH;
+        DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+        guard.diskKnown(DiskState.UNVERIFIED);
+        assertThat(guard.isIntact()).isFalse();
+        assertThat(guard.allows(HEAD + 1)).isFalse();
+        assertThat(guard.status())
+                .contains(new VoterAbstention(Cause.UNVERIFIED_DISK, ABSTAINS_THROUGH, ABSTAINS_THROUGH + 1, true));
+
+        guard.diskKnown(DiskState.CURRENT);
+
+        assertThat(guard.allows(HEAD + 1)).isTrue();
+        assertThat(guard.status()).isEmpty();
+        assertThat(step.end()).isEmpty();
+    }
+
+    @Test
+    void vouchingUndoesNoLossThatTheNodeHasSeen() {
+        inForce = RuleSet.FOURTH;
+        for (Optional<ConsensusRecord> record :
+                List.of(Optional.of(ConsensusRecord.committed(HEAD)), Optional.<ConsensusRecord>empty())) {
+            DoubleSignProtection guard = start(voter, voter, record);
+            guard.diskKnown(DiskState.UNVERIFIED);
+            guard.allows(HEAD + 1);
+            guard.checkRecordAgainst(certificate(HEAD + 1, ROUND, voter));
+
+            guard.diskKnown(DiskState.CURRENT);
+
+            assertThat(guard.allows(HEAD + 1)).isFalse();
+            assertThat(guard.isIntact()).isFalse();
+            assertThat(step.end()).endsWith(new Write.LocksLost(ABSTAINS_THROUGH));
+        }
     }
 
     @Test
@@ -315,9 +444,9 @@ class DoubleSignProtectionTest {
         DoubleSignProtection guard = start(voter, other, Optional.of(ConsensusRecord.committed(HEAD - 1)));
 
         guard.recoveredWithoutRecord(HEAD - 1);
-        assertThat(guard.isMute()).isFalse();
+        assertThat(guard.isIntact()).isTrue();
         guard.recoveredWithoutRecord(HEAD);
-        assertThat(guard.isMute()).isTrue();
+        assertThat(guard.needsClosing()).isTrue();
     }
 
     @Test
@@ -327,7 +456,7 @@ class DoubleSignProtectionTest {
 
         guard.recovered(HEAD - 1);
 
-        assertThat(guard.isMute()).isTrue();
+        assertThat(guard.isIntact()).isFalse();
         assertThat(guard.needsQuorum()).isTrue();
     }
 
@@ -362,10 +491,10 @@ class DoubleSignProtectionTest {
                         RecoveryState.NONE,
                         Optional.empty(),
                         RewindWitnesses.NONE);
-        step.begin(genesis.slotTime(HEAD));
+        step.begin(now);
         StubSignatures keys = new StubSignatures();
         NodeSettings settings = UnconnectedNode.settings(genesis, keys.signer("node"));
-        return new DoubleSignProtection(new LocalChain(settings, keys, found, step), key, found, step);
+        return new DoubleSignProtection(genesis, new LocalChain(settings, keys, found, step), key, found, step);
     }
 
     private static CommitCertificate certificate(long height, int round, PublicKey signer) {

@@ -1,0 +1,183 @@
+package io.timecoin.simulator.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.status.NodeStatus.Readiness;
+import io.timecoin.node.status.VoterAbstention;
+import io.timecoin.simulator.actor.FreshPayments;
+import io.timecoin.simulator.actor.SimulatedRegistrar;
+import io.timecoin.simulator.actor.Spender;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.generator.DiskReplacements;
+import io.timecoin.simulator.generator.LaggingVoter;
+import io.timecoin.simulator.generator.VoterProgress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Which voters count while disks are lost, copied and verified (consensus.md, Lost disks). */
+class ReplacedDisksTest {
+    private static final Duration INTERVAL = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofSeconds(8);
+
+    private final Simulation simulation = new Simulation(1, List.of());
+    private VirtualNetwork network;
+    private VoterProgress progress;
+    private DiskReplacements disks;
+
+    @Test
+    void aNewcomerCountsAtItsSeatingAndKnowsWhenItHasLostItsDiskBeforeItsFirstBlock() {
+        start(3);
+
+        disks.replaceNewcomer(network.add("newcomer"));
+
+        assertThat(network.nodes()).hasSize(4).allMatch(node -> node.status().counts());
+    }
+
+    @Test
+    void paymentsSurviveDisksThatAreReplacedAsFastAsReadinessAllows() {
+        start(4);
+
+        disks.replaceInTurn();
+
+        assertThat(network.highest().disk().membership().number()).as("one closing block for each").isEqualTo(3);
+    }
+
+    @Test
+    void aDepartureWaitsUntilVotersWithEmptyDisksCountAgain() {
+        start(6);
+
+        disks.departBesideLostDisks();
+
+        assertThat(network.members().size()).isEqualTo(5);
+    }
+
+    @Test
+    void aVoterThatMissedBlocksWhileConnectedSyncsAtOnce() {
+        start(4);
+
+        new LaggingVoter(simulation, network).requireSync(network.node(3));
+
+        assertThat(network.node(3).status().counts()).isTrue();
+    }
+
+    @Test
+    void aMuteVoterLetsNoOtherStopAndStaysWhileBlocksNeedIt() {
+        start(4);
+        VirtualNode mute = replaceDisk(0);
+        network.await(INTERVAL.multipliedBy(3), () -> mute.status().signsBlocks(), "it signs blocks");
+
+        network.node(1).requestShutdown(_ -> {});
+        network.run(SOON);
+        assertThat(network.node(1).isUp()).isTrue();
+
+        network.node(1).crash();
+        mute.requestShutdown(_ -> {});
+        network.run(INTERVAL.multipliedBy(3));
+        assertThat(mute.isUp()).isTrue();
+        assertThat(network.height()).isEqualTo(network.due());
+        assertThat(mute.status().readiness().reason())
+                .contains("needs 3 voters that count, not 2", "recover the chain");
+    }
+
+    @Test
+    void aFounderThatStartsLateCountsAtOnceOnlyWithTheMarkOfItsFirstStart() {
+        create(7);
+        network.node(6).runByHand();
+        network.nodes().subList(0, 5).forEach(network::start);
+        network.await(INTERVAL.multipliedBy(3), () -> network.height() >= 2, "two blocks");
+
+        network.startAll();
+        network.run(SOON);
+
+        assertThat(network.node(5).status().counts()).isTrue();
+        assertThat(network.node(6).status().readiness().abstention())
+                .contains(new VoterAbstention(VoterAbstention.Cause.LOST_DISK, 4, 5, true));
+    }
+
+    @Test
+    void foundersWithoutMarksBeginAChainTogether() {
+        create(4);
+        network.nodes().forEach(VirtualNode::runByHand);
+        network.nodes().subList(0, 3).forEach(network::start);
+
+        network.await(INTERVAL.multipliedBy(2), () -> network.height() >= 1, "the first block");
+
+        assertThat(network.up()).allMatch(node -> node.status().counts());
+    }
+
+    @Test
+    void unverifiedDisksHaltTheChainUntilTheOwnerVouchesForThem() {
+        start(4);
+        network.crashAll();
+        network.nodes().forEach(VirtualNode::doubtDisk);
+        network.startAll();
+        long head = network.height();
+
+        network.run(INTERVAL.multipliedBy(2));
+        assertThat(network.height()).isEqualTo(head);
+        assertThat(network.nodes())
+                .extracting(node -> node.status().readiness())
+                .allSatisfy(readiness -> {
+                    assertThat(readiness.code()).isEqualTo(Readiness.Code.ABSTAINS);
+                    assertThat(readiness.abstention().map(VoterAbstention::cause))
+                            .contains(VoterAbstention.Cause.UNVERIFIED_DISK);
+                });
+
+        network.nodes().forEach(VirtualNode::vouchForDisk);
+        network.awaitSchedule(SOON, "blocks resume");
+        progress.requireApprovals();
+    }
+
+    @Test
+    void oneUnverifiedDiskIsWaitedOutLikeALostOneAlsoAcrossARestart() {
+        start(4);
+        VirtualNode voter = network.node(0);
+        voter.crash();
+        voter.doubtDisk();
+        network.start(voter);
+        network.await(INTERVAL.multipliedBy(3), () -> voter.status().signsBlocks(), "it signs blocks");
+
+        network.restart(voter);
+        network.await(INTERVAL.multipliedBy(5), () -> voter.status().counts(), "it counts");
+
+        network.run(SOON);
+        assertThat(network.highest().disk().membership().number()).isPositive();
+        assertThat(voter.isDiskDoubted()).isFalse();
+    }
+
+    private VirtualNode replaceDisk(int index) {
+        VirtualNode voter = network.node(index);
+        voter.crash();
+        simulation.loseDisk(voter);
+        network.start(voter);
+        return voter;
+    }
+
+    private void start(int voters) {
+        create(voters);
+        network.startAll();
+        network.awaitHeight(INTERVAL.multipliedBy(3), 2, "two blocks");
+        network.run(Duration.ofSeconds(2));
+    }
+
+    private void create(int voters) {
+        List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
+        coins.addAll(FreshPayments.allocations());
+        network = simulation.network(voters, INTERVAL, AdmissionRule.FREE, coins);
+        Spender spender = new Spender(network, simulation.random(), false);
+        progress = new VoterProgress(simulation, network, new FreshPayments(network, spender));
+        disks =
+                new DiskReplacements(
+                        simulation,
+                        network,
+                        simulation.random(),
+                        new SimulatedRegistrar(network, simulation.random(), spender),
+                        progress,
+                        network.node(0),
+                        Duration.ZERO);
+    }
+}

@@ -1,0 +1,169 @@
+package io.timecoin.node.core.consensus;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockTerms;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.finality.api.FinalityStore;
+import io.timecoin.node.step.Step;
+
+/**
+ * Keeps a key from approving payments while its store may lack a lock, or the block that has replaced one (finality.md,
+ * Lost disks).
+ *
+ * <p>Under rule set 4, a key that has lost its locks is <em>mute</em>: it claims and approves nothing, and opposes
+ * closing blocks, until one has ended every set in which it may have signed. Under earlier rule sets it waits for a
+ * number of blocks.
+ */
+final class LostLocks {
+    /**
+     * What the key waits for; 0 means nothing.
+     *
+     * @param muteThrough a closing block above this height, or {@link Abstention#UNKNOWN_HEIGHT}
+     * @param approvesAbove any block above this height
+     */
+    private record Wait(long muteThrough, long approvesAbove) {
+        static final Wait NONE = new Wait(0, 0);
+
+        Wait dated() {
+            return muteThrough == Abstention.UNKNOWN_HEIGHT ? new Wait(0, approvesAbove) : this;
+        }
+
+        Wait and(Wait other) {
+            return new Wait(Math.max(muteThrough, other.muteThrough), Math.max(approvesAbove, other.approvesAbove));
+        }
+
+        /** A closing block holds every final payment, so it also ends a wait for blocks that the same loss began. */
+        Wait afterClosing(long height) {
+            if (muteThrough == 0 || height <= muteThrough) {
+                return this;
+            }
+            boolean isOfThisLoss = approvesAbove <= Abstention.afterLoss(0, muteThrough);
+            return new Wait(0, isOfThisLoss ? Math.min(approvesAbove, height - 1) : approvesAbove);
+        }
+    }
+
+    private final LocalChain chain;
+    private final Step<NodeEffect> step;
+    private final Wait atStart;
+    private Wait stored;
+
+    /** The wait of a disk that is only unverified. It stays out of the store, so that vouching can undo it. */
+    private Wait presumed = Wait.NONE;
+
+    LostLocks(LocalChain chain, FinalityStore found, Step<NodeEffect> step) {
+        this.chain = chain;
+        this.step = step;
+        this.atStart = new Wait(found.locksLostThrough(), found.abstainsThrough());
+        this.stored = atStart;
+    }
+
+    /** Stores a loss whose height is not known yet, because a restart during the sync may not find it again. */
+    void noticed() {
+        if (chain.rules().hasClaims()) {
+            save(new Wait(Abstention.UNKNOWN_HEIGHT, stored.approvesAbove()));
+        }
+    }
+
+    /** Whether a loss has been {@link #noticed}, and has no height yet. */
+    boolean isUndated() {
+        return stored.muteThrough() == Abstention.UNKNOWN_HEIGHT;
+    }
+
+    /**
+     * Dates a loss by the head, which a quorum has confirmed. Under rule set 3 the key may have seen the activation of
+     * rule set 4, which the quorum has yet to commit.
+     *
+     * @param mayHaveApproved whether the key may have approved a payment that is in no block yet
+     * @param isCertain false if the disk may turn out to be current
+     */
+    void lostAtHead(boolean mayHaveApproved, boolean isCertain) {
+        Wait wait =
+                new Wait(
+                        chain.rules().hasSeats() ? Abstention.locksLostThrough(chain.height()) : 0,
+                        mayHaveApproved && !chain.rules().hasClaims() ? Abstention.afterLoss(0, chain.height()) : 0);
+        if (isCertain) {
+            save(stored.dated().and(wait));
+        } else {
+            presumed = presumed.and(wait);
+        }
+    }
+
+    /** Keeps the key mute until a closing block above this height. */
+    void muteThrough(long height) {
+        save(stored.and(new Wait(height, 0)));
+    }
+
+    /** Stores the loss that was only presumed. */
+    void confirmPresumed() {
+        save(stored.and(presumed));
+    }
+
+    void dropPresumed() {
+        presumed = Wait.NONE;
+    }
+
+    /** Ends what this process has concluded from a missing record. The wait of an earlier loss or repair stays. */
+    void noneLost() {
+        dropPresumed();
+        save(
+                new Wait(
+                                Math.min(stored.muteThrough(), atStart.muteThrough()),
+                                Math.min(stored.approvesAbove(), atStart.approvesAbove()))
+                        .dated());
+    }
+
+    /** Ends every wait, because a recovery has begun a set with all the payments that the key must know. */
+    void recovered() {
+        dropPresumed();
+        stored = Wait.NONE;
+        step.add(new Write.Abstain(0));
+    }
+
+    void committed(Block block) {
+        if (muteThrough() > 0 && BlockTerms.closes(block)) {
+            presumed = presumed.afterClosing(block.height());
+            save(stored.afterClosing(block.height()));
+        }
+    }
+
+    /** Returns the height above which a closing block ends the loss, or 0. */
+    long muteThrough() {
+        return stored.and(presumed).muteThrough();
+    }
+
+    /** Whether the key may have claimed or approved in the current voter set, and has lost the locks. */
+    boolean isMute() {
+        return muteThrough() > 0 && chain.rules().hasClaims();
+    }
+
+    /** Whether the store says that the key has lost its locks, whatever a platform says about the disk. */
+    boolean isStored() {
+        return stored.muteThrough() > 0;
+    }
+
+    /** Whether the key has waited for all that a loss of its unverified disk would require. */
+    boolean isPresumedOver() {
+        return (presumed.muteThrough() == 0 || !chain.rules().hasClaims())
+                && (presumed.approvesAbove() == 0 || chain.height() > presumed.approvesAbove());
+    }
+
+    /** Returns the lowest head at which the key may approve, unless it is mute. */
+    long approvesFrom() {
+        long above = Math.max(stored.approvesAbove(), presumed.approvesAbove());
+        return above > 0 ? above + 1 : 0;
+    }
+
+    /** Writing an abstention of 0 clears the loss too, so that comes first. */
+    private void save(Wait next) {
+        boolean clearsLoss = next.approvesAbove() == 0 && stored.approvesAbove() != 0;
+        if (next.approvesAbove() != stored.approvesAbove()) {
+            step.add(new Write.Abstain(next.approvesAbove()));
+        }
+        if (next.muteThrough() != (clearsLoss ? 0 : stored.muteThrough())) {
+            step.add(new Write.LocksLost(next.muteThrough()));
+        }
+        stored = next;
+    }
+}
