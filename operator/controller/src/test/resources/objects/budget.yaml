@@ -25,4 +25,4 @@ spec:
       - "None"
     matchLabels:
       time-coin.io/network: "testnet"
-  unhealthyPodEvictionPolicy: "AlwaysAllow"
+  unhealthyPodEvictionPolicy: "IfHealthyBudget"

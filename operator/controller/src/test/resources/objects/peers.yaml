@@ -25,3 +25,5 @@ data:
     - address: "seed.example.org:24100"
   endorsed.yaml: |
     - id: "9a2db2e23f1504cd056606553ac049c5e718e8f9ce9233876df1a7a1821af885"
+  verify-volume: |
+    A voter in a new Pod signs once the operator has confirmed that its volume was not replaced.

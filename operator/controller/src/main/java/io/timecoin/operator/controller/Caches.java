@@ -19,6 +19,7 @@ import io.timecoin.operator.platform.kubernetes.FundingLeases;
  * @param lastSettings per settings ConfigMap in use, by network and name: its text, for the same purpose
  * @param attempts per key Secret: the masternode's last attempt to register or deregister
  * @param consoleOutcomes per console ConfigMap: the outcome of its request
+ * @param notices per Pod: what its current process was last told about its claim
  * @param leases since when other holders have had the networks' funding Leases
  */
 record Caches(
@@ -30,9 +31,11 @@ record Caches(
         VersionCache<NodeConfigFile> lastSettings,
         VersionCache<RegistrationAttempt> attempts,
         VersionCache<String> consoleOutcomes,
+        VersionCache<VolumeNotices.Sent> notices,
         FundingLeases leases) {
     Caches() {
         this(
+                new VersionCache<>(),
                 new VersionCache<>(),
                 new VersionCache<>(),
                 new VersionCache<>(),

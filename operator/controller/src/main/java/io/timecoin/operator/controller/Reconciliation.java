@@ -2,7 +2,9 @@ package io.timecoin.operator.controller;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RepairStatus;
@@ -52,6 +54,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs one reconcile of one network, in nine steps:
@@ -61,7 +65,8 @@ import java.util.Optional;
  *       name is being deleted, apply inherited metadata, and recover a lost status.
  *   <li>Prepare: create the keys, the genesis and the other objects of the network, and advance a restore.
  *   <li>Preflight: run the Jobs that the stored status waits for.
- *   <li>Observe: read the Pods and StatefulSets, and poll each masternode's status. This step writes nothing.
+ *   <li>Observe: read the Pods and StatefulSets, poll each masternode's status, tell new processes their claim, and fit
+ *       the disruption budgets to the result.
  *   <li>Expand volumes: grow the claims to the size of the spec, as far as the observed masternodes allow.
  *   <li>Decide: {@link Rollout#decide} computes the next status and a list of actions, without any I/O.
  *   <li>Maintain: run the repair Job and look up the collateral, and add both to that status.
@@ -77,6 +82,8 @@ import java.util.Optional;
  * operator crashes at any point, the next reconcile continues from there.
  */
 final class Reconciliation {
+    private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
+
     private final TimeNetwork network;
     private final Optional<String> specProblem;
     private final OperatorContext operator;
@@ -154,6 +161,7 @@ final class Reconciliation {
         Map<String, PreflightResult> checked = preflight.run(status.stored());
         Observation observed = observe(members).withPreflight(checked);
         history().record(observed);
+        new Budgets(network, cluster, applier).apply(members, observed);
         auxiliary.addFirst(auxiliary().reconcileVolumes(classes, observed));
         Instant now = operator.clock().instant();
         Decision decided = Rollout.decide(resolved(members), observed, status.stored(), now);
@@ -258,7 +266,13 @@ final class Reconciliation {
         return poll(members).withWorkloads(workloads);
     }
 
+    /** Polls again after a notice, so that the status does not show a wait that it has ended. */
     private Observation poll(NetworkMembers members) {
+        Observation observed = pollOnce(members);
+        return new VolumeNotices(network, cluster, applier, operator).send(observed) ? pollOnce(members) : observed;
+    }
+
+    private Observation pollOnce(NetworkMembers members) {
         return operator.observer()
                 .observe(
                         network,
@@ -348,6 +362,17 @@ final class Reconciliation {
         }
     }
 
+    /** A drain does not wait until the cause of a failed reconcile is corrected. */
+    private void keepBudgets(NetworkMembers members, Observation observed) {
+        if (specProblem.isEmpty() && cluster.find(PodDisruptionBudget.class, cluster.names().network()).isPresent()) {
+            try {
+                new Budgets(network, cluster, applier).apply(members, observed);
+            } catch (IncidentException | KubernetesClientException e) {
+                LOG.warn("could not update the disruption budgets: {}", e.getMessage());
+            }
+        }
+    }
+
     /** Returns the stored status, with fresh observations unless this reconcile has already published some. */
     private TimeNetworkStatus observedStatus() {
         TimeNetworkStatus stored = status.stored();
@@ -356,6 +381,7 @@ final class Reconciliation {
         }
         NetworkMembers members = identities.readWithoutChecks();
         Observation observed = poll(members).withPreflight(Map.of());
+        keepBudgets(members, observed);
         Instant now = operator.clock().instant();
         TimeNetworkStatus fresh = Rollout.decide(resolved(members), observed, stored, now).status();
         return ObservedStatus.of(stored, publisher.withConditions(fresh, auxiliary().observe(members), now));

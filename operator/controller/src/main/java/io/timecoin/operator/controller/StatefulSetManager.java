@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.identity.NetworkMembers;
+import io.timecoin.operator.controller.identity.UnusedKeys;
 import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.RestartRequest;
@@ -260,6 +261,13 @@ record StatefulSetManager(
                 needsOwnedClaim && claims.createOwned(statefulSet(planned), applier)
                         ? planned.withRetainedClaim()
                         : planned;
+        UnusedKeys keys = new UnusedKeys(network, cluster, applier);
+        if (live(masternode).isEmpty() && keys.awaitsClaim(masternode.name())) {
+            if (!needsOwnedClaim) {
+                claims.createRetained(statefulSet(planned), applier);
+            }
+            keys.tieToClaim(masternode.name());
+        }
         applier.apply(inputs, () -> statefulSet(inputs), live(masternode));
     }
 

@@ -4,17 +4,12 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Peer;
 import io.timecoin.crds.v1alpha1.spec.ServiceSpec;
-import io.timecoin.crds.v1alpha1.spec.Tier;
-import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
-import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.DesiredObject;
 import io.timecoin.operator.controller.apply.IncidentException;
@@ -25,16 +20,13 @@ import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.ExternalAddresses;
 import io.timecoin.operator.controller.observe.Hosts;
 import io.timecoin.operator.controller.resources.ConfigMaps;
-import io.timecoin.operator.controller.resources.DisruptionBudget;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.NetworkPolicies;
 import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.controller.resources.Services;
-import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -43,11 +35,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reconciles the objects that can change without a restart: Services, the peer list, budgets and policies. */
+/** Reconciles the objects that can change without a restart: Services, the peer list and policies. */
 record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier applier, Hosts hosts) {
     private static final Logger LOG = LoggerFactory.getLogger(SupportingObjects.class);
 
@@ -76,10 +67,6 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
         Services.rpcOnly(network).ifPresent(desired::add);
         List<Service> external = Services.externalPeers(network, members.masternodes());
         desired.addAll(external);
-        boolean mayEvict = new VolumeLoss(network, cluster, applier).lastCopies().isEmpty();
-        Stream.concat(Stream.of(DisruptionBudget.of(network, minAvailable(members))), rpcBudget(members).stream())
-                .map(budget -> mayEvict ? budget : DisruptionBudget.allowingNone(budget, members.masternodes().size()))
-                .forEach(desired::add);
         NetworkPolicies.of(network, provenance.isStrict()).ifPresent(desired::add);
         for (HasMetadata object : desired) {
             applier.apply(object, cluster.find(object));
@@ -149,42 +136,6 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                                     .formatted(ServiceMonitors.KIND, ServiceMonitors.API_VERSION)));
         }
         return Optional.empty();
-    }
-
-    /**
-     * Returns how many Pods must stay for a quorum, whichever are evicted: standbys and joining or departed masternodes
-     * have no vote. A StatefulSet about to be recreated counts. Without a chain status, the genesis is used.
-     */
-    private int minAvailable(NetworkMembers members) {
-        if (network.getSpec().hibernated()) {
-            return 0;
-        }
-        ChainStatus chain = network.getStatus() == null ? null : network.getStatus().chain();
-        if (chain != null && chain.seats() != null && chain.seats().held() == 0) {
-            return 0;
-        }
-        int voters =
-                chain == null ? members.genesis().map(genesis -> genesis.members().size()).orElse(1) : chain.members();
-        long identities = members.masternodes().stream().filter(one -> one.tier() != Tier.NONE).count();
-        long sets = cluster.all(StatefulSet.class).stream().filter(set -> !isRpcNode(set)).count();
-        return new Quorum(voters).minAvailable((int) Math.max(Math.min(voters, identities), sets));
-    }
-
-    /** The operator may not delete a budget, so one that outlives its pool is set to protect nothing. */
-    private Optional<PodDisruptionBudget> rpcBudget(NetworkMembers members) {
-        TimeNetworkSpec spec = network.getSpec();
-        long awake =
-                members.masternodes().stream()
-                        .filter(one -> one.tier() == Tier.NONE)
-                        .filter(one -> !spec.hibernated() && !spec.hibernate().contains(one.name()))
-                        .count();
-        return awake > 0 || cluster.find(PodDisruptionBudget.class, cluster.names().rpcOnlyService()).isPresent()
-                ? Optional.of(DisruptionBudget.ofRpcNodes(network, (int) awake))
-                : Optional.empty();
-    }
-
-    private static boolean isRpcNode(StatefulSet set) {
-        return Labels.text(Tier.NONE).equals(set.getSpec().getTemplate().getMetadata().getLabels().get(Labels.TIER));
     }
 
     private void removeUnwanted(List<Service> external) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.api.NodeAccess;
+import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.status.StartStep;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.rollout.network.Health;
@@ -21,6 +22,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Polls nodes over HTTP. A failed poll is returned as a value, never thrown. */
 public final class NodeClient implements AutoCloseable {
@@ -147,17 +149,31 @@ public final class NodeClient implements AutoCloseable {
         post(node, "/open-slot", JSON.createObjectNode().put("height", height).toString());
     }
 
-    /** Sends a request whose effect only later polls show. */
-    private void post(NodeAccess node, String path, String body) {
+    /**
+     * Tells a node which volume it runs on.
+     *
+     * @param node its address, and its own token or cookie
+     * @return the HTTP status, which is 404 for a node before 1.8.0; empty if the node has not answered
+     */
+    public OptionalInt nameVolume(NodeAccess node, VolumeNotice notice) {
+        return post(
+                node,
+                "/volume",
+                JSON.createObjectNode().put("id", notice.id()).put("origin", notice.origin().text()).toString());
+    }
+
+    /** Sends a request whose effect only later polls show, and returns the HTTP status of the answer. */
+    private OptionalInt post(NodeAccess node, String path, String body) {
         HttpRequest.Builder request = request(node.uri(), path).POST(HttpRequest.BodyPublishers.ofString(body));
         node.authorization().ifPresent(value -> request.header("Authorization", value));
         try {
-            http.send(request.build(), BodyHandlers.discarding());
+            return OptionalInt.of(http.send(request.build(), BodyHandlers.discarding()).statusCode());
         } catch (IOException away) {
             // The next poll reports a node that does not answer.
-            return;
+            return OptionalInt.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return OptionalInt.empty();
         }
     }
 

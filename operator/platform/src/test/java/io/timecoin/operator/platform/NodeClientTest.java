@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.timecoin.api.NodeAccess;
+import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.status.StartStep;
 import io.timecoin.operator.rollout.network.Health;
 import java.io.IOException;
@@ -53,6 +54,14 @@ class NodeClientTest {
     void aRequestForABlockNamesItsHeight() throws Exception {
         assertThat(requestsOf((client, node) -> client.requestBlock(node, 7)))
                 .containsExactly("POST /open-slot, Bearer its-cookie: {\"height\":7}");
+    }
+
+    @Test
+    void aNoticeNamesTheVolumeAndItsOrigin() throws Exception {
+        VolumeNotice notice = new VolumeNotice("7a", VolumeNotice.Origin.KNOWN);
+
+        assertThat(requestsOf((client, node) -> client.nameVolume(node, notice)))
+                .containsExactly("POST /volume, Bearer its-cookie: {\"id\":\"7a\",\"origin\":\"known\"}");
     }
 
     /** Returns the method, path, credential and body of each request that a node receives. */

@@ -188,6 +188,9 @@ public record KeySecrets(TimeNetwork network, ClusterView cluster, Applier appli
         if (provenance.isStrict()) {
             secret.getMetadata().getAnnotations().put(Labels.STRICT_DEFAULTS, "true");
         }
+        if (brought.isEmpty() && wanted.pool().tier() != Tier.NONE) {
+            UnusedKeys.mark(network, secret);
+        }
         return applier.createOnce(secret);
     }
 

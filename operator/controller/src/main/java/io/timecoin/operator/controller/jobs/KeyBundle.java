@@ -40,7 +40,7 @@ record KeyBundle(List<HasMetadata> objects, List<String> recipients) {
         Map<String, String> labels = new TreeMap<>(live.getMetadata().getLabels());
         labels.keySet().removeIf(key -> !key.startsWith(OWN_PREFIX) && !key.equals(Labels.MANAGED_BY));
         Map<String, String> annotations = new TreeMap<>(live.getMetadata().getAnnotations());
-        annotations.keySet().removeIf(key -> !key.startsWith(OWN_PREFIX));
+        annotations.keySet().removeIf(key -> !key.startsWith(OWN_PREFIX) || key.equals(Labels.UNUSED_KEY));
         HasMetadata copy = KUBERNETES.clone(live);
         copy.setMetadata(
                 new ObjectMetaBuilder()

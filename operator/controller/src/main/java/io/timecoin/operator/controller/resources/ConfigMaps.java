@@ -8,6 +8,7 @@ import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.settings.HistoryMarker;
 import io.timecoin.node.settings.RecoveryList;
+import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.operator.platform.EndorsementList;
 import io.timecoin.operator.platform.PaymentsToForget;
 import io.timecoin.operator.platform.PeerList;
@@ -73,6 +74,7 @@ public final class ConfigMaps {
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
                 .addToData(forgotten(PaymentsToForget.render(network.getSpec())))
                 .addToData(hasHistory ? Map.of(HistoryMarker.FILE, HistoryMarker.TEXT) : Map.of())
+                .addToData(VolumeNotice.MARKER_FILE, VolumeNotice.MARKER_TEXT)
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.storage;
 
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -50,19 +51,31 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
      * @throws IncidentException if the API server would refuse the StatefulSet, which then gets no claim
      */
     public boolean createOwned(StatefulSet planned, Applier applier) throws IncidentException {
+        return create(planned, List.of(Ownership.ofClaim(network)), applier)
+                .filter(claim -> claim.hasOwnerReferenceFor(network))
+                .isPresent();
+    }
+
+    /** Like {@link #createOwned}, for a claim that outlives the network. */
+    public void createRetained(StatefulSet planned, Applier applier) throws IncidentException {
+        create(planned, List.of(), applier);
+    }
+
+    private Optional<PersistentVolumeClaim> create(StatefulSet planned, List<OwnerReference> owners, Applier applier)
+            throws IncidentException {
         // A webhook may change the claim's template, such as its class.
         StatefulSet admitted = applier.dryRun(planned);
         if (!applier.isNetworkAlive()) {
-            return false;
+            return Optional.empty();
         }
         PersistentVolumeClaim claim = MasternodeStatefulSet.claimOf(admitted, cluster.names());
-        claim.getMetadata().setOwnerReferences(List.of(Ownership.ofClaim(network)));
+        claim.getMetadata().setOwnerReferences(owners);
         try {
-            return applier.createOnce(claim).hasOwnerReferenceFor(network);
+            return Optional.of(applier.createOnce(claim));
         } catch (IncidentException refusal) {
             // If the cause lasts, the StatefulSet's events or the condition VolumesMatch report it.
             LOG.info("leaving a claim to its StatefulSet: {}", refusal.incident().message());
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -43,14 +43,32 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
             } else if (isReady(masternode(set)) && (isNew || (canResync && isReplaced(set)))) {
                 claim(set)
                         .ifPresent(claim -> {
-                            String id = idOf(claim);
-                            applier.annotateUnconditionally(claim, Labels.VOLUME, id);
-                            applier.annotateUnconditionally(set, Labels.VOLUME, id);
+                            applier.annotateUnconditionally(claim, Labels.VOLUME, idOf(claim));
+                            applier.annotateUnconditionally(set, Labels.VOLUME, uid(claim));
                         });
             } else if (!isNew && !isReplaced(set)) {
                 restoreMark(claim(set).orElseThrow());
+                acceptCopy(set, claim(set).orElseThrow());
             }
         }
+    }
+
+    /**
+     * A claim that was restored with its mark has another UID. Once its masternode is ready, that no longer matters.
+     */
+    private void acceptCopy(StatefulSet set, PersistentVolumeClaim claim) {
+        if (isSuccessor(masternode(set), claim) && isReady(masternode(set))) {
+            applier.annotateUnconditionally(set, Labels.VOLUME, uid(claim));
+        }
+    }
+
+    /** Whether the marks show that the masternode was last ready on another claim, of which this one may be a copy. */
+    public boolean isSuccessor(String masternode, PersistentVolumeClaim claim) {
+        return cluster.statefulSet(masternode)
+                .flatMap(VolumeLoss::mark)
+                .or(() -> mark(claim))
+                .filter(id -> !id.equals(uid(claim)))
+                .isPresent();
     }
 
     /** A claim loses its mark by {@code kubectl replace}, and a recreated StatefulSet would need it. */
@@ -116,10 +134,10 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                         .filter(name -> !copies.contains(name) || isStopping(name))
                         .toList();
         if (!syncing.isEmpty() && !copies.stream().allMatch(this::isStopping)) {
-            return "stop no Pod, and wait until one of these has synced to a new volume: " + podsOf(syncing);
+            return "stop no Pod, and wait until one of these is ready on a new volume: " + podsOf(syncing);
         }
         return copies.stream().filter(name -> !isStopping(name)).count() > 1
-                ? "delete one Pod and wait until it has synced to a new volume, then replace the others one at a time"
+                ? "delete one Pod and wait until it is ready on a new volume, then replace the others one at a time"
                 : "stop no Pod, and set persistentVolumeReclaimPolicy: Retain on each PersistentVolume now";
     }
 
@@ -137,12 +155,12 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                     .formatted(Labels.VOLUME);
         }
         return onDeletedVolumes().isEmpty()
-                ? "a masternode with an empty volume syncs the chain from its peers"
-                : "delete those Pods one at a time, and let each sync the chain from its peers";
+                ? "a masternode with a new volume syncs the chain from its peers, and a voter then waits until it may vote again"
+                : "delete those Pods one at a time, and wait until each is ready again";
     }
 
     /** Whether other owners have the chain, or a volume that has held it and is not being deleted. */
-    private boolean hasLastingCopy() {
+    public boolean hasLastingCopy() {
         return hasLastingCopy(_ -> true);
     }
 
@@ -220,12 +238,18 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     private boolean isReplaced(StatefulSet set) {
-        return claim(set).filter(claim -> !mark(set).equals(Optional.of(idOf(claim)))).isPresent();
+        return claim(set)
+                .filter(claim -> mark(set).filter(id -> id.equals(idOf(claim)) || id.equals(uid(claim))).isEmpty())
+                .isPresent();
     }
 
     /** The informer may show the mark of the StatefulSet before that of the claim, which is its UID. */
     private static String idOf(PersistentVolumeClaim claim) {
-        return mark(claim).orElse(claim.getMetadata().getUid());
+        return mark(claim).orElse(uid(claim));
+    }
+
+    private static String uid(PersistentVolumeClaim claim) {
+        return claim.getMetadata().getUid();
     }
 
     private boolean isReady(String masternode) {

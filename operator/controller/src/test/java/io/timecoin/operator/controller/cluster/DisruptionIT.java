@@ -33,7 +33,23 @@ class DisruptionIT {
             assertThat(evict(cluster, "testnet-silver-0-0")).isTrue();
             awaitHealthy(cluster, 4);
             cluster.awaitCondition("Degraded", "AsExpected");
+
+            aMuteVoterStaysWhileBlocksNeedItAndAFailedOneDoesNot(cluster);
         }
+    }
+
+    private static void aMuteVoterStaysWhileBlocksNeedItAndAFailedOneDoesNot(TestCluster cluster) {
+        cluster.nodes.mute("gold-1");
+        awaitHealthy(cluster, 3);
+        assertThat(evict(cluster, "testnet-silver-0-0")).as("payments need it").isFalse();
+
+        cluster.nodes.breakHost("gold-0", true);
+        awaitHealthy(cluster, 2);
+        cluster.awaitIdle();
+        assertThat(evict(cluster, "testnet-gold-1-0")).as("blocks need it").isFalse();
+
+        cluster.nodes.breakHost("gold-1", true);
+        cluster.awaitTrue("free of a voter that signs nothing", () -> evict(cluster, "testnet-gold-0-0"));
     }
 
     @Test

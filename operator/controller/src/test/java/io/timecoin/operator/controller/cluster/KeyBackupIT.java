@@ -68,12 +68,9 @@ class KeyBackupIT {
         assertThat(objects).doesNotContain(SecretEntries.encode(OWN_KEY.pem()));
 
         try (TestCluster cluster = TestCluster.installed(server, MAINNET)) {
-            server.kubectl(
-                    "-n",
-                    cluster.namespace(),
-                    "create",
-                    "-f",
-                    Files.writeString(folder.resolve("keys.json"), objects).toString());
+            Path keys = Files.writeString(folder.resolve("keys.json"), objects);
+            assertThat(server.kubectl("-n", cluster.namespace(), "create", "-f", keys.toString()))
+                    .contains("configmap/testnet-genesis created");
             supplyKey(cluster, MasternodeKey.generate());
             cluster.createClaim("backups");
             cluster.apply(yaml + "  restore: {claimName: backups, rewind: true}\n", Behaviour.GOOD);

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
@@ -49,6 +50,8 @@ final class ScriptedNodes implements AutoCloseable {
     private final AtomicInteger errors = new AtomicInteger();
     private final AtomicLong asked = new AtomicLong();
     private final List<String> finalized = new ArrayList<>();
+    private final Map<String, List<String>> notices = new ConcurrentHashMap<>();
+    private final Set<String> mute = ConcurrentHashMap.newKeySet();
 
     private final IntFunction<InetSocketAddress> listening;
 
@@ -81,6 +84,7 @@ final class ScriptedNodes implements AutoCloseable {
             HttpServer server = HttpServer.create(listening.apply(servers.size()), 0);
             server.createContext("/status", exchange -> answer(exchange, name));
             server.createContext("/finalize", exchange -> finalizeUpgrade(exchange, name));
+            server.createContext("/volume", exchange -> takeNotice(exchange, name));
             server.createContext("/", this::call);
             server.start();
             servers.put(name, server);
@@ -199,7 +203,32 @@ final class ScriptedNodes implements AutoCloseable {
 
     /** The masternode as the platform would observe it. */
     synchronized Masternode masternode(String name) {
-        return network.observe(name);
+        Masternode seen = network.observe(name);
+        if (!mute.contains(name) || !(seen.health() instanceof Health.Answered answer)) {
+            return seen;
+        }
+        ObjectNode status = (ObjectNode) StatusCodec.toTree(answer.status());
+        status.withObjectProperty("readiness").put("ready", false).put("code", "BlocksOnly");
+        return new Masternode(
+                name,
+                seen.pool(),
+                seen.tier(),
+                seen.assigned(),
+                seen.instance(),
+                seen.container(),
+                false,
+                seen.zone(),
+                Health.fromResponse(status.toString(), answer.takenAt(), answer.instance()));
+    }
+
+    /** Makes a voter unready, although it signs blocks. */
+    void mute(String name) {
+        mute.add(name);
+    }
+
+    /** The bodies that a masternode has received with {@code POST /volume}, oldest first. */
+    List<String> notices(String name) {
+        return List.copyOf(notices.getOrDefault(name, List.of()));
     }
 
     synchronized long height() {
@@ -253,6 +282,13 @@ final class ScriptedNodes implements AutoCloseable {
             asked = chain;
         }
         asked.orElseThrow().answer(exchange);
+    }
+
+    private void takeNotice(HttpExchange exchange, String name) throws IOException {
+        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        notices.computeIfAbsent(name, _ -> new CopyOnWriteArrayList<>()).add(body);
+        exchange.sendResponseHeaders(200, -1);
+        exchange.close();
     }
 
     private void finalizeUpgrade(HttpExchange exchange, String name) throws IOException {

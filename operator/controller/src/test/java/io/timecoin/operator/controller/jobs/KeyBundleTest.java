@@ -39,6 +39,7 @@ class KeyBundleTest {
         Secret secret = key(0);
         secret.getMetadata().setResourceVersion("7");
         secret.getMetadata().getAnnotations().put("argocd.argoproj.io/tracking-id", "old");
+        secret.getMetadata().getAnnotations().put(Labels.UNUSED_KEY, "1f1e");
 
         String file = KeyBundle.of(List.of(secret), owners.stream().map(AgeKey::recipient).toList()).encrypt();
 
@@ -47,7 +48,7 @@ class KeyBundleTest {
             assertThat(owner.open(file))
                     .contains(secret.getData().values())
                     .contains(Labels.MANAGED_BY, Labels.TIER, Labels.KEY_SOURCE)
-                    .doesNotContain("namespace", "ownerReferences", "resourceVersion", "argocd");
+                    .doesNotContain("namespace", "ownerReferences", "resourceVersion", "argocd", Labels.UNUSED_KEY);
         }
         assertThatThrownBy(() -> AgeKey.generate().open(file)).isInstanceOf(GeneralSecurityException.class);
     }

@@ -136,6 +136,23 @@ class VolumeLossTest {
         assertThat(api.writes("")).singleElement().asString().contains("data-testnet-gold-0-0", Labels.VOLUME, "old");
     }
 
+    @Test
+    void aClaimThatWasRestoredWithItsMarkIsASuccessorUntilItsMasternodeIsReady() {
+        StatefulSet set = set("gold-0");
+        PersistentVolumeClaim copy = claim("gold-0", MARKED + ", uid: copy");
+        volumes().markVolumes();
+        assertThat(volumes().isSuccessor("gold-0", copy)).isTrue();
+        assertThat(api.writes("")).isEmpty();
+
+        readyPod("gold-0");
+        volumes().markVolumes();
+        assertThat(api.writes("")).singleElement().asString().contains("statefulsets", Labels.VOLUME, "copy");
+
+        set.getMetadata().getAnnotations().put(Labels.VOLUME, "copy");
+        assertThat(volumes().isSuccessor("gold-0", copy)).isFalse();
+        assertThat(volumes().find()).isEmpty();
+    }
+
     private String advice() {
         return volumes().lastCopies().orElseThrow();
     }
@@ -155,8 +172,8 @@ class VolumeLossTest {
         return add(StatefulSet.class, "testnet-" + name, name, MARKED, "spec: {replicas: 1}");
     }
 
-    private void claim(String name, String metadata) {
-        add(PersistentVolumeClaim.class, "data-testnet-" + name + "-0", name, metadata, "");
+    private PersistentVolumeClaim claim(String name, String metadata) {
+        return add(PersistentVolumeClaim.class, "data-testnet-" + name + "-0", name, metadata, "");
     }
 
     private void pod(String name, String metadata) {

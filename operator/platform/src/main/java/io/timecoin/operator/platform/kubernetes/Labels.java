@@ -55,6 +55,12 @@ public final class Labels {
     public static final String KEY_SOURCE = "time-coin.io/key-source";
 
     /**
+     * Annotation of a generated key's Secret until a node has run with it: the UID of the TimeNetwork, and then that of
+     * the masternode's first claim. A restored copy marks nothing, because both then have other UIDs.
+     */
+    public static final String UNUSED_KEY = "time-coin.io/unused-key";
+
+    /**
      * Annotation of the genesis and of key Secrets: the network was created by an operator of 1.7.0 or newer, and has
      * the stricter defaults of that release. Only its presence counts.
      */
