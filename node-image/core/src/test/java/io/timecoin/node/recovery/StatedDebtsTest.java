@@ -152,6 +152,29 @@ class StatedDebtsTest {
         assertThat(plan.payments()).containsExactly(payment);
     }
 
+    /** The second record keeps the first one's recovery block, so the proof is no longer of the last voter set. */
+    @Test
+    void aProofStillCountsWhenTheSurvivorsBeginAgainAfterOneHasSigned() {
+        Statement.Locked approved = proven(payment, false, 1, 3);
+        RecoveryRecord earlier = record(state(0, approved), state(1), state(2));
+
+        RecoveryPlan plan = plan(enclosing(earlier, 0, approved), state(1), state(2, unproven(rival)));
+
+        assertThat(plan.keptBlocks()).hasSize(1);
+        assertThat(plan.payments()).containsExactly(payment, rival);
+        assertThat(plan.mayDisplacePayment()).isFalse();
+    }
+
+    @Test
+    void aProofInAnEnclosedRecordCounts() {
+        RecoveryRecord earlier = record(state(0), state(1, proven(payment, true, 1, 3)), state(2));
+
+        RecoveryPlan plan = plan(enclosing(earlier, 0), state(1), state(2, unproven(rival)));
+
+        assertThat(plan.payments()).containsExactly(payment, rival);
+        assertThat(plan.mayDisplacePayment()).isFalse();
+    }
+
     /** The record passes through its stored form. */
     private RecoveryPlan plan(Statement... statements) {
         return RecoveryRecord.fromBytes(record(statements).toBytes()).plan(genesis, keys);
@@ -165,6 +188,14 @@ class StatedDebtsTest {
     }
 
     private Statement state(int author, Statement.Locked... debts) {
+        return state(author, Optional.empty(), debts);
+    }
+
+    private Statement enclosing(RecoveryRecord earlier, int author, Statement.Locked... debts) {
+        return state(author, Optional.of(earlier), debts);
+    }
+
+    private Statement state(int author, Optional<RecoveryRecord> signed, Statement.Locked... debts) {
         return new Statement(
                 voters.get(author).publicKey(),
                 survivors(3),
@@ -172,7 +203,7 @@ class StatedDebtsTest {
                 settle.header(),
                 second,
                 Optional.empty(),
-                Optional.empty(),
+                signed,
                 1,
                 List.of(debts));
     }

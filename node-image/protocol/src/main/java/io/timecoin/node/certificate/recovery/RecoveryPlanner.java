@@ -70,7 +70,15 @@ final class RecoveryPlanner {
         blocks.forEach(block -> block.transactions().forEach(payment -> spent.addAll(payment.spends())));
         Optional<StatedDebts> debts =
                 rulesAfter(below).hasClaims()
-                        ? Optional.of(new StatedDebts(genesis.hash(), before, statements, plans, spent, signatures))
+                        ? Optional.of(
+                                new StatedDebts(
+                                        genesis.hash(),
+                                        highest.membership(),
+                                        before,
+                                        statements,
+                                        plans,
+                                        spent,
+                                        signatures))
                         : Optional.empty();
         List<Statement.Locked> locks = debts.map(StatedDebts::ranked).orElseGet(() -> locks(spent));
         return new RecoveryPlan(

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Merges the debts that the survivors state under rule set 4, and ranks rivals (recovery.md). Honest survivors name no
@@ -26,12 +27,16 @@ import java.util.function.Function;
  */
 final class StatedDebts {
 
+    private static final long UNPROVEN = -1;
+
     /** One payment, with what the statements say about it. */
     private static final class Debt {
         final Transaction payment;
         final List<Statement.Locked> entries = new ArrayList<>();
         final Set<PublicKey> listers = new TreeSet<>();
-        boolean isProven;
+
+        /** The latest voter set of which it has a proof that counts. */
+        long provenIn = UNPROVEN;
 
         Debt(Transaction payment) {
             this.payment = payment;
@@ -39,30 +44,34 @@ final class StatedDebts {
     }
 
     private static final Comparator<Debt> PRECEDENCE =
-            Comparator.comparing((Debt debt) -> debt.isProven)
+            Comparator.comparingLong((Debt debt) -> debt.provenIn)
                     .thenComparingInt(debt -> debt.listers.size())
                     .reversed()
                     .thenComparing(debt -> debt.payment.txid());
 
     private final Hash chainId;
+    private final Membership atHead;
     private final Membership membership;
     private final SignatureVerifier signatures;
     private final Map<Hash, Debt> debts = new TreeMap<>();
     private final List<List<Debt>> rivals;
 
     /**
+     * @param atHead after the highest head of any survivor
      * @param membership before the recovery block
      * @param plans returns the plan of a record that a statement encloses
      * @param spent the outputs that the blocks of the recovery spend
      */
     StatedDebts(
             Hash chainId,
+            Membership atHead,
             Membership membership,
             List<Statement> statements,
             Function<RecoveryRecord, RecoveryPlan> plans,
             Set<OutPoint> spent,
             SignatureVerifier signatures) {
         this.chainId = chainId;
+        this.atHead = atHead;
         this.membership = membership;
         this.signatures = signatures;
         for (Statement statement : statements) {
@@ -76,6 +85,7 @@ final class StatedDebts {
                     .filter(earlier -> isOpen(earlier.membership().number()))
                     .ifPresent(earlier -> winners(earlier).forEach(entry -> add(entry, statement.author())));
         }
+        addEnclosedProofs(statements);
         debts.values().removeIf(debt -> debt.payment.spends().stream().anyMatch(spent::contains));
         Map<OutPoint, List<Debt>> spenders = new TreeMap<>();
         for (Debt debt : debts.values()) {
@@ -111,8 +121,8 @@ final class StatedDebts {
     /** Without proofs, the word of an honest survivor counts against that of the faulty ones. */
     private boolean rulesOut(Debt winner, Debt loser) {
         int faulty = membership.set().faulty();
-        return !loser.isProven
-                && (winner.isProven || (winner.listers.size() > faulty && loser.listers.size() <= faulty));
+        return winner.provenIn > loser.provenIn
+                || (loser.provenIn == UNPROVEN && winner.listers.size() > faulty && loser.listers.size() <= faulty);
     }
 
     private static List<Statement.Locked> winners(RecoveryPlan plan) {
@@ -133,21 +143,47 @@ final class StatedDebts {
         debt.listers.add(lister);
     }
 
+    /** A plan has no proofs, so those of an enclosed record's payments are in its statements. */
+    private void addEnclosedProofs(List<Statement> statements) {
+        for (RecoveryRecord earlier :
+                statements.stream().flatMap(one -> one.signedRecord().stream()).distinct().toList()) {
+            List<Statement> stated = earlier.statements().stream().map(SignedStatement::statement).toList();
+            stated.stream()
+                    .flatMap(statement -> statement.locks().stream())
+                    .filter(entry -> entry.proof().isPresent())
+                    .forEach(entry ->
+                            Optional.ofNullable(debts.get(entry.transaction().txid()))
+                                    .ifPresent(debt -> debt.entries.add(entry)));
+            addEnclosedProofs(stated);
+        }
+    }
+
     /** The closing block of a set holds all its final payments, and has freed the coins of the others. */
     private boolean isOpen(long set) {
         return set >= membership.firstOpenSet();
     }
 
+    /**
+     * A set below the head does not count: it may have claimed a rival of a payment that became final afterwards. The
+     * head's set does, even if a kept recovery block ends it, because no survivor has signed anything in the next.
+     */
     private void verify(Debt debt) {
-        debt.isProven =
-                debt.entries.stream()
-                        .anyMatch(entry -> entry.proof().filter(proof -> isValid(entry, proof)).isPresent());
+        debt.provenIn =
+                Stream.of(membership, atHead)
+                        .filter(voters -> isOpen(voters.number()) && hasProof(debt, voters))
+                        .findFirst()
+                        .map(Membership::number)
+                        .orElse(UNPROVEN);
     }
 
-    /** Only the last set counts: an earlier one may have claimed a rival of a payment that became final afterwards. */
-    private boolean isValid(Statement.Locked entry, Statement.Proof proof) {
+    private boolean hasProof(Debt debt, Membership voters) {
+        return debt.entries.stream()
+                .anyMatch(entry -> entry.proof().filter(proof -> isValid(entry, proof, voters)).isPresent());
+    }
+
+    private boolean isValid(Statement.Locked entry, Statement.Proof proof, Membership voters) {
         Hash txid = entry.transaction().txid();
-        FinalityVerifier verifier = new FinalityVerifier(chainId, membership.number(), membership.set(), signatures);
+        FinalityVerifier verifier = new FinalityVerifier(chainId, voters.number(), voters.set(), signatures);
         Optional<String> fault =
                 entry.isFinal()
                         ? verifier.faultOf(new FinalityCertificate(txid, proof.set(), proof.signatures()))
