@@ -102,6 +102,10 @@ public enum Situation {
     REWIND_AHEAD_OF_CLOCK,
     /** A faulty voter has let all but one voter of a quorum approve a payment, and kept its own approval. */
     WITHHELD_APPROVAL,
+    /** A faulty voter has completed the claims of more payments at once than a mempool holds. */
+    WITHHELD_CLAIMS,
+    /** Payments that never become final have flooded the voters while they drained. */
+    DEAD_PAYMENTS_IN_DRAIN,
     /** A fault strikes while voters are paused for a closing block. */
     FAULT_WHILE_CLOSING,
     FAULTY_LEADER_OF_CLOSING_BLOCK,

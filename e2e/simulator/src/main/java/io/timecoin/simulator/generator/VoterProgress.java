@@ -71,9 +71,10 @@ public final class VoterProgress {
         } while (overload.get().isPresent());
     }
 
+    /** Half a block leaves room for a further payment, also while the voters drain for a closing block. */
     private static Optional<String> backlogOf(VirtualNode voter, Capacity capacity) {
-        return finalBytes(voter) > capacity.minBlockBytes()
-                ? Optional.of(voter + " still has more final payments than fit in a block")
+        return finalBytes(voter) > capacity.minBlockBytes() / 2
+                ? Optional.of(voter + " still has more final payments than fit in half a block")
                 : Optional.empty();
     }
 
@@ -99,10 +100,6 @@ public final class VoterProgress {
             Hash txid = payments.submitTo(asked).txid();
             Predicate<VirtualNode> hasApproved = voter -> simulation.history().of(voter).hasApproved(txid);
             network.runUntil(() -> asked.stream().allMatch(hasApproved), APPROVED_WITHIN);
-            // Voters that drain for a closing block hold payments back until it comes.
-            if (asked.stream().anyMatch(node -> node.isUp() && node.core().finality().lockStatus().closing())) {
-                network.runUntil(() -> asked.stream().allMatch(hasApproved), network.untilNextSlot());
-            }
             asked.stream().filter(hasApproved).forEach(approved::add);
         }
         simulation.require(

@@ -14,10 +14,13 @@ import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.TransactionMessage;
 import io.timecoin.node.wire.VotePhase;
+import io.timecoin.simulator.actor.DeadPayments;
 import io.timecoin.simulator.actor.FreshPayments;
+import io.timecoin.simulator.actor.PaddedPayer;
 import io.timecoin.simulator.actor.SeatUnderLoad;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
+import io.timecoin.simulator.actor.WithheldClaims;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.forgery.ClosingLeader;
 import io.timecoin.simulator.forgery.ClosingLeader.Flaw;
@@ -39,8 +42,6 @@ final class ClosingScenarios {
 
     /** Blocks of about twenty payments, and a mempool of six such blocks. */
     private static final Capacity SMALL = new Capacity(5_000, 5_000, 120, 30_000);
-
-    private static final int BEYOND_SMALL_BLOCK = 25;
 
     /** The budget holds seven payments, and the largest block ten times as many. */
     private static final Capacity LOW_BUDGET = new Capacity(2_000, 20_000, 500, 120_000);
@@ -130,7 +131,7 @@ final class ClosingScenarios {
 
     /** Two of four voters want a seat that never comes, and so keep draining. Dead claims keep no payment out. */
     static void deadClaimsWhileDraining(Simulation simulation) {
-        VirtualNetwork network = withNewcomer(simulation, Duration.ofSeconds(20), SMALL, FreshPayments.allocations());
+        VirtualNetwork network = withNewcomer(simulation, Duration.ofSeconds(20), SMALL, PaddedPayer.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
         VirtualNode newcomer = registerNewcomer(simulation, network, spender);
         List<VirtualNode> draining = network.nodes().subList(0, 2);
@@ -140,19 +141,33 @@ final class ClosingScenarios {
                 () -> draining.stream().allMatch(node -> node.status().rules().locks().closing()),
                 "two voters drain");
 
-        FreshPayments payer = new FreshPayments(network, spender);
-        for (int coin = 0; coin < BEYOND_SMALL_BLOCK; coin++) {
-            payer.freeze();
+        new DeadPayments(simulation, network, spender, new PaddedPayer(network), SMALL).flood();
+    }
+
+    /**
+     * A faulty voter completes the claims of more payments than a mempool holds, and approves none. Every other running
+     * voter is needed for a quorum. A full node gets the claims too. The coins that stay frozen are freed afterwards.
+     */
+    static void withheldClaims(Simulation simulation) {
+        for (int size : List.of(4, 7)) {
+            VirtualNetwork network = simulation.network(size, PaddedPayer.allocations());
+            VirtualNode liar = network.node(0);
+            network.add("shop");
+            network.nodes().forEach(node -> node.config().configure(SMALL));
+            liar.corrupt((message, _) -> isAboutPayments(message) ? List.of() : List.of(message), _ -> {});
+            settleSoon(network);
+            QuorumLossScenarios.running(simulation, network);
+            network.nodes().subList(1, network.members().faulty()).forEach(VirtualNode::crash);
+            Spender spender = new Spender(network, simulation.random(), false);
+
+            new WithheldClaims(simulation, network, spender, new PaddedPayer(network), liar, SMALL).attack();
+
+            network.poll(
+                    Duration.ofMinutes(1), () -> network.highest().disk().membership().number() > 0, "the set closes");
+            simulation.require(
+                    spender.txids().stream().anyMatch(network.highest().disk().transactions()::contains),
+                    "no payment is in a block");
         }
-        network.run(Duration.ofSeconds(1));
-        Transaction payment = spender.pay();
-        network.poll(
-                Duration.ofMinutes(1),
-                () -> {
-                    spender.submit(payment);
-                    return spender.isFinal(payment);
-                },
-                "a payment is final beside dead claims");
     }
 
     /** Returns four running voters, and a last node that has not started. */

@@ -7,16 +7,19 @@ import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.simulator.actor.Churn;
 import io.timecoin.simulator.actor.ConflictingPayer;
+import io.timecoin.simulator.actor.DeadPayments;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.FrozenCoins;
 import io.timecoin.simulator.actor.HonestOwner;
 import io.timecoin.simulator.actor.HostilePayer;
+import io.timecoin.simulator.actor.PaddedPayer;
 import io.timecoin.simulator.actor.SeatUnderLoad;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.actor.Treasury;
 import io.timecoin.simulator.actor.Turnover;
 import io.timecoin.simulator.actor.Victim;
+import io.timecoin.simulator.actor.WithheldClaims;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.check.Situation;
 import io.timecoin.simulator.forgery.ClosingLeader;
@@ -112,6 +115,9 @@ final class GeneratedScenario {
 
     private static final Duration REPLACED_WITHIN = Duration.ofSeconds(90);
 
+    /** Most runs allow another settlement within this many blocks. */
+    private static final int NEXT_DRAIN_BLOCKS = 6;
+
     /** The first choices of a seed, and the source of the others. */
     private record Draw(Random random, int size, Set<Feature> features) {
         static Draw of(Simulation simulation) {
@@ -136,6 +142,7 @@ final class GeneratedScenario {
     private final ConflictingPayer payer;
     private final HostilePayer hostile;
     private final FreshPayments fresh;
+    private final PaddedPayer padded;
     private final DoubleSpends doubleSpends;
     private final SimulatedRegistrar registrar;
     private final Turnover turnover;
@@ -183,6 +190,7 @@ final class GeneratedScenario {
                         new Victim(network, spender),
                         size <= SMALL_NETWORK ? any(HOSTILE_BYTES) : HOSTILE_BYTES.getFirst());
         this.fresh = new FreshPayments(network, spender);
+        this.padded = new PaddedPayer(network);
         this.doubleSpends = new DoubleSpends(simulation, network, random, spender, fresh, roles);
         this.registrar = new SimulatedRegistrar(network, random, spender);
         this.formerKeys = new FormerKeys(simulation, network, random);
@@ -224,6 +232,9 @@ final class GeneratedScenario {
         }
         if (has(Feature.SEAT_UNDER_LOAD)) {
             coins.addAll(SeatUnderLoad.allocations());
+        }
+        if (has(Feature.OVERLOAD)) {
+            coins.addAll(PaddedPayer.allocations());
         }
         return coins;
     }
@@ -478,6 +489,9 @@ final class GeneratedScenario {
         if (has(Feature.ACTIVATION)) {
             activation.requireCompletion();
         }
+        if (has(Feature.OVERLOAD) && activation.isComplete()) {
+            withholdClaims();
+        }
         owner.pay();
         if (has(Feature.HOSTILE_PAYER)) {
             hostile.attack();
@@ -530,6 +544,15 @@ final class GeneratedScenario {
         }
     }
 
+    private void withholdClaims() {
+        VirtualNode liar = roles.liar();
+        if (liar.isByzantine() && liar.isUp() && network.members().contains(liar.publicKey())) {
+            new WithheldClaims(simulation, network, spender, padded, liar, setup.capacity()).attack();
+            progress.requireRelief(setup.capacity());
+            progress.requireApprovals();
+        }
+    }
+
     /**
      * Requires all that only a closing block can bring: freed coins, a voter back after a lost disk, and a new seat.
      */
@@ -553,6 +576,10 @@ final class GeneratedScenario {
             } else {
                 requireSeatUnderLoad();
             }
+        }
+        if (has(Feature.OVERLOAD) && network.blockInterval().compareTo(DeadPayments.LASTS) > 0) {
+            new DeadPayments(simulation, network, spender, padded, setup.capacity())
+                    .floodNextDrain(network.blockInterval().multipliedBy(NEXT_DRAIN_BLOCKS));
         }
     }
 

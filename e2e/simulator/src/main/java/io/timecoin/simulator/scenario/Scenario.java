@@ -60,6 +60,7 @@ public enum Scenario {
     SEAT_WITH_FULL_BLOCKS(ClosingScenarios::seatWithFullBlocks),
     CLOSING_BEYOND_THE_BUDGET(ClosingScenarios::closingBeyondTheBudget),
     DEAD_CLAIMS_WHILE_DRAINING(ClosingScenarios::deadClaimsWhileDraining),
+    WITHHELD_CLAIMS(ClosingScenarios::withheldClaims),
     FORGOTTEN_CERTIFICATE(ClosingScenarios::forgottenCertificate),
     FORGED_CLOSING_BLOCK(ClosingScenarios::forgedClosingBlock),
     LOST_DISK_AHEAD_OF_THE_QUORUM(ClosingScenarios::lostDiskAheadOfTheQuorum),

@@ -22,10 +22,24 @@ public final class ClosingDefects {
                     new Defect(
                             "dead claims count while a voter drains",
                             "node.finality.admission.Drain",
-                            "hasRoomFor",
-                            new Defect.CallReturns("isRunning", true),
+                            "expire",
+                            new Defect.DoesNothing(),
                             Scenario.DEAD_CLAIMS_WHILE_DRAINING,
                             "final beside dead claims"),
+                    new Defect(
+                            "voters approve all that a quorum has claimed",
+                            "node.finality.admission.LoadPolicies",
+                            "admitApproval",
+                            new Defect.Returns(true),
+                            Scenario.WITHHELD_CLAIMS,
+                            "beyond its limits"),
+                    new Defect(
+                            "a full voter follows no other's approval",
+                            "node.finality.admission.ApprovalRoom",
+                            "admit",
+                            new Defect.CallReturns("sponsorOf", Optional.empty()),
+                            Scenario.WITHHELD_CLAIMS,
+                            "is approved, and in no block"),
                     new Defect(
                             "absences come before a settlement",
                             "node.rules.ProposalBackoff",
@@ -285,7 +299,7 @@ public final class ClosingDefects {
                             new Defect(
                                     "voters do not drain",
                                     "node.finality.admission.Drain",
-                                    "hasRoomFor",
+                                    "fits",
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
                                     "has no seat after",
@@ -293,6 +307,29 @@ public final class ClosingDefects {
                             Feature.NEW_RULES,
                             Feature.OVERLOAD,
                             Feature.SEAT_UNDER_LOAD),
+                    new Planted(
+                            new Defect(
+                                    "dead payments take the room of a drain",
+                                    "node.finality.admission.Drain",
+                                    "expire",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "final beside dead claims",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.OVERLOAD),
+                    new Planted(
+                            new Defect(
+                                    "a quorum of claims exceeds the mempool's limits",
+                                    "node.finality.TransactionIntake",
+                                    "evictFor",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "beyond its limits",
+                                    1),
+                            Feature.NEW_RULES,
+                            Feature.OVERLOAD,
+                            Feature.LONE_CERTIFICATES),
                     new Planted(
                             new Defect(
                                     "only round 0 may close",

@@ -47,6 +47,7 @@ class ScenarioTest {
                     Scenario.STOPPAGE_IS_REPORTED,
                     Scenario.SLOWDOWN_ENDS,
                     Scenario.HOSTILE_PAYER,
+                    Scenario.WITHHELD_CLAIMS,
                     Scenario.SLOW_VOTERS_UNDER_LOAD,
                     Scenario.CROWDED_START,
                     Scenario.WORK_GROWS_WITH_THE_VOTERS);

@@ -190,7 +190,7 @@ final class Rebroadcaster {
     }
 
     private static boolean hasProof(PendingTransaction uncertified) {
-        return uncertified.isFinal() || (uncertified.isApproved() && uncertified.claimQuorum().isPresent());
+        return uncertified.isFinal() || uncertified.isOwed();
     }
 
     /**
@@ -268,7 +268,6 @@ final class Rebroadcaster {
                         ? arrived.plus(BRIEF_STAY)
                         : (arrived.isAfter(lastPause) ? arrived : lastPause)
                                 .plus(pending.isReturned() ? BRIEF_STAY : EXPIRES_AFTER);
-        boolean mayBeOwed = pending.claimQuorum().isPresent() && !orphans.contains(pending);
-        return !pending.isFinal() && !pending.awaitsReapproval() && !mayBeOwed && end.isBefore(step.now());
+        return !pending.isFinal() && !pending.awaitsReapproval() && !pending.isOwed() && end.isBefore(step.now());
     }
 }

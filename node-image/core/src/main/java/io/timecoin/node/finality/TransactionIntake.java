@@ -107,28 +107,26 @@ final class TransactionIntake {
         boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
         Optional<FinalityCertificate> kept = isOutsideBlocks ? store.pendingCertificate(txid) : store.certificate(txid);
         boolean awaitsReapproval = source.isLocked() && store.awaitsReapproval(transaction);
-        boolean isFinal =
-                source == PaymentSource.CERTIFICATE
-                        || kept.isPresent()
-                        || early.hasQuorum(txid)
-                        || awaitsReapproval
-                        || source == PaymentSource.CLAIMS
-                        || earlyClaims.hasQuorum(txid);
-        if (isFinal && !isOutsideBlocks && store.isInBlock(txid)) {
+        boolean hasApprovals = source == PaymentSource.CERTIFICATE || early.hasQuorum(txid);
+        // A node that is behind may know only former voters, who could approve any number of payments.
+        boolean isFinalNow = hasApprovals && chain.standing() == Standing.CURRENT;
+        boolean isDebt = isFinalNow || kept.isPresent() || awaitsReapproval;
+        boolean hasQuorum = isDebt || hasApprovals || source == PaymentSource.CLAIMS || earlyClaims.hasQuorum(txid);
+        if (hasQuorum && !isOutsideBlocks && store.isInBlock(txid)) {
             early.take(txid);
             earlyClaims.take(txid);
             return new SubmissionOutcome.Accepted(txid, true);
         }
-        if (isFinal) {
+        if (hasQuorum) {
             dropConflicts(transaction, txid);
         }
-        if ((source == PaymentSource.CERTIFICATE || early.hasQuorum(txid)) && chain.standing() == Standing.CURRENT) {
+        if (isFinalNow) {
             dropOverruled(transaction, txid);
         }
         PendingTransaction pending = new PendingTransaction(transaction, txid, step.now());
         pending.setAwaitsReapproval(awaitsReapproval);
         Optional<SubmissionOutcome.Refused> refusal =
-                admission.check(new MempoolAdmission.Candidate(pending, source, isFinal, feeLimit));
+                admission.check(new MempoolAdmission.Candidate(pending, source, hasQuorum, feeLimit));
         if (refusal.isPresent()) {
             if (source.isGossip() && isLasting(refusal.get())) {
                 abandoned.add(txid);
@@ -136,7 +134,7 @@ final class TransactionIntake {
             return refusal.get();
         }
         noteSource(pending, source);
-        boolean hasEvicted = insert(pending, kept, isFinal);
+        boolean hasEvicted = insert(pending, kept, isDebt);
         // Payments that cost nothing could evict each other without end, so these wait for a
         // rebroadcast.
         boolean isChurn = hasEvicted && (pending.priority() != Priority.ORDINARY || abandoned.contains(txid));
@@ -189,9 +187,10 @@ final class TransactionIntake {
     /**
      * Adds a checked transaction to the mempool, with the claims, the approvals and the certificate that preceded it.
      *
+     * @param isDebt whether it is final or this node has approved it. No other may exceed the limits of the mempool
      * @return whether others were evicted to make room
      */
-    private boolean insert(PendingTransaction pending, Optional<FinalityCertificate> kept, boolean isFinal) {
+    private boolean insert(PendingTransaction pending, Optional<FinalityCertificate> kept, boolean isDebt) {
         Transaction transaction = pending.transaction();
         Hash txid = pending.txid();
         if (pending.state() instanceof Waiting && outputs.hasUnknownInput(transaction)) {
@@ -200,7 +199,7 @@ final class TransactionIntake {
         for (PendingTransaction orphan : mempool.conflicts(txid, transaction.spends())) {
             certifier.drop(orphan, "an input is unknown, and " + txid + " spends another");
         }
-        boolean hasEvicted = !isFinal && evictFor(pending);
+        boolean hasEvicted = !isDebt && evictFor(pending);
         kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
         // On a pruned node, an orphan may be the replay of an old block's payment.
         if (kept.isPresent() && !orphans.contains(pending)) {

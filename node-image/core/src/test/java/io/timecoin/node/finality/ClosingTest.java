@@ -16,7 +16,9 @@ import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.api.Standing;
+import io.timecoin.node.finality.api.SubmissionOutcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -156,10 +158,10 @@ class ClosingTest extends ScriptedClaims {
         payments.stream().limit(4).forEach(this::gossip);
 
         assertThat(claims(flush())).hasSize(3);
+        payments.stream().limit(3).forEach(one -> claimAtOthers(one, 2));
+        assertThat(approvals(flush())).hasSize(3);
         assertThat(take(new FinalityEvent.Submitted(7, payments.getLast())))
                 .contains(new FinalityEffect.Answer(7, BusyCause.CLOSING.refusal()));
-        claimAtOthers(payments.getFirst(), 2);
-        assertThat(approvals(flush())).containsExactly(payments.getFirst().txid());
 
         take(new FinalityEvent.Intended(false, false));
         assertThat(claims(flush())).containsExactly(payments.get(3).txid());
@@ -173,9 +175,56 @@ class ClosingTest extends ScriptedClaims {
         sign(payment);
         assertThat(claims(sign(next))).isEmpty();
 
-        tickAfter(Duration.ofSeconds(11));
+        tickAfter(Duration.ofSeconds(2));
 
-        assertThat(claims(world.settle(node, APPROVE, NOW.plusSeconds(11)))).contains(next.txid());
+        assertThat(claims(world.settle(node, APPROVE, NOW.plusSeconds(2)))).contains(next.txid());
+    }
+
+    /** The node sees no rival of any of them. */
+    @Test
+    void aFloodOfDeadPaymentsGetsNoClientRefusedAndSoonDelaysNone() {
+        world.blocksCarry(4 * Bincode.size(payment));
+        take(new FinalityEvent.Intended(true, false));
+        List<Transaction> dead = world.payments(30);
+        for (int i = 0; i < dead.size(); i++) {
+            Instant now = NOW.plusMillis(200L * i);
+            assertThat(world.settle(node, new FinalityEvent.Submitted(i, dead.get(i)), now))
+                    .contains(new FinalityEffect.Answer(i, new SubmissionOutcome.Accepted(dead.get(i).txid(), false)));
+            world.settle(node, APPROVE, now);
+        }
+
+        Instant end = NOW.plusMillis(200L * (dead.size() - 1));
+        world.settle(node, new FinalityEvent.Submitted(0, payment), end);
+
+        assertThat(claims(world.settle(node, APPROVE, end))).containsExactly(payment.txid());
+        assertThat(dead.subList(20, 30)).allMatch(one -> holderOfInput(one).isPresent());
+    }
+
+    @Test
+    void aDrainingVoterWithoutRoomApprovesOnlyWhatAnotherHasApproved() {
+        world.blocksCarry(4 * Bincode.size(payment));
+        take(new FinalityEvent.Intended(true, false));
+        world.payments(3).forEach(one -> show(one, 0));
+
+        take(new FinalityEvent.Claimed(quorumOfClaims(payment), payment));
+        assertThat(approvals(flush())).isEmpty();
+
+        approveAtOthers(payment, 1);
+        assertThat(approvals(flush())).containsExactly(payment.txid());
+    }
+
+    @Test
+    void cheapPaymentsLeaveSomeRoomOfADrainToOrdinaryOnes() {
+        long coin = 1_000_000_000;
+        world.blocksCarry(81_000);
+        take(new FinalityEvent.Intended(true, false));
+        for (int i = 0; i < 3; i++) {
+            gossip(world.padded(world.newCoin(coin), Fees.least(coin), 20_000));
+        }
+
+        assertThat(claims(flush())).hasSize(2);
+        Transaction ordinary = world.padded(world.newCoin(coin), Fees.forSize(20_000), 20_000);
+        assertThat(claims(sign(ordinary))).containsExactly(ordinary.txid());
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.Priority;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -14,12 +15,15 @@ import java.util.SequencedMap;
 
 /**
  * Holds new payments back while this voter wants a closing block, which must hold every payment that it has approved
- * (finality.md, Closing blocks). Only first signatures wait: payments that are under way must complete, or they would
- * never drain.
+ * (finality.md, Payments during a closing). Payments that another voter has approved do not wait: they must complete,
+ * or they would never drain.
+ *
+ * <p>Only debts take room, because a payment that never gets a quorum costs its payer nothing. Claims are merely paced,
+ * so that after a block the voters fill the room with the same payments.
  */
 public final class Drain {
-    /** A signed payment that is not final by then may be dead, and dead ones must not keep payments out. */
-    private static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(10);
+    /** A claim that has no quorum by then is probably dead. */
+    private static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(1);
 
     /** This part of a closing block is left for the payments that this voter has not counted. */
     private static final int RESERVE_DIVISOR = 4;
@@ -28,15 +32,21 @@ public final class Drain {
 
     private final FinalityChain chain;
     private final Mempool mempool;
+    private final ApprovalRoom approvals;
     private final Step<FinalityEffect> step;
     private final SequencedMap<Hash, InFlight> inFlight = new LinkedHashMap<>();
     private long inFlightBytes;
+
+    /** The claims that have timed out lately. As many more may be in flight, so no flood of them stays ahead. */
+    private long deadBytes;
+
     private boolean isOn;
     private boolean holdsBack;
 
-    Drain(FinalityChain chain, Mempool mempool, Step<FinalityEffect> step) {
+    Drain(FinalityChain chain, Mempool mempool, ApprovalRoom approvals, Step<FinalityEffect> step) {
         this.chain = chain;
         this.mempool = mempool;
+        this.approvals = approvals;
         this.step = step;
     }
 
@@ -49,26 +59,52 @@ public final class Drain {
         if (!isOn) {
             inFlight.clear();
             inFlightBytes = 0;
+            deadBytes = 0;
         }
     }
 
-    /** Whether a further payment of this size may be signed. Any payment fits if it is the only one. */
-    public boolean hasRoomFor(long bytes) {
+    /** Whether this voter may owe a further payment of this size. */
+    boolean hasRoomFor(long bytes) {
+        return fits(0, bytes);
+    }
+
+    /** Whether it may sign this payment for the first time now. A cheap one leaves some room to ordinary ones. */
+    public boolean maySign(PendingTransaction pending) {
+        expire();
+        long reserved = pending.priority() == Priority.CHEAP ? limit() / RESERVE_DIVISOR : 0;
+        return fits(Math.max(0, inFlightBytes - deadBytes), pending.bytes() + reserved);
+    }
+
+    private void expire() {
+        while (!inFlight.isEmpty()
+                && !Cooldown.isRunning(inFlight.firstEntry().getValue().since(), IN_FLIGHT_TIMEOUT, step.now())) {
+            deadBytes += inFlight.firstEntry().getValue().bytes();
+            land(inFlight.firstEntry().getKey());
+        }
+    }
+
+    /** Any payment fits if it is the only one. */
+    private boolean fits(long claimed, long bytes) {
         if (!isOn) {
             return true;
         }
-        while (!inFlight.isEmpty()
-                && !Cooldown.isRunning(inFlight.firstEntry().getValue().since(), IN_FLIGHT_TIMEOUT, step.now())) {
-            land(inFlight.firstEntry().getKey());
-        }
-        long held = mempool.backlogBytes(chain.blockBytes()) + inFlightBytes;
+        long held = mempool.backlogBytes(chain.blockBytes()) + approvals.bytes() + claimed;
+        return held == 0 || held + bytes <= limit();
+    }
+
+    private long limit() {
         long closing = chain.closingBytes();
-        return held == 0 || held + bytes <= Math.min(chain.blockBytes(), closing - closing / RESERVE_DIVISOR);
+        return Math.min(chain.blockBytes(), closing - closing / RESERVE_DIVISOR);
+    }
+
+    /** Handles a committed block, after which a flood of dead claims may have ended. */
+    public void committed() {
+        deadBytes /= 2;
     }
 
     /** Counts a payment that this node is about to sign for the first time, or returns false if it must wait. */
     public boolean admit(PendingTransaction pending) {
-        if (!hasRoomFor(pending.bytes())) {
+        if (!maySign(pending)) {
             holdsBack = true;
             return false;
         }
@@ -79,7 +115,7 @@ public final class Drain {
     }
 
     /** Whether a payment has had to wait since {@link #retry}. */
-    public boolean holdsBack() {
+    boolean holdsBack() {
         return holdsBack;
     }
 

@@ -11,14 +11,44 @@ import io.timecoin.node.step.Step;
  * Groups the stateful policies that limit the load. {@link MempoolAdmission} consults them before it accepts a payment,
  * and {@code Approvals} before it signs one.
  */
-public record LoadPolicies(LeftoverSpace leftover, DustAllowance dust, LateBlockThrottle throttle, Drain drain) {
+public record LoadPolicies(
+        LeftoverSpace leftover, DustAllowance dust, LateBlockThrottle throttle, ApprovalRoom approvals, Drain drain) {
     /** Creates the policies of a node that has just started. */
     public LoadPolicies(FinalityChain chain, Mempool mempool, BufferedStore store, Step<FinalityEffect> step) {
+        this(chain, mempool, store, step, new ApprovalRoom(chain, step));
+    }
+
+    private LoadPolicies(
+            FinalityChain chain,
+            Mempool mempool,
+            BufferedStore store,
+            Step<FinalityEffect> step,
+            ApprovalRoom approvals) {
         this(
                 new LeftoverSpace(chain, mempool, step),
                 new DustAllowance(store),
                 new LateBlockThrottle(chain, mempool, step),
-                new Drain(chain, mempool, step));
+                approvals,
+                new Drain(chain, mempool, approvals, step));
+    }
+
+    /** Counts a payment that this voter is about to approve on a quorum of claims, or returns false if it must wait. */
+    public boolean admitApproval(PendingTransaction pending) {
+        boolean isAdmitted = approvals.admit(pending, drain.hasRoomFor(pending.bytes()));
+        if (isAdmitted) {
+            drain.land(pending.txid());
+        }
+        return isAdmitted;
+    }
+
+    /** Whether payments wait because this voter owes as much as it may. */
+    public boolean holdsBack() {
+        return drain.holdsBack() || approvals.holdsBack();
+    }
+
+    /** Begins a new voter set, in which nothing is approved yet. */
+    public void beginSet() {
+        approvals.clear();
     }
 
     /** Called just before the mempool marks a payment as certified. */

@@ -37,10 +37,10 @@ public final class MempoolAdmission {
     /**
      * A transaction that asks to enter.
      *
-     * @param isFinal whether a quorum has approved or claimed it. If so, the only limit is that on orphans, because
-     *     this node needs the transaction to vote for its block
+     * @param hasQuorum whether a quorum has approved or claimed it. If so, only the limit on orphans refuses it,
+     *     because this node may need the transaction to vote for a block
      */
-    public record Candidate(PendingTransaction pending, PaymentSource source, boolean isFinal, FeeLimit feeLimit) {
+    public record Candidate(PendingTransaction pending, PaymentSource source, boolean hasQuorum, FeeLimit feeLimit) {
         Transaction transaction() {
             return pending.transaction();
         }
@@ -52,8 +52,8 @@ public final class MempoolAdmission {
             return new Rule(_ -> true, check);
         }
 
-        static Rule unlessFinal(Predicate<PaymentSource> from, Function<Candidate, Optional<Refused>> check) {
-            return new Rule(candidate -> !candidate.isFinal() && from.test(candidate.source()), check);
+        static Rule withoutQuorum(Predicate<PaymentSource> from, Function<Candidate, Optional<Refused>> check) {
+            return new Rule(candidate -> !candidate.hasQuorum() && from.test(candidate.source()), check);
         }
     }
 
@@ -63,18 +63,18 @@ public final class MempoolAdmission {
      */
     private final List<Rule> admission =
             List.of(
-                    Rule.unlessFinal(CLIENT::equals, _ -> checkBacklog()),
-                    Rule.unlessFinal(CLIENT::equals, this::checkDrain),
-                    Rule.unlessFinal(PaymentSource::isEntry, _ -> checkLateBlock()),
+                    Rule.withoutQuorum(CLIENT::equals, _ -> checkBacklog()),
+                    Rule.withoutQuorum(CLIENT::equals, this::checkDrain),
+                    Rule.withoutQuorum(PaymentSource::isEntry, _ -> checkLateBlock()),
                     Rule.always(this::checkForm),
                     Rule.always(this::checkConflicts),
-                    Rule.unlessFinal(PaymentSource::isGossip, this::checkLocks),
+                    Rule.withoutQuorum(PaymentSource::isGossip, this::checkLocks),
                     Rule.always(this::checkInputs),
-                    Rule.unlessFinal(not(PaymentSource::isLocked), this::checkDust),
-                    Rule.unlessFinal(CLIENT::equals, this::checkLeftoverSpace),
-                    Rule.unlessFinal(_ -> true, this::checkRoom),
+                    Rule.withoutQuorum(not(PaymentSource::isLocked), this::checkDust),
+                    Rule.withoutQuorum(CLIENT::equals, this::checkLeftoverSpace),
+                    Rule.withoutQuorum(_ -> true, this::checkRoom),
                     Rule.always(this::checkSignatures),
-                    Rule.unlessFinal(CLIENT::equals, this::checkFeeLimit));
+                    Rule.withoutQuorum(CLIENT::equals, this::checkFeeLimit));
 
     private final FinalityChain chain;
     private final TransactionRules rules;
@@ -203,7 +203,7 @@ public final class MempoolAdmission {
     }
 
     private boolean mayBeOrphan(Candidate candidate) {
-        return candidate.isFinal()
+        return candidate.hasQuorum()
                 ? orphans.hasRoomForFinal(candidate.pending())
                 : candidate.source() != CLIENT && orphans.hasRoom(candidate.pending()) && !isCostlyGossip(candidate);
     }

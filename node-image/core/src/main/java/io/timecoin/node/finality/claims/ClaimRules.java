@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +47,7 @@ public final class ClaimRules implements LockRules {
     private final KnownRivals rivals;
     private final Settlement settlement;
     private final BooleanSupplier isQuorumSteady;
+    private final Predicate<PendingTransaction> admitApproval;
     private final Consumer<Transaction> readmit;
     private final Step<FinalityEffect> step;
     private final Debts debts = new Debts();
@@ -53,6 +55,7 @@ public final class ClaimRules implements LockRules {
 
     /**
      * @param isQuorumSteady whether a quorum has been approving for long enough to complete the payments of an outage
+     * @param admitApproval takes room for a new debt, or returns false if the approval must wait
      * @param readmit takes a debt into the mempool, in place of its rivals
      */
     public ClaimRules(
@@ -64,6 +67,7 @@ public final class ClaimRules implements LockRules {
             KnownRivals rivals,
             Settlement settlement,
             BooleanSupplier isQuorumSteady,
+            Predicate<PendingTransaction> admitApproval,
             Consumer<Transaction> readmit,
             Step<FinalityEffect> step) {
         this.chain = chain;
@@ -74,6 +78,7 @@ public final class ClaimRules implements LockRules {
         this.rivals = rivals;
         this.settlement = settlement;
         this.isQuorumSteady = isQuorumSteady;
+        this.admitApproval = admitApproval;
         this.readmit = readmit;
         this.step = step;
         this.open = new OpenClaims(store);
@@ -112,7 +117,7 @@ public final class ClaimRules implements LockRules {
         if (!pending.isSigned() && pending.isLocked() && pending.claimQuorum().isEmpty()) {
             store.claims(pending.txid()).ifPresent(claims -> mempool.claimed(pending, claims));
         }
-        if (!pending.isApproved() && hasQuorumOfClaims(pending)) {
+        if (!pending.isApproved() && hasQuorumOfClaims(pending) && mayOwe(pending) && admitApproval.test(pending)) {
             approve(pending);
         } else if (!pending.isSigned()) {
             claim(pending);
@@ -152,13 +157,11 @@ public final class ClaimRules implements LockRules {
     }
 
     private void approve(PendingTransaction pending) {
-        if (mayOwe(pending)) {
-            if (!pending.isSigned()) {
-                markOpen(pending.transaction());
-            }
-            owe(pending);
-            debts.add(pending.transaction(), false);
+        if (!pending.isSigned()) {
+            markOpen(pending.transaction());
         }
+        owe(pending);
+        debts.add(pending.transaction(), false);
     }
 
     private void owe(PendingTransaction pending) {
@@ -166,7 +169,7 @@ public final class ClaimRules implements LockRules {
             store.deleteClaimedRivals(pending.transaction());
         }
         store.owe(pending.transaction(), pending.claimQuorum());
-        pending.approve();
+        mempool.owed(pending);
     }
 
     /** A claim in the mempool needs no lookup: whatever replaces its locks removes it from there. */

@@ -12,6 +12,7 @@ import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.TopologicalSort;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -92,13 +93,21 @@ public final class ClosingContent {
             return Optional.empty();
         }
         List<Transaction> candidates = new ArrayList<>(owed.values());
-        for (PendingTransaction other : mempool.uncertified()) {
-            if (!owed.containsKey(other.txid()) && other.bytes() <= room && locks.get().mayBeOwed(other)) {
+        for (PendingTransaction other : mayBeOwedByOthers()) {
+            if (!owed.containsKey(other.txid()) && other.bytes() <= room) {
                 candidates.add(other.transaction());
                 room -= other.bytes();
             }
         }
         return Optional.of(candidates.size() == owed.size() ? own : valid(candidates));
+    }
+
+    /** Those with the most approvals come first, because any number of others may be waiting for their first. */
+    private List<PendingTransaction> mayBeOwedByOthers() {
+        return mempool.uncertified().stream()
+                .filter(locks.get()::mayBeOwed)
+                .sorted(Comparator.comparingInt(PendingTransaction::votes).reversed())
+                .toList();
     }
 
     private ValidPayments valid(List<Transaction> candidates) {

@@ -17,11 +17,14 @@ final class EvictionOrder {
 
     private final NavigableMap<Priority, Tier> tiers = new TreeMap<>();
 
-    /** Adds a payment, or moves it after a change of its priority. */
+    /**
+     * Adds a payment, or moves it after a change of its priority. One that a quorum has claimed counts as ordinary
+     * whatever its fee, because other voters may owe it.
+     */
     void update(PendingTransaction pending) {
         remove(pending);
-        if (pending.priority() != Priority.FINAL && pending.claimQuorum().isEmpty()) {
-            Tier tier = tier(pending.priority());
+        if (pending.priority() != Priority.FINAL && !pending.isOwed()) {
+            Tier tier = tier(pending.claimQuorum().isPresent() ? Priority.ORDINARY : pending.priority());
             tier.payments.add(pending);
             tier.bytes += pending.bytes();
         }

@@ -46,6 +46,7 @@ public final class Mempool {
     private final Map<Hash, PendingTransaction> certified = new LinkedHashMap<>();
     private final Map<Hash, PendingTransaction> uncertified = new LinkedHashMap<>();
     private final EvictionOrder evictable = new EvictionOrder();
+    private final HeldQuorums quorums = new HeldQuorums();
     private final Set<PendingTransaction> largeCertified = new LinkedHashSet<>();
     private final Map<PublicKey, Integer> voterNumbers = new TreeMap<>();
     private long bytes;
@@ -167,10 +168,25 @@ public final class Mempool {
         return completed.isPresent();
     }
 
-    /** Records the claims of a quorum, which protect an uncertified transaction from eviction. */
+    /** Records the claims of a quorum. Of the transactions that may be evicted, this one then goes last. */
     public void claimed(PendingTransaction pending, ClaimCertificate claims) {
         pending.claimedBy(claims);
+        evictable.update(pending);
+        if (!pending.isOwed()) {
+            quorums.add(pending);
+        }
+        for (Optional<PendingTransaction> old = quorums.excess(); old.isPresent(); old = quorums.excess()) {
+            quorums.remove(old.get());
+            old.get().clearClaims();
+            evictable.update(old.get());
+        }
+    }
+
+    /** Records this node's approval on a quorum of claims, which protects the transaction from eviction. */
+    public void owed(PendingTransaction pending) {
+        pending.approve();
         evictable.remove(pending);
+        quorums.remove(pending);
     }
 
     /** Protects a transaction that a recovery carries from eviction and expiry. */
@@ -281,6 +297,7 @@ public final class Mempool {
             largeCertified.add(pending);
         }
         evictable.remove(pending);
+        quorums.remove(pending);
     }
 
     /** Starts a new voter set, in which no transaction is certified yet. */
@@ -291,6 +308,7 @@ public final class Mempool {
         uncertified.putAll(all);
         largeCertified.clear();
         voterNumbers.clear();
+        quorums.clear();
         certifiedBytes = 0;
         all.values().forEach(pending -> pending.beginSet(rules));
         all.values().forEach(evictable::update);
@@ -306,6 +324,7 @@ public final class Mempool {
         } else {
             uncertified.remove(pending.txid());
             evictable.remove(pending);
+            quorums.remove(pending);
         }
         for (OutPoint outpoint : pending.transaction().spends()) {
             spenders.remove(outpoint, pending);

@@ -18,10 +18,16 @@ import io.timecoin.node.finality.mempool.PendingState.Valid;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import java.time.Instant;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 
 /** A mempool transaction with its {@link PendingState} and approvals. Its signatures have been verified. */
 public final class PendingTransaction {
+    /** The serialized size of a claim's key and signature, and of each level of its Merkle path. */
+    private static final long CLAIM_BYTES = 96;
+
+    private static final long STEP_BYTES = 33;
+
     private final Transaction transaction;
     private final Hash txid;
     private final long bytes;
@@ -92,7 +98,7 @@ public final class PendingTransaction {
      * not rebroadcast.
      */
     public boolean isReturned() {
-        return isReturned && !isFinal();
+        return isReturned && !isFinal() && !isOwed();
     }
 
     public void setReturned(boolean returned) {
@@ -202,6 +208,13 @@ public final class PendingTransaction {
         return signingState != LocalApproval.NONE;
     }
 
+    /**
+     * Whether this node has approved it on a quorum of claims, and it is not final yet. It may not drop such a debt.
+     */
+    public boolean isOwed() {
+        return isApproved() && claimQuorum.isPresent();
+    }
+
     public void approve() {
         signingState = LocalApproval.APPROVED;
     }
@@ -220,6 +233,15 @@ public final class PendingTransaction {
         return claimQuorum;
     }
 
+    /** Returns the serialized size of {@link #claimQuorum}, or 0 without one. */
+    public long claimBytes() {
+        long size = 0;
+        for (Approval claim : claimQuorum.map(ClaimCertificate::claims).orElse(List.of())) {
+            size += CLAIM_BYTES + STEP_BYTES * claim.path().steps().size();
+        }
+        return size;
+    }
+
     /** Adds a claim, and returns the certificate that it completes. Each voter counts once. */
     Optional<ClaimCertificate> countClaim(ApprovalBatch.Entry claim, int quorum) {
         if (isCertified() || claimQuorum.isPresent()) {
@@ -236,7 +258,7 @@ public final class PendingTransaction {
         claimQuorum = Optional.of(quorum);
     }
 
-    private void clearClaims() {
+    void clearClaims() {
         claims.clear();
         claimQuorum = Optional.empty();
     }
