@@ -196,8 +196,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, namespace: chain, network: three}
             exp_annotations:
-              summary: The chain has fewer than four seats, or one of its last four voters is absent
-              action: Add or endorse a masternode, or bring back the voter that the FaultTolerant condition names.
+              summary: The chain has fewer than four seats, or can tolerate losing no further voter
+              action: Stop no masternode, and follow the FaultTolerant condition. Wait for a voter that abstains, bring back one that is absent, or add one.
               runbook: docs/troubleshoot.md#reasons-and-what-to-do
       - {eval_time: 119m, alertname: TimeMasternodeNotSeated}
       - eval_time: 120m

@@ -180,8 +180,8 @@ spec:
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: The chain has fewer than four seats, or one of its last four voters is absent
-            action: Add or endorse a masternode, or bring back the voter that the FaultTolerant condition names.
+            summary: The chain has fewer than four seats, or can tolerate losing no further voter
+            action: Stop no masternode, and follow the FaultTolerant condition. Wait for a voter that abstains, bring back one that is absent, or add one.
             runbook: docs/troubleshoot.md#reasons-and-what-to-do
         - alert: TimeMasternodeNotSeated
           # An unseated voter returns after an hour at the head. NoFreeSeat needs no action.

@@ -2404,9 +2404,13 @@ spec:
                     type: integer
                   masternodes:
                     description: Voters of all owners. Above 60, lists at most 100
-                      that are down, waiting to stop or outdated.
+                      that are down, abstain, wait to stop or are outdated.
                     items:
                       properties:
+                        abstains:
+                          description: Why it does not count towards the quorum although
+                            it runs, and until when.
+                          type: string
                         here:
                           description: Whether it belongs to this network.
                           type: boolean

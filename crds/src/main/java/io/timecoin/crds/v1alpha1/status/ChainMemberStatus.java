@@ -17,7 +17,9 @@ public record ChainMemberStatus(
         @JsonPropertyDescription("Version that it runs, if known.") @Nullable String version,
         @JsonPropertyDescription("Whether others run a newer version.") boolean outdated,
         @JsonPropertyDescription("What it waits for, if it is delaying its shutdown to protect the quorum.")
-                @Nullable String waitsToStop) {
+                @Nullable String waitsToStop,
+        @JsonPropertyDescription("Why it does not count towards the quorum although it runs, and until when.")
+                @Nullable String abstains) {
 
     public ChainMemberStatus {
         requireNonNull(nodeId, "status.chain.masternodes.nodeId");

@@ -26,7 +26,7 @@ public record ChainStatus(
         @JsonPropertyDescription("Number of live voters, of all owners.") int live,
         @JsonPropertyDescription("Number of masternodes that run an older version than others.") int outdated,
         @JsonPropertyDescription(
-                        "Voters of all owners. Above 60, lists at most 100 that are down, waiting to stop or outdated.")
+                        "Voters of all owners. Above 60, lists at most 100 that are down, abstain, wait to stop or are outdated.")
                 List<ChainMemberStatus> masternodes,
         @JsonPropertyDescription("The active rule set and any pending protocol upgrade.") @Nullable RulesStatus rules,
         @JsonPropertyDescription("Number of this network's masternodes that are registered, with or without a seat.")
@@ -173,5 +173,10 @@ public record ChainStatus(
                 null,
                 null,
                 false);
+    }
+
+    /** Returns the number of voters that count: the live ones, without those that only sign blocks. */
+    public int counting() {
+        return live - (int) masternodes.stream().filter(voter -> voter.live() && voter.abstains() != null).count();
     }
 }

@@ -41,12 +41,19 @@ public final class SurvivorGroup {
     private final VirtualNetwork network;
     private final List<VirtualNode> nodes;
     private final SortedSet<NodeId> ids;
+    private boolean acceptsLoss;
 
     public SurvivorGroup(Simulation simulation, VirtualNetwork network, List<VirtualNode> nodes) {
         this.simulation = simulation;
         this.network = network;
         this.nodes = List.copyOf(nodes);
         this.ids = new TreeSet<>(nodes.stream().map(VirtualNode::id).toList());
+    }
+
+    /** Signs as {@code --accept-data-loss} does. */
+    public SurvivorGroup acceptingLoss(boolean accepts) {
+        acceptsLoss = accepts;
+        return this;
     }
 
     /** Runs all steps, and waits for blocks of the new voter set. */
@@ -79,7 +86,7 @@ public final class SurvivorGroup {
         long head = plan(record).headHeight();
         network.await(TIMEOUT, () -> nodes.stream().allMatch(node -> node.height() >= head), "survivors sync");
         return nodes.stream()
-                .map(node -> expect(node, new RecoveryRequest.Sign(record, false), RecoveryAnswer.Signed.class))
+                .map(node -> expect(node, new RecoveryRequest.Sign(record, acceptsLoss), RecoveryAnswer.Signed.class))
                 .map(RecoveryAnswer.Signed::signature)
                 .toList();
     }

@@ -21,7 +21,7 @@ record Diagnosis(String sentence, String advice) {
     private static final Diagnosis PAYMENTS_STOPPED =
             new Diagnosis(
                     "Payments have stopped.",
-                    "Too few masternodes approve payments. Fix the reason that each of them gives below.");
+                    "Too few masternodes approve payments. The message below says why, and what to do.");
     private static final Diagnosis NOT_READY =
             new Diagnosis(
                     "The network is not ready.", "Fix the cause below. The operator then continues automatically.");
@@ -31,6 +31,10 @@ record Diagnosis(String sentence, String advice) {
             new Diagnosis(
                     "Blocks and payments continue, but the chain tolerates no further faulty voter.",
                     "Add a masternode, or endorse one of another owner.");
+    private static final Diagnosis VOTER_ABSTAINS =
+            new Diagnosis(
+                    "Blocks and payments continue, but a voter does not count yet, so the chain tolerates no further loss.",
+                    "Stop no other masternode until it is ready. The message below says when that will be.");
     private static final Diagnosis OTHER =
             new Diagnosis("Blocks and payments continue, but the network needs attention.", "");
 
@@ -110,10 +114,14 @@ record Diagnosis(String sentence, String advice) {
                 .or(() -> failedRollout(health))
                 .or(() -> masternodesDown(health, stopped))
                 .or(() -> ManualPause.of(health).map(pause -> pause.diagnosis(pending)))
-                .or(() -> health.unhealthy(ConditionType.FAULT_TOLERANT).map(_ -> NO_FAULT_TOLERANCE))
+                .or(() -> health.unhealthy(ConditionType.FAULT_TOLERANT).map(Diagnosis::intolerant))
                 .or(() -> health.unhealthy(ConditionType.SEATED).map(Diagnosis::unseated))
                 .or(() -> health.unhealthy(ConditionType.SCALED).map(_ -> NOT_SCALED))
                 .orElse(OTHER);
+    }
+
+    private static Diagnosis intolerant(Condition tolerant) {
+        return ConditionReason.VOTER_ABSTAINS.matches(tolerant) ? VOTER_ABSTAINS : NO_FAULT_TOLERANCE;
     }
 
     private static Diagnosis notReady(Condition ready) {
@@ -130,6 +138,14 @@ record Diagnosis(String sentence, String advice) {
                     "The chain has halted, because %s stopped.".formatted(subject(stopped)),
                     "Start at least %s. Blocks resume automatically once a quorum is live."
                             .formatted(masternodes(lacking)));
+        }
+        if (lacking > 0
+                && health.chain().stream()
+                        .flatMap(chain -> chain.masternodes().stream())
+                        .anyMatch(voter -> voter.abstains() != null)) {
+            return new Diagnosis(
+                    "The chain has halted, and voters with lost or repaired disks abstain.",
+                    "The message below says what to do.");
         }
         if (ConditionStatus.UNKNOWN.matches(blocks)) {
             return new Diagnosis(

@@ -68,7 +68,7 @@ final class OverviewPage {
                     .put("tier", status.map(NodeStatus::tier).orElse(""))
                     .put("version", status.map(NodeStatus::version).orElse(""))
                     .put("commit", status.map(NodeStatus::commit).orElse(""))
-                    .put("ready", status.filter(one -> one.readiness().ready()).isPresent())
+                    .put("ready", status.filter(NodeStatus::counts).isPresent())
                     .put("reason", status.map(one -> one.readiness().reason()).orElse(node.silence()))
                     .put("height", node.height())
                     .put("headHash", status.map(one -> one.chain().headHash()).orElse(""))

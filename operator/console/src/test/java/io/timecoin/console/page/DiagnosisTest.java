@@ -34,7 +34,7 @@ class DiagnosisTest {
                 "0 | BlocksAdvancing | Unknown | NoAnswer        | No masternode answers      | can reach",
                 "4 | BlocksAdvancing | True    | CatchingUp      | testnet is catching up     | ''",
                 "0 | Ready           | Unknown | NotObserved     | the network is unknown     | Fix the cause",
-                "4 | PaymentsFinal   | False   | PaymentsStopped | Payments have stopped.     | Fix the reason",
+                "4 | PaymentsFinal   | False   | PaymentsStopped | Payments have stopped.     | says why, and what to do",
                 "4 | RolloutComplete | False   | RolledBack      | failed and was rolled back | Revert the change",
                 "3 | FaultTolerant   | False   | TooFewSeats     | no further faulty voter    | Add a masternode",
                 "4 | Seated          | False   | EndorsementMissing | have no vote            | to the other owners",

@@ -4,6 +4,7 @@ import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.reconcile.Abstentions;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
@@ -52,7 +53,10 @@ final class WaveWaits {
         boolean ownFault =
                 network.matching(Scopes.gated(context, target))
                         .anyMatch(one ->
-                                one.isAssigned(target) && !network.isUp(one) && !context.standing(one).isExcused());
+                                one.isAssigned(target)
+                                        && !network.isUp(one)
+                                        && !context.standing(one).isExcused()
+                                        && !Abstentions.awaitsBlocks(context, one));
         return Proofs.checkWhileWaiting(context)
                 .then(next ->
                         ownFault
@@ -70,6 +74,10 @@ final class WaveWaits {
             return WaveStarts.hurry(context);
         }
         Network network = context.network();
+        List<String> healing = network.names(one -> Abstentions.isHealing(context, one));
+        if (!healing.isEmpty() && network.counting().areQuorum() && healing.containsAll(context.proven().faulty())) {
+            return ProgressDeadline.suspendForAbstainers(context, healing);
+        }
         Obstacle shortage = new Obstacle(QuorumBudget.describeShortage(network), QuorumBudget.votersNotLive(network));
         if (network.live() > network.quorum().votes() && context.proven().hasDoubts() && !context.isUndoing()) {
             return forProof(context);

@@ -135,7 +135,7 @@ class LocalNetworkTest {
     @Test
     void keysOutliveTheNetworkOnlyIfItsChainDoes() throws IOException {
         String key = Files.readString(gold.key());
-        ChainMemberStatus other = new ChainMemberStatus("ab", "theirs", false, true, null, false, null);
+        ChainMemberStatus other = new ChainMemberStatus("ab", "theirs", false, true, null, false, null, null);
         ChainStatus chain = ChainStatus.ofHead(1, null, null, null, 1, 1, null, 0);
         folder.setStatus(TimeNetworkStatus.builder().chain(chain.withMasternodes(1, 0, List.of(other), null)).build());
 

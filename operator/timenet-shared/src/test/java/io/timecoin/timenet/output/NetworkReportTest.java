@@ -133,6 +133,6 @@ class NetworkReportTest {
     }
 
     private static ChainMemberStatus other(String name, boolean isOutdated) {
-        return new ChainMemberStatus(name.repeat(64), name, false, true, "1.0.0", isOutdated, null);
+        return new ChainMemberStatus(name.repeat(64), name, false, true, "1.0.0", isOutdated, null, null);
     }
 }

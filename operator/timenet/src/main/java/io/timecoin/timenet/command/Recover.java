@@ -40,7 +40,8 @@ final class Recover extends NetworkCommand {
             names = "--lost",
             split = ",",
             paramLabel = "VOTER",
-            description = "The voters that are gone for good, by name or node ID.")
+            description =
+                    "The voters that are gone for good, by name or node ID. Omit it if all run, and too many have lost their disks.")
     private List<String> lost = new ArrayList<>();
 
     @Option(

@@ -69,11 +69,12 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
         lines.add(
                 row(
                         "Afterwards",
-                        "rule set %d with %s, of which %d may fail; the lost are deregistered"
+                        "rule set %d with %s, of which %d may fail%s"
                                 .formatted(
                                         ruleSet(),
                                         MessageText.count(seats, "voter"),
-                                        new Quorum(seats).faultTolerance())));
+                                        new Quorum(seats).faultTolerance(),
+                                        lost.isEmpty() ? "" : "; the lost are deregistered")));
         lines.add("");
         warnings().forEach(warning -> lines.add("Warning: " + warning));
         return lines;
@@ -133,8 +134,10 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
         if (!connected.isEmpty()) {
             warnings.add("these lost voters are still connected: " + Voter.labels(connected) + ".");
         }
-        warnings.add(
-                "voters that are only cut off could start a rival recovery, which splits the chain. Make sure that the lost are gone.");
+        if (!lost.isEmpty()) {
+            warnings.add(
+                    "voters that are only cut off could start a rival recovery, which splits the chain. Make sure that the lost are gone.");
+        }
         warnings.add("never restore a survivor from a backup that is older than its statement.");
         warnings.add(
                 "there is no way back once a survivor has signed the record, neither to the old voters nor to an older image.");

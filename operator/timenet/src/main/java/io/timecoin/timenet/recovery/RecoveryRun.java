@@ -149,7 +149,7 @@ public record RecoveryRun(Terminal terminal, Clock clock, RecoveryTarget target,
 
     private List<Voter> lost(Voters voters, Genesis genesis) {
         List<Voter> silent = voters.withReachability(Voter.Reachability.SILENT);
-        if (options.lost().isEmpty() && silent.isEmpty() && voters.awaitsHandover()) {
+        if (options.lost().isEmpty() && silent.isEmpty() && voters.areStuck()) {
             return List.of();
         }
         if (voters.isHealthy(Duration.ofSeconds(genesis.blockIntervalSeconds()), clock.instant())) {

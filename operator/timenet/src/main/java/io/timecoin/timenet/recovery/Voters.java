@@ -4,6 +4,9 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.network.ObservedApprovals;
+import io.timecoin.operator.rollout.network.Remedy;
+import io.timecoin.operator.rollout.network.VoterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -16,8 +19,9 @@ import java.util.stream.Collectors;
  * because every release serves that, even one that cannot take part in a recovery.
  *
  * @param head the status with the highest block
+ * @param remedy what the status of a network would advise
  */
-record Voters(NodeStatus head, List<Voter> all) {
+record Voters(NodeStatus head, List<Voter> all, Remedy remedy) {
 
     /** A shorter prefix of a node ID could match by accident. */
     private static final int MIN_PREFIX = 8;
@@ -36,7 +40,24 @@ record Voters(NodeStatus head, List<Voter> all) {
                 head.consensus().members().stream()
                         .map(member ->
                                 new Voter(NodeId.fromHex(member.nodeId()), member.name(), reach(member.nodeId(), own)))
-                        .toList());
+                        .toList(),
+                Remedy.of(
+                        head.consensus().members().stream()
+                                .map(member -> new Remedy.Seat(member.name(), state(member.nodeId(), own, head)))
+                                .toList(),
+                        head.chain().height()));
+    }
+
+    /** Another owner's voter cannot be polled, so only its missing approvals show that it is mute. */
+    private static VoterState state(String id, List<NodeStatus> own, NodeStatus head) {
+        return switch (reach(id, own)) {
+            case HERE ->
+                    VoterState.of(
+                            own.stream().filter(status -> status.nodeId().equals(id)).findFirst().orElseThrow(),
+                            head.chain().height());
+            case CONNECTED -> new ObservedApprovals(own).hasBeenSilent(id) ? VoterState.MUTE : VoterState.WHOLE;
+            case SILENT -> VoterState.GONE;
+        };
     }
 
     private static Voter.Reachability reach(String id, List<NodeStatus> own) {
@@ -70,16 +91,23 @@ record Voters(NodeStatus head, List<Voter> all) {
         return all.size() - withReachability(Voter.Reachability.SILENT).size() >= quorum();
     }
 
-    /** Whether a quorum is connected, blocks are produced and payments are approved. */
+    /** Whether a quorum counts or will without help, blocks are produced, and nothing else suspends approvals. */
     boolean isHealthy(Duration blockInterval, Instant now) {
         Instant oldest = now.minus(blockInterval.multipliedBy(2)).minus(OVERDUE);
-        return hasQuorum()
-                && head.payments().approves()
+        return remedy instanceof Remedy.None
+                && head.payments().code() != NodeStatus.Payments.Code.OTHER
                 && head.chain().headTime().filter(oldest::isBefore).isPresent();
     }
 
-    /** Whether payments wait for a lock handover. A recovery ends that wait even if no voter is lost. */
-    boolean awaitsHandover() {
+    /**
+     * Whether too many voters are mute or abstain, or a lock handover is stuck. A recovery that removes no voter ends
+     * that.
+     */
+    boolean areStuck() {
+        return !(remedy instanceof Remedy.None) || awaitsHandover();
+    }
+
+    private boolean awaitsHandover() {
         return head.rules().inForce() < RuleSet.FOURTH.number()
                 && head.seats().set() > 0
                 && !head.seats().quorumTookOver();

@@ -84,7 +84,7 @@ class EndorsementChangeTest {
     }
 
     private static TimeNetworkStatus status(int held) {
-        ChainMemberStatus voter = new ChainMemberStatus(VOTER, "gold-9", false, true, null, false, null);
+        ChainMemberStatus voter = new ChainMemberStatus(VOTER, "gold-9", false, true, null, false, null, null);
         StandbyStatus standby = new StandbyStatus(STANDBY, "free-0", false, true, false, false);
         return TimeNetworkStatus.builder()
                 .members(

@@ -3,12 +3,19 @@ package io.timecoin.timenet.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.NodeStatus.MemberActivity;
+import io.timecoin.node.status.StatusCodec;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Resolving the voters that an owner names, and the risks of a recovery without them. */
 class VotersTest {
@@ -83,5 +90,46 @@ class VotersTest {
         assertThat(assessment.lines(new StoppedVoters(List.of("gold-0", "free-0"))).getFirst())
                 .contains("not lost", "timenet start gold-0 free-0");
         assertThat(assessment.lines(new StoppedVoters(List.of())).getFirst()).startsWith("Survivors:");
+    }
+
+    private static NodeStatus voter(int number, boolean isMute) {
+        List<MemberActivity> members =
+                IntStream.range(0, 7)
+                        .mapToObj(one -> MemberActivity.signedAt("%064x".formatted(one), "gold-" + one, 40))
+                        .toList();
+        NodeStatus status =
+                new NodeStatus(
+                        "1.7.0",
+                        "Testnet",
+                        1,
+                        "%064x".formatted(number),
+                        "gold-" + number,
+                        "Gold",
+                        true,
+                        NodeStatus.Payments.UNTOLD,
+                        0,
+                        new NodeStatus.Chain("genesis", 40, "head", Optional.of(Instant.EPOCH), 0, List.of()),
+                        new NodeStatus.Consensus(7, 7, 5, 41, members),
+                        NodeStatus.Handshakes.NONE,
+                        0,
+                        List.of(),
+                        List.of());
+        ObjectNode json = (ObjectNode) StatusCodec.toTree(status);
+        json.withObject("/rules").put("inForce", 4);
+        json.withObject("/payments").put("approves", !isMute).put("code", isMute ? "StoreIncomplete" : "Approves");
+        return StatusCodec.parse(json.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 2, false", "7, 3, true", "6, 1, false", "6, 2, true"})
+    void blocksDoNotMakeAChainHealthyOnWhichNoQuorumCounts(int running, int mute, boolean isStuck) {
+        Voters seen =
+                Voters.of(
+                        IntStream.range(0, running)
+                                .mapToObj(number -> voter(number, number >= running - mute))
+                                .toList());
+
+        assertThat(seen.areStuck()).isEqualTo(isStuck);
+        assertThat(seen.isHealthy(Duration.ofMinutes(10), Instant.EPOCH)).isEqualTo(!isStuck);
     }
 }

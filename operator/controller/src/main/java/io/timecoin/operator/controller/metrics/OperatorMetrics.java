@@ -158,12 +158,20 @@ public final class OperatorMetrics {
                         .register(registry));
         Map<String, ToLongFunction<ChainStatus>> all =
                 Map.of(
-                        "counted", ChainStatus::members,
-                        "live", ChainStatus::live,
-                        "outdated", ChainStatus::outdated,
-                        "waiting_to_stop", OperatorMetrics::waitingToStop,
-                        "standby", ofSeats(SeatsStatus::standbys),
-                        "unendorsed", ofSeats(SeatsStatus::unendorsed));
+                        "counted",
+                        ChainStatus::members,
+                        "live",
+                        ChainStatus::live,
+                        "counting",
+                        ChainStatus::counting,
+                        "outdated",
+                        ChainStatus::outdated,
+                        "waiting_to_stop",
+                        OperatorMetrics::waitingToStop,
+                        "standby",
+                        ofSeats(SeatsStatus::standbys),
+                        "unendorsed",
+                        ofSeats(SeatsStatus::unendorsed));
         all.forEach((state, count) ->
                 gauge("time.operator.chain.masternodes", tags, ofChain(count))
                         .description("Masternodes of all owners, by state")

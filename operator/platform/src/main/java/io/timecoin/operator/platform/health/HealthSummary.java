@@ -133,9 +133,9 @@ public record HealthSummary(TimeNetworkStatus status) {
         return live - chain().map(ChainStatus::quorum).orElse(0);
     }
 
-    /** How many live masternodes the quorum can tolerate losing. */
+    /** How many of the voters that count the quorum can tolerate losing. */
     public int faultTolerance() {
-        return Math.max(0, beyondQuorum());
+        return Math.max(0, beyondQuorum() - chain().map(chain -> chain.live() - chain.counting()).orElse(0));
     }
 
     /** Returns a masternode's entry; the status of a large network omits healthy masternodes. */

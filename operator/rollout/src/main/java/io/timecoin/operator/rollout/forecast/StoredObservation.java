@@ -131,7 +131,7 @@ public final class StoredObservation {
         Stream<ChainMemberStatus> fine =
                 LongStream.range(0, chainSize() - ownVoters().count() - listed.size())
                         .mapToObj(number ->
-                                new ChainMemberStatus("other/" + number, null, false, true, null, false, null));
+                                new ChainMemberStatus("other/" + number, null, false, true, null, false, null, null));
         return Stream.concat(listed.stream(), fine).toList();
     }
 
@@ -207,11 +207,18 @@ public final class StoredObservation {
                 new ContainerState.Running(),
                 member.ready(),
                 Optional.empty(),
-                member.ready()
+                isUp(member)
                         ? new Health.Answered(syntheticStatus(member), now, member.pod())
                         : new Health.NotRunning(),
                 template.map(hash -> equivalentRevisions(member, hash)).orElse(Set.of()),
                 false);
+    }
+
+    /** A mute voter is not ready, and still keeps the chain from halting. */
+    private boolean isUp(MemberStatus member) {
+        return member.ready()
+                || chainMembers().stream()
+                        .anyMatch(one -> one.live() && one.abstains() != null && member.pod().equals(one.name()));
     }
 
     /** Returns the revision assigned to a hibernated masternode, which has no running instance to report one. */
@@ -285,7 +292,7 @@ public final class StoredObservation {
         List<NodeStatus.Peer> peers =
                 Stream.concat(
                                 members.values().stream()
-                                        .filter(other -> other.ready() && !other.equals(member))
+                                        .filter(other -> isUp(other) && !other.equals(member))
                                         .map(StoredObservation::id),
                                 externalVoters.stream().filter(ChainMemberStatus::live).map(ChainMemberStatus::nodeId))
                         .map(id -> new NodeStatus.Peer(id, "", 0, height, "", 0, 0))

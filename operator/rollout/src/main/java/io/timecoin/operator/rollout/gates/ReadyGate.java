@@ -26,7 +26,9 @@ final class ReadyGate implements Gate {
         if (!status.synced()) {
             return Verdict.fail("%s is not synced at height %d".formatted(masternode.name(), status.chain().height()));
         }
-        if (!masternode.ready()) {
+        // The payments gate and the proof judge a voter that only signs blocks.
+        boolean signsOnly = status.signsBlocks() && !status.counts() && masternode.unreadySidecar().isEmpty();
+        if (!masternode.ready() && !signsOnly) {
             return Verdict.fail(
                     masternode.name() + " is not ready" + masternode.unreadySidecar().map(": "::concat).orElse(""));
         }

@@ -53,9 +53,9 @@ public sealed interface Health {
     /** There was no process to poll. */
     record NotRunning() implements Health {}
 
-    /** Whether the node answered that it is ready, as its readiness probe would. */
+    /** Whether the node answered that it is ready, which for a voter means that it counts. */
     default boolean isReady() {
-        return this instanceof Answered answer && answer.status().readiness().ready();
+        return this instanceof Answered answer && answer.status().counts();
     }
 
     /** Whether the node accepted the request but did not respond in time. */

@@ -160,7 +160,7 @@ public final class Network {
     public boolean canUnseat() {
         return seats.isByMotion()
                 && quorum.members() > ObservedSeats.MIN_SEATS_AFTER_UNSEATING
-                && live() >= quorum.votes()
+                && counting().areQuorum()
                 && seats.frozenUntil().isEmpty();
     }
 
@@ -220,6 +220,10 @@ public final class Network {
         return approvals;
     }
 
+    public CountingVoters counting() {
+        return new CountingVoters(this);
+    }
+
     public Quorum quorum() {
         return quorum;
     }
@@ -230,6 +234,11 @@ public final class Network {
 
     public boolean isLive(Masternode masternode) {
         return liveness(masternode) == NodeLiveness.LIVE;
+    }
+
+    /** Whether it passes its readiness probe. A voter of 1.7.0 does so without its locks, and is not ready here. */
+    public boolean isReady(Masternode masternode) {
+        return masternode.ready() && statusOf(masternode).filter(VoterState::lacksRecord).isEmpty();
     }
 
     /** Whether it does its job: a voter is live, and any other node, which needs fewer peers, is at least ready. */
@@ -247,7 +256,7 @@ public final class Network {
             return true;
         }
         return switch (liveness(masternode)) {
-            case RESTARTING, IMPAIRED, HIBERNATED, DOWN -> true;
+            case ABSTAINING, RESTARTING, IMPAIRED, HIBERNATED, DOWN -> true;
             case UNKNOWN -> live() >= quorum.votes();
             case LIVE -> false;
         };
@@ -270,7 +279,7 @@ public final class Network {
                 && waitsToStop(masternode).isEmpty()
                 && switch (liveness(masternode)) {
                     case IMPAIRED, DOWN -> true;
-                    case LIVE, UNKNOWN, RESTARTING, HIBERNATED -> false;
+                    case LIVE, ABSTAINING, UNKNOWN, RESTARTING, HIBERNATED -> false;
                 };
     }
 
@@ -310,7 +319,7 @@ public final class Network {
                             || statusOf(masternode)
                                     .filter(status -> classifyStatus(masternode, status) == NodeLiveness.LIVE)
                                     .isPresent();
-            case LIVE, UNKNOWN, IMPAIRED, HIBERNATED -> false;
+            case LIVE, ABSTAINING, UNKNOWN, IMPAIRED, HIBERNATED -> false;
         };
     }
 
@@ -421,7 +430,10 @@ public final class Network {
         int held = connections.countOf(masternode.name()) + connections.countExternal(masternode.name());
         boolean together = held >= (isShared() ? Math.max(1, needed) : needed);
         boolean sameChain = status.chain().genesisHash().equals(genesis);
-        return status.synced() && together && sameChain ? NodeLiveness.LIVE : NodeLiveness.IMPAIRED;
+        if (!(status.synced() && together && sameChain)) {
+            return NodeLiveness.IMPAIRED;
+        }
+        return isVoter(masternode) && VoterState.abstains(status) ? NodeLiveness.ABSTAINING : NodeLiveness.LIVE;
     }
 
     /** Only another node's status can distinguish a dead masternode from one that the operator cannot reach. */

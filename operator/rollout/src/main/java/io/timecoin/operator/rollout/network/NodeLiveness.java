@@ -2,8 +2,13 @@ package io.timecoin.operator.rollout.network;
 
 /** Classifies a masternode's current contribution to the quorum. */
 public enum NodeLiveness {
-    /** It responds, is synced, and has enough peers to decide blocks. */
+    /**
+     * It responds, is synced, and has enough peers to decide blocks. A voter may still not {@linkplain CountingVoters
+     * count}.
+     */
     LIVE("live"),
+    /** It is a voter that has caught up, and signs no blocks yet because its store was lost or repaired. */
+    ABSTAINING("abstains after a lost or repaired disk"),
     /** It is running but does not respond to the operator, and no peer shows it to be down. It may be live. */
     UNKNOWN("does not answer the operator"),
     /** It runs a revision other than the assigned one, and is being replaced. */

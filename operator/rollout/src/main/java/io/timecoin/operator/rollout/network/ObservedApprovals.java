@@ -28,7 +28,7 @@ public final class ObservedApprovals {
     private final Set<String> watched = new HashSet<>();
     private final Set<String> probing = new HashSet<>();
 
-    ObservedApprovals(Collection<NodeStatus> answers) {
+    public ObservedApprovals(Collection<NodeStatus> answers) {
         for (NodeStatus witness : answers) {
             for (NodeStatus.MemberActivity seen : witness.consensus().members()) {
                 if (!seen.nodeId().equals(witness.nodeId()) || answers.size() == 1) {
@@ -47,8 +47,7 @@ public final class ObservedApprovals {
     public boolean isOverdue(NodeStatus masternode) {
         return masternode.payments().probes()
                 && masternode.uptime().compareTo(PROBE_TIMEOUT) > 0
-                && watched.contains(masternode.nodeId())
-                && !recent.contains(masternode.nodeId());
+                && hasBeenSilent(masternode.nodeId());
     }
 
     /**
@@ -56,6 +55,13 @@ public final class ObservedApprovals {
      */
     public boolean hasStopped(String nodeId) {
         return probing.contains(nodeId) && !recent.contains(nodeId);
+    }
+
+    /**
+     * Whether a node has watched this voter for {@link #PROBE_TIMEOUT}, and none saw it approve anything in that time.
+     */
+    public boolean hasBeenSilent(String nodeId) {
+        return watched.contains(nodeId) && !recent.contains(nodeId);
     }
 
     /** Ages are measured on the witness's own clock. One that has just started cannot have missed a probe. */

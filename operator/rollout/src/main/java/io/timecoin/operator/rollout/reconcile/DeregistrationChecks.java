@@ -35,7 +35,7 @@ public final class DeregistrationChecks {
         if (!successors.isEmpty()) {
             return Optional.of("a seat for " + MessageText.abbreviate(successors) + " first");
         }
-        int live = network.live() - (network.isLive(leaver) ? 1 : 0);
+        int live = network.counting().count() - (network.counting().contains(leaver) ? 1 : 0);
         return shortfall(live, Math.max(1, network.quorum().members() - 1))
                 .map(count -> "a live quorum without it: " + count + howToForce(leaver));
     }

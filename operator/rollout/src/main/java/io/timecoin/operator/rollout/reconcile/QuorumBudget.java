@@ -1,6 +1,5 @@
 package io.timecoin.operator.rollout.reconcile;
 
-import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
@@ -28,19 +27,27 @@ public final class QuorumBudget {
 
     /**
      * Returns the pending masternodes that may be replaced now. One that the quorum does not need qualifies at any
-     * time, the others when no block is due and only while more than q voters are live. The order is preserved, so that
-     * two operator leaders with different views choose overlapping rather than disjoint sets.
+     * time, the others when no block is due and only while more than q voters are live, and payments keep their quorum.
+     * The order is preserved, so that two operator leaders with different views choose overlapping rather than disjoint
+     * sets.
      */
     public static List<Masternode> allowed(ReconcileContext context, List<Masternode> pending) {
         Network network = context.network();
         int spare = isBlockDue(context) ? 0 : Scopes.current(context).budget(network);
+        // A voter that is about to count again is worth the wait, even in a rollback.
+        int spareForPayments =
+                network.has(one -> Abstentions.isHealing(context, one)) ? network.counting().spare() : spare;
         List<Masternode> allowed = new ArrayList<>();
         for (Masternode masternode : pending) {
             if (network.isFreeToReplace(masternode)) {
                 allowed.add(masternode);
-            } else if (spare > 0) {
+                continue;
+            }
+            int cost = context.proven().doesItsJob(masternode) && network.counting().contains(masternode) ? 1 : 0;
+            if (spare > 0 && spareForPayments >= cost) {
                 allowed.add(masternode);
                 spare--;
+                spareForPayments -= cost;
             }
         }
         return allowed;
@@ -120,20 +127,10 @@ public final class QuorumBudget {
                 + (areOwnLive && network.isShared() ? "; ask their owners to bring them back" : ADVICE);
     }
 
-    /**
-     * Describes a lost quorum, and what to do about it: the cheapest cure first, because a recovery cannot be undone.
-     */
+    /** Describes a lost quorum, and what to do about it. */
     public static String describeWithAdvice(Network network) {
-        List<String> stopped =
-                notLive(network)
-                        .filter(one -> one.container() instanceof ContainerState.Stopped state && state.isByOwner())
-                        .map(Masternode::name)
-                        .toList();
-        return describe(network)
-                + (stopped.isEmpty()
-                        ? "; bring them back"
-                        : "; start them with timenet start " + String.join(" ", stopped))
-                + "; only if they are gone for good, see timenet recover in docs/disaster-recovery.md";
+        String remedy = RemedyText.of(network);
+        return describe(network) + (remedy.isEmpty() ? "; bring them back" : remedy);
     }
 
     private static String describe(NodeLiveness liveness) {

@@ -41,7 +41,7 @@ public final class HibernationPlanner {
 
     public static HibernatedNodes plan(ReconcileContext context) {
         Network network = context.network();
-        int spare = network.live() - network.quorum().votes();
+        int spare = network.counting().spare();
         List<String> asleep = new ArrayList<>();
         Map<String, String> refused = new LinkedHashMap<>();
         for (String name : context.input().spec().hibernate()) {
@@ -67,12 +67,13 @@ public final class HibernationPlanner {
         return context.input().roster().all().stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
-    /** Whether the masternode is a voter that is live, may be live, or is restarting. */
+    /** Whether the masternode is a voter that payments or blocks need, that may be live, or that is restarting. */
     private static boolean contributesToQuorum(Network network, Masternode masternode) {
         return network.isVoter(masternode)
                 && switch (network.liveness(masternode)) {
-                    case LIVE, UNKNOWN, RESTARTING -> true;
-                    case IMPAIRED, HIBERNATED, DOWN -> false;
+                    case LIVE -> network.counting().contains(masternode) || !network.counting().areQuorum();
+                    case UNKNOWN, RESTARTING -> true;
+                    case ABSTAINING, IMPAIRED, HIBERNATED, DOWN -> false;
                 };
     }
 }

@@ -8,6 +8,8 @@ import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.reconcile.Abstentions;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +32,8 @@ final class ChainMembers {
             boolean here,
             boolean live,
             Optional<String> version,
-            Optional<String> waitsToStop) {
+            Optional<String> waitsToStop,
+            Optional<String> abstains) {
 
         Optional<Version> parsed() {
             return version.filter(text -> Character.isDigit(text.charAt(0))).map(Version::parse);
@@ -38,7 +41,14 @@ final class ChainMembers {
 
         ChainMemberStatus toStatus(Optional<Version> newest) {
             return new ChainMemberStatus(
-                    nodeId, name, here, live, orNull(version), isOutdated(newest), orNull(waitsToStop));
+                    nodeId,
+                    name,
+                    here,
+                    live,
+                    orNull(version),
+                    isOutdated(newest),
+                    orNull(waitsToStop),
+                    orNull(abstains));
         }
 
         private boolean isOutdated(Optional<Version> newest) {
@@ -48,21 +58,22 @@ final class ChainMembers {
 
     private ChainMembers() {}
 
-    /**
-     * Adds the voters to the chain status, or keeps the stored ones while no node responds.
-     *
-     * @param endorsed the node IDs of {@code spec.endorse}
-     */
-    static ChainStatus addTo(ChainStatus chain, Network network, List<String> endorsed, @Nullable ChainStatus known) {
+    /** Returns the chain status with its voters, or with the stored ones while no node responds. */
+    static ChainStatus of(ReconcileInput input) {
+        ChainStatus chain = input.chain().status();
+        ChainStatus known = input.previous().chain();
+        Network network = input.network();
         if (network.head().isEmpty()) {
             return known == null
                     ? chain
                     : chain.withMasternodes(known.live(), known.outdated(), known.masternodes(), known.rules())
                             .withSeats(known.registered(), known.seats());
         }
+        List<Masternode> withheld = network.counting().withheld();
         List<ObservedVoter> all =
                 Stream.of(
-                                network.matching(network::isVoter).flatMap(one -> own(network, one).stream()),
+                                network.matching(network::isVoter)
+                                        .flatMap(one -> own(input, one, withheld.contains(one)).stream()),
                                 network.lostVoters().stream().map(ChainMembers::lost),
                                 network.externalVoters().stream().map(ChainMembers::other))
                         .flatMap(voters -> voters)
@@ -77,7 +88,9 @@ final class ChainMembers {
                                 .limit(MAX_ENTRIES)
                                 .toList(),
                         rules(network, all))
-                .withSeats(network.count(network::isRegistered), SeatListing.of(network, endorsed).orElse(null));
+                .withSeats(
+                        network.count(network::isRegistered),
+                        SeatListing.of(network, input.spec().endorse()).orElse(null));
     }
 
     /** Uses the node with the newest rule sets, because older releases do not know of upcoming ones. */
@@ -102,10 +115,11 @@ final class ChainMembers {
     }
 
     private static boolean isHealthy(ChainMemberStatus line) {
-        return line.live() && !line.outdated() && line.waitsToStop() == null;
+        return line.live() && !line.outdated() && line.waitsToStop() == null && line.abstains() == null;
     }
 
-    private static Optional<ObservedVoter> own(Network network, Masternode masternode) {
+    private static Optional<ObservedVoter> own(ReconcileInput input, Masternode masternode, boolean isWithheld) {
+        Network network = input.network();
         Optional<NodeStatus> answer = network.statusOf(masternode);
         return network.nodeId(masternode)
                 .map(id ->
@@ -115,16 +129,24 @@ final class ChainMembers {
                                 true,
                                 network.isLive(masternode),
                                 answer.map(NodeStatus::version).filter(text -> !text.isEmpty()),
-                                network.waitsToStop(masternode)));
+                                network.waitsToStop(masternode),
+                                isWithheld ? Optional.of(Abstentions.describe(input, masternode)) : Optional.empty()));
     }
 
     private static ObservedVoter lost(LostVoter lost) {
-        return new ObservedVoter(lost.nodeId(), lost.name(), true, false, Optional.empty(), Optional.empty());
+        return new ObservedVoter(
+                lost.nodeId(), lost.name(), true, false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static ObservedVoter other(ExternalVoter other) {
         return new ObservedVoter(
-                other.nodeId(), other.name(), false, other.live(), other.version(), other.waitsToStop());
+                other.nodeId(),
+                other.name(),
+                false,
+                other.live(),
+                other.version(),
+                other.waitsToStop(),
+                Optional.empty());
     }
 
     private static @Nullable String orNull(Optional<String> text) {

@@ -33,7 +33,7 @@ final class ConditionEvaluator {
         }
         results.add(RolloutCondition.evaluate(context, wait));
         results.add(new ScalingCondition(context).evaluate(scaling));
-        results.addAll(new SeatConditions(network, context.now()).evaluate());
+        results.addAll(new SeatConditions(context.input(), network).evaluate());
         HibernationConditions.ofMasternodes(hibernated).ifPresent(results::add);
         if (!context.input().isHibernated()) {
             new DiskCondition(network, context.input().previous()).evaluate().ifPresent(results::add);

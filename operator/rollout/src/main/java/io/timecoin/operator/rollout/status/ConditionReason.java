@@ -81,6 +81,8 @@ public enum ConditionReason {
     TOO_FEW_SEATS("TooFewSeats"),
     /** One of the last four voters is absent, and keeps its seat until it is replaced. */
     ABSENT_VOTER_SEATED("AbsentVoterSeated"),
+    /** A voter runs but does not count, as after the loss of its disk, and no other may fail meanwhile. */
+    VOTER_ABSTAINS("VoterAbstains"),
     /** Before rule set 4, a voter holds so many unresolved locks that it supports no change of seats. */
     SEATS_FROZEN("SeatsFrozen"),
     /** Voters have locked conflicting payments, which their owners must name before rule set 4 activates. */

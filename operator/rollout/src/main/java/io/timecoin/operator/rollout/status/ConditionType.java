@@ -23,7 +23,9 @@ public enum ConditionType {
     SCALED("Scaled"),
     /** Every registered masternode of the network has a vote; only on an open chain from rule set 3 on. */
     SEATED("Seated"),
-    /** The seats tolerate a faulty voter; only on an open chain from rule set 3 on. */
+    /**
+     * The seats tolerate a faulty voter; on an open chain from rule set 3 on, and while a voter is lost or abstains.
+     */
     FAULT_TOLERANT("FaultTolerant"),
     /** The masternodes in {@code spec.hibernate} are hibernated; present only while it lists any. */
     HIBERNATED("Hibernated"),

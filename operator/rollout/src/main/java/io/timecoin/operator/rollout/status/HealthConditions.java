@@ -175,7 +175,7 @@ record HealthConditions(ReconcileContext context, Network network) {
             return no(type, quorumReason(), QuorumBudget.describe(network));
         }
         if (Members.lackApprovers(network)) {
-            return no(type, ConditionReason.PAYMENTS_STOPPED, Members.describeApprovers(network));
+            return no(type, ConditionReason.PAYMENTS_STOPPED, Members.describeApprovers(context.input()));
         }
         return yes(type, ConditionReason.AS_EXPECTED, "payments become final");
     }
@@ -223,7 +223,7 @@ record HealthConditions(ReconcileContext context, Network network) {
             return yes(type, ConditionReason.BLOCKS_STOPPED, height);
         }
         if (Members.lackApprovers(network)) {
-            return yes(type, ConditionReason.PAYMENTS_STOPPED, Members.describeApprovers(network));
+            return yes(type, ConditionReason.PAYMENTS_STOPPED, Members.describeApprovers(context.input()));
         }
         if (aheadOfClock().isPresent()) {
             return yes(type, ConditionReason.CHAIN_AHEAD_OF_CLOCK, aheadOfClock().get());

@@ -4,6 +4,7 @@ import io.timecoin.crds.v1alpha1.status.MemberState;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.VoterState;
 import java.util.Optional;
 
 /** Derives the {@link MemberState} of a masternode, identically on both platforms. */
@@ -33,10 +34,12 @@ public final class MemberStates {
         if (!status.synced()) {
             return MemberState.SYNCING;
         }
-        if (status.readiness().ready()) {
+        if (status.counts()) {
             return MemberState.READY;
         }
         boolean isAtHead = status.chain().height() >= network.height() - 1;
-        return isAtHead && network.lacksQuorum() ? MemberState.CHAIN_HALTED : MemberState.NOT_READY;
+        return isAtHead && network.lacksQuorum() && !VoterState.lacksRecord(status)
+                ? MemberState.CHAIN_HALTED
+                : MemberState.NOT_READY;
     }
 }

@@ -10,7 +10,10 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.ObservedApprovals;
+import io.timecoin.operator.rollout.reconcile.Abstentions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.reconcile.RemedyText;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.List;
@@ -80,20 +83,28 @@ final class Members {
                 .toList();
     }
 
-    /** Describes how many voters approve payments, and why the others do not. */
-    static String describeApprovers(Network network) {
+    /** Describes how many voters approve payments, why the others do not, and what to do. */
+    static String describeApprovers(ReconcileInput input) {
+        Network network = input.network();
+        List<Masternode> withheld = network.counting().withheld();
         List<String> others =
                 network.matching(network::isVoter)
                         .flatMap(one ->
                                 network.statusOf(one).flatMap(answer -> notApprovingReason(network, answer)).stream()
-                                        .map(reason -> one.name() + " " + reason))
+                                        .map(reason ->
+                                                one.name()
+                                                        + " "
+                                                        + (withheld.contains(one)
+                                                                ? Abstentions.describe(input, one)
+                                                                : reason)))
                         .toList();
-        return "%d of %d masternodes approve payments, needs %d; %s"
+        return "%d of %d masternodes approve payments, needs %d; %s%s"
                 .formatted(
                         approving(network),
                         network.quorum().members(),
                         network.quorum().votes(),
-                        MessageText.abbreviate(others));
+                        MessageText.abbreviate(others),
+                        RemedyText.of(network));
     }
 
     private static long approving(Network network) {
@@ -115,7 +126,7 @@ final class Members {
 
     private static boolean isHealthy(Network network, Masternode masternode, String revision, Duration interval) {
         return network.isLive(masternode)
-                && masternode.ready()
+                && network.isReady(masternode)
                 && masternode.runs(revision)
                 && !isSilent(network, masternode, interval);
     }
@@ -147,7 +158,7 @@ final class Members {
                 network.nodeId(masternode).orElse(null),
                 status.map(NodeStatus::version).orElse(null),
                 masternode.instance().map(Instance::revision).orElse(null),
-                masternode.ready(),
+                network.isReady(masternode),
                 status.map(answer -> answer.chain().height()).orElse(0L),
                 network.connections().countOf(masternode.name()),
                 status.map(NodeStatus::handshakes)

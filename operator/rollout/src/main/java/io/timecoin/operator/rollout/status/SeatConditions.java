@@ -12,9 +12,10 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.ObservedSeats;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.reconcile.Abstentions;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,9 +23,9 @@ import java.util.stream.Stream;
 
 /**
  * Evaluates the {@code Seated} and {@code FaultTolerant} conditions, which an open chain has from rule set 3 on. Any
- * chain has the second while a lost voter is seated.
+ * chain has the second while a lost voter is seated, or a voter runs and does not count.
  */
-record SeatConditions(Network network, Instant now) {
+record SeatConditions(ReconcileInput input, Network network) {
     /** Time for a start and the handshakes on a busy machine. */
     private static final Duration START_TIME = Duration.ofMinutes(1);
 
@@ -36,11 +37,15 @@ record SeatConditions(Network network, Instant now) {
 
     List<ConditionResult> evaluate() {
         if (!network.seats().isByMotion()) {
-            return network.lostVoters().isEmpty() ? List.of() : List.of(toleranceBeside(lostVoters()));
+            return besideAbstainers()
+                    .map(List::of)
+                    .orElseGet(
+                            () -> network.lostVoters().isEmpty() ? List.of() : List.of(toleranceBeside(lostVoters())));
         }
         List<Masternode> standbys = network.masternodes(network::isStandby);
         boolean isRegistered = !standbys.isEmpty() || network.seatsHeld() > 0;
-        return isRegistered ? List.of(seated(standbys), faultTolerant()) : List.of(faultTolerant());
+        ConditionResult tolerant = besideAbstainers().orElseGet(this::faultTolerant);
+        return isRegistered ? List.of(seated(standbys), tolerant) : List.of(tolerant);
     }
 
     /** Describes the seats that {@code Scaled} waits for once all masternodes are registered. */
@@ -136,6 +141,34 @@ record SeatConditions(Network network, Instant now) {
                 "%d seats tolerate %s".formatted(taken, MessageText.count((taken - 1) / 3, "faulty voter")));
     }
 
+    /** Names the voters that run and do not count, if there are any, and says how many more may fail meanwhile. */
+    private Optional<ConditionResult> besideAbstainers() {
+        List<String> abstainers = Abstentions.describe(input);
+        if (abstainers.isEmpty()) {
+            return Optional.empty();
+        }
+        Quorum quorum = network.quorum();
+        List<String> absent = absentVoters();
+        int spare = quorum.faultTolerance() - abstainers.size() - absent.size();
+        String message =
+                "%s%s; payments need %d of %d voters, so "
+                        .formatted(
+                                MessageText.abbreviate(abstainers),
+                                absent.isEmpty() ? "" : "; absent but still seated: " + MessageText.abbreviate(absent),
+                                quorum.votes(),
+                                quorum.members());
+        return Optional.of(
+                spare > 0
+                        ? yes(
+                                ConditionType.FAULT_TOLERANT,
+                                ConditionReason.AS_EXPECTED,
+                                message + spare + " more may fail")
+                        : no(
+                                ConditionType.FAULT_TOLERANT,
+                                ConditionReason.VOTER_ABSTAINS,
+                                message + "stop no other voter"));
+    }
+
     /** Says how many more voters may fail while these keep their seats. */
     private ConditionResult toleranceBeside(List<String> absent) {
         Quorum quorum = network.quorum();
@@ -175,7 +208,7 @@ record SeatConditions(Network network, Instant now) {
                 && masternode
                         .instance()
                         .filter(instance -> instance.restarts() == 0)
-                        .filter(instance -> instance.startedAt().plus(START_TIME).isAfter(now))
+                        .filter(instance -> instance.startedAt().plus(START_TIME).isAfter(input.now()))
                         .isPresent();
     }
 

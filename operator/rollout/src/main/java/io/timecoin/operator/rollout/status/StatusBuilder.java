@@ -8,7 +8,6 @@ import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
-import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
@@ -46,12 +45,7 @@ public final class StatusBuilder {
                         .image(context.stable().map(Revision::image).orElse(null))
                         .masternodes(count(context))
                         .connections(matrix.counts())
-                        .chain(
-                                ChainMembers.addTo(
-                                        context.input().chain().status(),
-                                        network,
-                                        context.input().spec().endorse(),
-                                        context.input().previous().chain()))
+                        .chain(ChainMembers.of(context.input()))
                         .rollout(context.rollout().map(StatusBuilder::summarised).orElse(null))
                         .scaling(scaling.orElse(null))
                         .hibernation(context.input().hibernation().orElse(null))
@@ -94,7 +88,7 @@ public final class StatusBuilder {
     private static MasternodeCounts count(ReconcileContext context) {
         Network network = context.network();
         int desired = context.input().spec().masternodes().stream().mapToInt(MasternodePool::replicas).sum();
-        int ready = network.count(Masternode::ready);
+        int ready = network.count(network::isReady);
         return new MasternodeCounts(
                 desired,
                 ready,

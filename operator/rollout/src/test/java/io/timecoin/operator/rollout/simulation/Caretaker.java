@@ -82,7 +82,7 @@ final class Caretaker {
         }
         // With three voters, none can leave and none can restart while one is dead.
         boolean hasNoSpareSeat = world.network.quorum().members() == DeregistrationChecks.MIN_VOTERS;
-        if (advice.contains("timenet recover")
+        if (advice.contains("docs/disaster-recovery.md")
                 || advice.contains("a chain needs")
                 || (hasNoSpareSeat && advice.contains("bring them back"))) {
             mishaps.repair(_ -> true);

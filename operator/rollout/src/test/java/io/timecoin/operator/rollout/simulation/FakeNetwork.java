@@ -5,6 +5,7 @@ import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.status.DiskSpace;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.status.VoterAbstention;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Observation;
@@ -200,6 +201,15 @@ public final class FakeNetwork {
     /** The masternode reports that it approves no payments until this many further blocks have come. */
     void abstain(String name, int blocks) {
         node(name).abstainsUntil = height + blocks;
+    }
+
+    /** Replaces a voter's Pod and volume. It abstains from two blocks, and is then mute until a closing block. */
+    void loseDisk(String name) {
+        FakeNode node = node(name);
+        node.lostDisk = Optional.of(new VoterAbstention(VoterAbstention.Cause.LOST_DISK, height + 2, height + 3, true));
+        node.restarts = 0;
+        node.wasDisturbed = true;
+        begin(node);
     }
 
     /** After each later start, and after its host returns, the masternode needs this long to sync. */
@@ -558,6 +568,7 @@ public final class FakeNetwork {
             height++;
             decidedAt = now;
             sign();
+            settle();
             changeOne();
             boolean late = now.isAfter(slot.plus(interval));
             missed += late ? 1 : 0;
@@ -582,9 +593,18 @@ public final class FakeNetwork {
         }
     }
 
+    /** A closing block needs a quorum of voters that have their locks. */
+    private void settle() {
+        if (signers().stream().filter(one -> one.lostDisk.isEmpty()).count() >= quorum().votes()) {
+            nodes.values().forEach(node -> node.lostDisk = node.lostDisk.filter(wait -> height < wait.countsAt()));
+        }
+    }
+
     /** The live voters that really sign. */
     private List<FakeNode> signers() {
-        return voters().stream().filter(one -> one.behaviour != Behaviour.NEVER_SIGNS).toList();
+        return voters().stream()
+                .filter(one -> one.behaviour != Behaviour.NEVER_SIGNS && !one.abstainsFromBlocks())
+                .toList();
     }
 
     /** Whether a block that is due would come. */

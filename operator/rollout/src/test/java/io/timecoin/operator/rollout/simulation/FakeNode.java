@@ -4,6 +4,7 @@ import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.status.DiskSpace;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StartStep;
+import io.timecoin.node.status.VoterAbstention;
 import io.timecoin.operator.rollout.network.ContainerState;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,6 +109,9 @@ final class FakeNode {
     /** The height from which it approves payments again. */
     long abstainsUntil;
 
+    /** Present from the loss of its disk until a closing block has ended its silence. */
+    Optional<VoterAbstention> lostDisk = Optional.empty();
+
     /** How many rebuilds it has begun. */
     int rebuilds;
 
@@ -160,6 +164,11 @@ final class FakeNode {
             beginRebuild(nextRebuild);
             nextRebuild = Duration.ZERO;
         }
+    }
+
+    /** Whether it signs nothing at its height, because it has lost its disk. */
+    boolean abstainsFromBlocks() {
+        return lostDisk.filter(wait -> height < wait.signsAt()).isPresent();
     }
 
     void sign(long block) {

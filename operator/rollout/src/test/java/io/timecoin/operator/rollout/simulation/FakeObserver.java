@@ -47,7 +47,7 @@ record FakeObserver(
                 Optional.of(node.assigned).filter(revision -> !revision.isEmpty()),
                 instance,
                 node.container(now),
-                node.isSynced(now),
+                node.isSynced(now) && node.lostDisk.isEmpty(),
                 node.zone,
                 health(node),
                 node.alike,
@@ -68,8 +68,19 @@ record FakeObserver(
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");
         }
-        NodeStatus status = withRules(withCommit(status(node), node.commit), node.rules);
+        NodeStatus status = withLostDisk(withRules(withCommit(status(node), node.commit), node.rules), node);
         return new Health.Answered(node.disk.map(status::withDisk).orElse(status), now, node.instance());
+    }
+
+    private static NodeStatus withLostDisk(NodeStatus status, FakeNode node) {
+        if (node.lostDisk.isEmpty() || !status.synced()) {
+            return status;
+        }
+        NodeStatus.Readiness.Code code =
+                node.abstainsFromBlocks() ? NodeStatus.Readiness.Code.ABSTAINS : NodeStatus.Readiness.Code.BLOCKS_ONLY;
+        NodeStatus.Readiness readiness = new NodeStatus.Readiness(false, "has lost its disk", code, node.lostDisk);
+        return StatusCodec.parse(
+                ((ObjectNode) StatusCodec.toTree(status)).set("readiness", StatusCodec.toTree(readiness)).toString());
     }
 
     private static NodeStatus withRules(NodeStatus status, Optional<NodeStatus.Rules> rules) {
@@ -110,7 +121,7 @@ record FakeObserver(
         if (node.behaviour == Behaviour.NEVER_APPROVES || seats.withoutLocks.contains(node.name)) {
             return new NodeStatus.Payments(false, "has lost its store", false, NodeStatus.Payments.Code.OTHER);
         }
-        return node.abstains || node.height < node.abstainsUntil
+        return node.abstains || node.lostDisk.isPresent() || node.height < node.abstainsUntil
                 ? new NodeStatus.Payments(
                         false, NodeStatus.Payments.ABSTAINS, false, NodeStatus.Payments.Code.STORE_INCOMPLETE)
                 : new NodeStatus.Payments(true, "approves", false, NodeStatus.Payments.Code.APPROVES);

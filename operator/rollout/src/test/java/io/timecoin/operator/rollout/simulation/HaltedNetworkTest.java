@@ -27,7 +27,7 @@ class HaltedNetworkTest {
         assertThat(FailureTest.condition(scenario, "Ready").getMessage())
                 .isEqualTo(
                         "quorum: 2 of 4 masternodes live, needs 3; gold-0 (down), silver-0 (down)"
-                                + "; bring them back; only if they are gone for good, see timenet recover in docs/disaster-recovery.md");
+                                + "; bring them back; only if they are gone for good, run timenet recover --lost gold-0,silver-0, see docs/disaster-recovery.md#a-lost-quorum");
         assertThat(scenario.status().phase()).isEqualTo(Phase.DEGRADED);
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);

@@ -3,24 +3,24 @@ package io.timecoin.operator.rollout.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Networks;
-import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import io.timecoin.operator.rollout.simulation.FakeNetwork;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The status of a chain's masternodes, of which only gold-0 belongs to this network. */
 class ChainMembersTest {
-    private static final ChainStatus CHAIN = ChainStatus.ofHead(0, null, null, null, 0, 0, null, 0);
 
     private final FakeNetwork network = new FakeNetwork(Instant.EPOCH, Duration.ofSeconds(2));
 
@@ -39,10 +39,10 @@ class ChainMembersTest {
         assertThat(chain.outdated()).isEqualTo(1);
         assertThat(chain.masternodes())
                 .containsExactly(
-                        new ChainMemberStatus("id-gold-0", "gold-0", true, true, "1.10.0", false, null),
-                        new ChainMemberStatus("id-others/gold-0", "gold-0", false, true, "1.9.0", true, null),
-                        new ChainMemberStatus("id-others/gold-1", "gold-1", false, true, "1.10.0", false, null),
-                        new ChainMemberStatus("id-others/gold-2", "gold-2", false, false, null, false, null));
+                        new ChainMemberStatus("id-gold-0", "gold-0", true, true, "1.10.0", false, null, null),
+                        new ChainMemberStatus("id-others/gold-0", "gold-0", false, true, "1.9.0", true, null, null),
+                        new ChainMemberStatus("id-others/gold-1", "gold-1", false, true, "1.10.0", false, null, null),
+                        new ChainMemberStatus("id-others/gold-2", "gold-2", false, false, null, false, null, null));
     }
 
     @Test
@@ -73,6 +73,7 @@ class ChainMembersTest {
 
     private ChainStatus look() {
         Observation own = network.observeThoseOf("gold");
-        return ChainMembers.addTo(CHAIN, Network.of(own, network.now()), List.of(), null);
+        TimeNetwork resource = Networks.resource(Networks.gold(own.masternodes().size()));
+        return ChainMembers.of(ReconcileInput.of(resource, own, TimeNetworkStatus.builder().build(), network.now()));
     }
 }
