@@ -301,7 +301,7 @@ final class ClosingScenarios {
     }
 
     /**
-     * A voter loses its disk in the set after a closing block. It first meets two repaired voters, with which it is a
+     * A voter loses its disk in the set after a closing block. It first meets only repaired voters, with which it is a
      * quorum without blocks, or with only the first ones. That old closing block must not end its silence, nor must a
      * resync of its own, and a new closing block must.
      */
@@ -309,6 +309,7 @@ final class ClosingScenarios {
         VirtualNetwork network = simulation.network(4, FreshPayments.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
         FreshPayments payer = new FreshPayments(network, spender);
+        network.add("archive");
         settleSoon(network);
         QuorumLossScenarios.running(simulation, network);
         VirtualDisk early = network.node(1).disk().snapshot();
@@ -323,14 +324,14 @@ final class ClosingScenarios {
         simulation.loseDisk(forgetful);
         simulation.forgetVotes(forgetful);
         boolean hasBlocks = simulation.random().nextInt(3) > 0;
-        for (VirtualNode repaired : network.nodes().subList(1, 3)) {
+        for (VirtualNode repaired : network.nodes().subList(1, 4)) {
             if (hasBlocks) {
                 simulation.restore(repaired, early);
             } else {
                 simulation.resetBlocks(repaired);
             }
         }
-        network.nodes().subList(0, 3).forEach(network::start);
+        network.nodes().subList(0, 4).forEach(network::start);
         network.poll(
                 SOON,
                 () -> forgetful.disk().record().isPresent() || forgetful.status().readiness().abstention().isPresent(),

@@ -516,7 +516,7 @@ final class GeneratedScenario {
         if (has(Feature.FROZEN_SEATS)) {
             episodes.repairWithoutReports();
         }
-        if (has(Feature.OUTAGES) && !roles.liar().isByzantine()) {
+        if (has(Feature.OUTAGES) && progress.honestVoters().count() > network.members().quorum()) {
             new LaggingVoter(simulation, network).requireSync(progress.honestVoters().toList().getLast());
         }
         if (has(Feature.LOST_DISK) && activation.isComplete()) {

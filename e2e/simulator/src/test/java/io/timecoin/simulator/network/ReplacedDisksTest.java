@@ -6,6 +6,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.status.VoterAbstention;
+import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
@@ -16,6 +17,7 @@ import io.timecoin.simulator.generator.VoterProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which voters count while disks are lost, copied and verified (consensus.md, Lost disks). */
@@ -25,6 +27,7 @@ class ReplacedDisksTest {
 
     private final Simulation simulation = new Simulation(1, List.of());
     private VirtualNetwork network;
+    private SimulatedRegistrar registrar;
     private VoterProgress progress;
     private DiskReplacements disks;
 
@@ -149,6 +152,80 @@ class ReplacedDisksTest {
         assertThat(voter.isDiskDoubted()).isFalse();
     }
 
+    /** The voter, a liar and one that has missed the blocks would be a quorum, and could decide them again. */
+    @Test
+    void aVoterWithALostDiskIsNoWitnessOfTheHeadItself() {
+        start(4);
+        VirtualNode liar = network.node(1);
+        VirtualDisk outdated = liar.disk().snapshot();
+        network.node(2).crash();
+        network.await(INTERVAL.multipliedBy(5), () -> network.height() >= 6, "blocks continue");
+        network.crashAll();
+        simulation.exclude(liar);
+        liar.disk().putBack(outdated);
+        network.start(liar);
+        network.start(network.node(2));
+        VirtualNode voter = replaceDisk(0);
+
+        network.run(INTERVAL);
+        assertThat(voter.status().readiness().reason()).endsWith("waits for the heights of the other voters");
+
+        network.start(network.node(3));
+        network.poll(INTERVAL, () -> voter.status().readiness().abstention().isPresent(), "it dates its loss");
+        assertThat(voter.status().readiness().abstention().orElseThrow().signsAt()).isGreaterThanOrEqualTo(8);
+    }
+
+    @Test
+    void aClockThatWasWrongAtTheStartDoesNotMakeAVoterANewcomer() {
+        start(3);
+        VirtualNode newcomer = seat("newcomer");
+        newcomer.crash();
+        simulation.loseDisk(newcomer);
+        newcomer.skewClock(Duration.ofDays(-30));
+        network.cutOff(List.of(newcomer));
+        network.start(newcomer);
+        network.run(INTERVAL);
+
+        newcomer.skewClock(Duration.ZERO);
+        network.run(SOON);
+
+        assertThat(newcomer.disk().record()).isEmpty();
+    }
+
+    /** The sync takes several batches, between which the founder alone is a quorum that has no higher block. */
+    @Test
+    @Tag("slow")
+    void aQuorumOfALongGoneSetDoesNotMakeAVoterANewcomer() {
+        create(1);
+        VirtualNode founder = network.node(0);
+        network.start(founder);
+        network.time().sleep(INTERVAL.multipliedBy(1_000));
+        network.awaitSchedule(INTERVAL, "the founder has decided many blocks");
+        List.of("second", "third", "fourth").forEach(this::seat);
+        // Without its signature, the head is only a claim to a node that knows no other voter.
+        founder.crash();
+        VirtualNode newest = seat("fifth");
+        simulation.resetBlocks(founder);
+        network.conditions().drop((_, to, message) -> to == founder && message instanceof CertifiedBlocks);
+        network.start(founder);
+        network.run(Duration.ofSeconds(2));
+
+        newest.crash();
+        simulation.loseDisk(newest);
+        network.start(newest);
+        network.await(INTERVAL, () -> newest.height() == network.height(), "it syncs");
+
+        assertThat(newest.disk().record()).isEmpty();
+    }
+
+    private VirtualNode seat(String name) {
+        VirtualNode node = network.add(name);
+        network.start(node);
+        registrar.join(node);
+        network.poll(INTERVAL.multipliedBy(8), () -> registrar.isMember(node), name + " is seated");
+        return node;
+    }
+
     private VirtualNode replaceDisk(int index) {
         VirtualNode voter = network.node(index);
         voter.crash();
@@ -170,14 +247,9 @@ class ReplacedDisksTest {
         network = simulation.network(voters, INTERVAL, AdmissionRule.FREE, coins);
         Spender spender = new Spender(network, simulation.random(), false);
         progress = new VoterProgress(simulation, network, new FreshPayments(network, spender));
+        registrar = new SimulatedRegistrar(network, simulation.random(), spender);
         disks =
                 new DiskReplacements(
-                        simulation,
-                        network,
-                        simulation.random(),
-                        new SimulatedRegistrar(network, simulation.random(), spender),
-                        progress,
-                        network.node(0),
-                        Duration.ZERO);
+                        simulation, network, simulation.random(), registrar, progress, network.node(0), Duration.ZERO);
     }
 }

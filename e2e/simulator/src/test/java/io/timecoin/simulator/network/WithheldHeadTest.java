@@ -62,7 +62,7 @@ class WithheldHeadTest {
 
         assertThat(away.disk().record()).isEmpty();
         assertThat(away.status().readiness().ready()).isFalse();
-        assertThat(away.status().readiness().reason()).endsWith("waits for the heights of a quorum");
+        assertThat(away.status().readiness().reason()).endsWith("waits for the heights of the other voters");
     }
 
     private long keepNextBlock() {

@@ -83,7 +83,8 @@ final class LostDiskDefects {
                                     Scenario.GENERATED,
                                     "syncs the other missed blocks",
                                     1),
-                            Feature.OUTAGES));
+                            Feature.OUTAGES,
+                            Feature.EARLY_BLOCKS));
 
     private LostDiskDefects() {}
 }

@@ -96,7 +96,7 @@ final class ReadinessCheck {
                 .or(this::behind)
                 .or(this::awaitingHistory)
                 .or(this::leftBehind)
-                .or(this::unawareOfSeat);
+                .or(() -> unawareOfSeat(now));
     }
 
     /** Whether a dropped branch is the first reason not to be ready. */
@@ -210,8 +210,8 @@ final class ReadinessCheck {
     }
 
     /** A voter that syncs from the genesis passes blocks in which it has no seat, and must not seem ready there. */
-    private Optional<String> unawareOfSeat() {
-        return driver.abstention().mayBeUnawareOfSeat() && sync.mayLackBlocks()
+    private Optional<String> unawareOfSeat(Instant now) {
+        return driver.abstention().mayBeUnawareOfSeat() && sync.mayLackBlocks(now)
                 ? Optional.of("has no current signing record, and has yet to reach the head of its peers")
                 : Optional.empty();
     }
@@ -220,7 +220,8 @@ final class ReadinessCheck {
         DoubleSignProtection protection = driver.abstention();
         String cause = protection.isUnverified() ? UNVERIFIED : "has no current signing record";
         if (protection.needsQuorum()) {
-            return Optional.of(protection.isUnverified() ? cause : cause + ", and waits for the heights of a quorum");
+            return Optional.of(
+                    protection.isUnverified() ? cause : cause + ", and waits for the heights of the other voters");
         }
         return protection
                 .status()

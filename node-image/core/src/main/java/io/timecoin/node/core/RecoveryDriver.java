@@ -50,6 +50,9 @@ final class RecoveryDriver {
     private final SyncDriver sync;
     private final Step<NodeEffect> step;
 
+    /** Whether this process has signed the record of the next recovery. */
+    private boolean hasSigned;
+
     RecoveryDriver(
             NodeSettings settings,
             SignatureVerifier signatures,
@@ -104,7 +107,8 @@ final class RecoveryDriver {
 
     /** Certificates are not needed here: survivors ask each other for those of conflicting spends. */
     private void takeOver(RecoveryPlan plan, long height) {
-        driver.abstention().recovered(height);
+        driver.abstention().recovered(height, hasSigned);
+        hasSigned = false;
         finality.recovered(new FinalityEvent.Recovered(plan.membership().number(), plan.payments(), List.of()));
     }
 
@@ -127,10 +131,16 @@ final class RecoveryDriver {
         return switch (request) {
             case RecoveryRequest.Preview(var survivors) -> withStatement(survivors, RecoveryAnswer.Previewed::new);
             case RecoveryRequest.Declare(var survivors) -> withStatement(survivors, recovery::declare);
-            case RecoveryRequest.Sign(var record, boolean acceptLoss) -> recovery.sign(record, acceptLoss);
+            case RecoveryRequest.Sign(var record, boolean acceptLoss) -> sign(record, acceptLoss);
             case RecoveryRequest.Complete(var record, var signed) -> complete(record.plan(genesis, signatures), signed);
             case RecoveryRequest.Withdraw() -> recovery.withdraw();
         };
+    }
+
+    private RecoveryAnswer sign(RecoveryRecord record, boolean acceptLoss) {
+        RecoveryAnswer answer = recovery.sign(record, acceptLoss);
+        hasSigned |= answer instanceof RecoveryAnswer.Signed;
+        return answer;
     }
 
     private RecoveryAnswer withStatement(SortedSet<NodeId> survivors, Function<Statement, RecoveryAnswer> use) {

@@ -347,7 +347,12 @@ public final class BlockSync {
 
     /** Like {@link #hasQuorumResponded}, without the voters that are above this node's head. */
     public boolean hasQuorumAtHead() {
-        return peers.chainsOfMembers().filter(chain -> chain.isAtOrBelow(head)).count() + (ownMember ? 1 : 0) >= quorum;
+        return otherVotersAtHead() + (ownMember ? 1 : 0) >= quorum;
+    }
+
+    /** Counts the other voters that have reported a height which is not above this node's head. */
+    public long otherVotersAtHead() {
+        return peers.chainsOfMembers().filter(chain -> chain.isAtOrBelow(head)).count();
     }
 
     /** Whether a peer says that it has a higher block, with a certificate that this node cannot verify yet. */

@@ -24,18 +24,20 @@ final class NewcomerProof {
     /**
      * Returns whether no earlier store of the key can have seen a block above the head, at which the key has no seat.
      *
-     * @param hasQuorumAtHead whether a quorum of the voters has told this process of no higher block
+     * @param hasQuorumAtHead whether a quorum of the voters has told this process of no higher block, and no peer has
+     *     said otherwise. The voters of an old height may be gone or under repair
      */
     boolean holds(boolean hasQuorumAtHead, Instant now) {
-        Instant latest = now.plus(NodeStatus.Chain.CLOCK_TOLERANCE);
         if (hasQuorumAtHead) {
-            // Under earlier rule sets, a node cannot keep the next block from seating it.
-            boolean mayBeDecided = chain.rules().hasSeats() && !chain.nextSlot().isAfter(latest);
-            boundByQuorum = Math.min(boundByQuorum, chain.height() + (mayBeDecided ? 1 : 0));
+            // One node alone may have committed the next block. Before rule set 3, a node cannot keep that block
+            // from seating it.
+            boundByQuorum = Math.min(boundByQuorum, chain.height() + (chain.rules().hasSeats() ? 1 : 0));
         }
+        Instant latest = now.plus(NodeStatus.Chain.CLOCK_TOLERANCE);
         long due = Abstention.heightDue(genesis, latest);
-        boundByClock = Math.min(boundByClock, due);
         boolean isClockBehind = chain.height() > due || latest.isBefore(genesis.slotTime(0));
-        return chain.height() >= boundByQuorum || (chain.height() >= boundByClock && !isClockBehind);
+        boundByClock = isClockBehind ? Long.MAX_VALUE : Math.min(boundByClock, due);
+        return (hasQuorumAtHead && chain.height() >= boundByQuorum)
+                || (chain.height() >= boundByClock && chain.nextSlot().isAfter(now));
     }
 }

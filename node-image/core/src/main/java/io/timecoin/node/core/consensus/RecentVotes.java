@@ -16,6 +16,11 @@ record RecentVotes(LocalChain chain, PublicKey key) {
         return chain.recentCertificates().stream().anyMatch(this::isSignerOf);
     }
 
+    /** Whether the store has all those blocks, which it lacks after a snapshot import. */
+    boolean areAllKnown() {
+        return chain.recentCertificates().size() > Math.min(chain.height(), NodeStatus.Chain.RECENT - 1);
+    }
+
     /**
      * Whether the key got its seat in one of those blocks, or the genesis or a rewind is among them. It may then have
      * voted, although no certificate shows it.

@@ -266,7 +266,7 @@ public final class SyncDriver {
      * answer, and until then it lets no other voter stop.
      */
     private void repeatUnansweredQueries() {
-        boolean waits = driver.suspended().isPresent() || lacksQuorum();
+        boolean waits = driver.suspended().isPresent() || lacksQuorum() || lacksWitnessesOfHead();
         if (waits && !sync.isQueryingHeights() && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
             List<SyncEffect> requests = sync.requestMissingStatuses();
             if (!requests.isEmpty()) {
@@ -301,12 +301,25 @@ public final class SyncDriver {
         }
     }
 
-    /**
-     * Whether the node may begin the next height. A key without a record derives its abstention from the head, so that
-     * must be as high as the heads of a quorum.
-     */
+    /** Whether the node may begin the next height. */
     public boolean mayDecideNext() {
-        return sync.mayDecideNext() && (!driver.abstention().needsQuorum() || sync.hasQuorumAtHead());
+        return sync.mayDecideNext() && !lacksWitnessesOfHead();
+    }
+
+    /**
+     * A key without a record derives its abstention from the head, so that must be as high as the head of an honest
+     * voter in every quorum that the key has been part of. It cannot be that witness itself, except for the genesis.
+     */
+    private boolean lacksWitnessesOfHead() {
+        if (!driver.abstention().needsQuorum()) {
+            return false;
+        }
+        if (driver.abstention().beginsChain()) {
+            return !sync.hasQuorumAtHead();
+        }
+        MemberSet voters = chain.members();
+        int needed = voters.size() - voters.quorum() + voters.faulty() + 1;
+        return sync.otherVotersAtHead() < Math.min(needed, voters.size() - 1);
     }
 
     /**
@@ -327,13 +340,18 @@ public final class SyncDriver {
         return sync.hasQuorumResponded();
     }
 
-    public boolean hasQuorumAtHead() {
-        return sync.hasQuorumAtHead();
+    /** Whether a quorum of the voters has reported no higher block, and the node has no reason to doubt that. */
+    public boolean hasUndisputedQuorumAtHead() {
+        return sync.hasQuorumAtHead() && !mayLackBlocks(step.now());
     }
 
-    /** Whether a peer has a higher block, or says so, or none has answered yet. */
-    public boolean mayLackBlocks() {
-        return sync.isBehind() || sync.hasClaimAboveHead() || !sync.hasAnyPeerResponded();
+    /**
+     * Whether a peer has proved a higher block, or one is due and a peer says that it has more or none has answered
+     * yet. A mirror signs nothing, so it need not mind such doubts.
+     */
+    public boolean mayLackBlocks(Instant now) {
+        boolean isInDoubt = sync.hasClaimAboveHead() || !sync.hasAnyPeerResponded();
+        return !mirror && (sync.isBehind() || (isInDoubt && !chain.nextSlot().isAfter(now)));
     }
 
     public boolean hasCaughtUp() {

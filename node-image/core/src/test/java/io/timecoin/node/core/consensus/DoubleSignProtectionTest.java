@@ -40,6 +40,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.VoterAbstention;
 import io.timecoin.node.status.VoterAbstention.Cause;
 import io.timecoin.node.step.Step;
+import io.timecoin.node.sync.BlockSource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ class DoubleSignProtectionTest {
     private final PublicKey other = genesis.memberSet().keys().last();
     private final PublicKey standby = new StubSignatures().signer("standby").publicKey();
     private Instant now = genesis.slotTime(HEAD);
+    private long lowest = 1;
     private RuleSet inForce = RuleSet.FIRST;
     private final MemoryFinalityStore disk = new MemoryFinalityStore();
     private final Step<NodeEffect> step = new Step<>();
@@ -235,7 +237,7 @@ class DoubleSignProtectionTest {
         DoubleSignProtection guard = start(voter, voter, Optional.empty());
         assertThat(guard.allows(HEAD + 1)).isFalse();
 
-        guard.recovered(HEAD);
+        guard.recovered(HEAD, true);
 
         assertThat(guard.allows(HEAD + 1)).isTrue();
         assertThat(guard.isIntact()).isTrue();
@@ -304,18 +306,37 @@ class DoubleSignProtectionTest {
     }
 
     @Test
-    void aStandbyThatAQuorumFindsAtTheHeadBetweenTwoSlotsHasNothingToRemember() {
-        now = genesis.slotTime(HEAD + 1).minusSeconds(11);
-        inForce = RuleSet.FOURTH;
+    void beforeRuleSet3AKeyWithoutASeatAtTheHeadOfAQuorumHasNothingToRemember() {
+        inForce = RuleSet.FIRST;
         DoubleSignProtection guard = start(standby, other, Optional.empty());
-        guard.checkRecordAgainst(certificate(HEAD - 1, ROUND, standby));
-        assertThat(guard.isUnfitForSeat()).isTrue();
+        guard.checkRecordAgainst(certificate(1, ROUND, standby));
 
         guard.followsWithoutSeat(true);
 
-        assertThat(guard.isUnfitForSeat()).isFalse();
-        assertThat(step.end())
-                .endsWith(new Write.LocksLost(0), new Write.SaveRecord(ConsensusRecord.committed(HEAD - 1).toBytes()));
+        assertThat(guard.trustsRecord()).isTrue();
+        assertThat(step.end()).containsExactly(new Write.SaveRecord(ConsensusRecord.committed(1).toBytes()));
+    }
+
+    @Test
+    void aStoreThatLacksRecentBlocksCannotShowThatItsKeySignedNone() {
+        lowest = HEAD;
+
+        assertThat(start(voter, other, Optional.empty()).allows(HEAD + 1)).isFalse();
+    }
+
+    @Test
+    void onlyARecoveryThatThisProcessHasSignedVerifiesADisk() {
+        inForce = RuleSet.FOURTH;
+        DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+        guard.diskKnown(DiskState.UNVERIFIED);
+
+        guard.recovered(HEAD, false);
+        assertThat(guard.allows(HEAD + 1)).isFalse();
+        assertThat(guard.isIntact()).isFalse();
+
+        guard.recovered(HEAD, true);
+        assertThat(guard.isIntact()).isTrue();
+        assertThat(step.end()).endsWith(new NodeReport.DiskSettled());
     }
 
     @Test
@@ -344,7 +365,7 @@ class DoubleSignProtectionTest {
 
     @Test
     void beforeRuleSet4AFormerVoterWithoutARecordStillOwesItsLocks() {
-        inForce = RuleSet.THIRD;
+        inForce = RuleSet.FIRST;
         DoubleSignProtection guard = start(standby, standby, Optional.empty());
 
         guard.followsWithoutSeat(true);
@@ -433,7 +454,7 @@ class DoubleSignProtectionTest {
         DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
         assertThat(guard.needsClosing()).isTrue();
 
-        guard.recovered(HEAD);
+        guard.recovered(HEAD, true);
 
         assertThat(guard.isIntact()).isTrue();
     }
@@ -454,7 +475,7 @@ class DoubleSignProtectionTest {
         inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, voter, Optional.of(locked(HEAD - 2, Optional.empty())));
 
-        guard.recovered(HEAD - 1);
+        guard.recovered(HEAD - 1, true);
 
         assertThat(guard.isIntact()).isFalse();
         assertThat(guard.needsQuorum()).isTrue();
@@ -466,16 +487,21 @@ class DoubleSignProtectionTest {
     }
 
     /**
-     * @param signedHead the only key in the certificate of the head, which is the only stored block
+     * @param signedHead the only key in the certificate of the head; a third voter has signed the other blocks
      */
     private DoubleSignProtection start(PublicKey key, PublicKey signedHead, Optional<ConsensusRecord> record) {
-        CertifiedBlock head =
-                new CertifiedBlock(
-                        new Block(
-                                new BlockHeader(inForce.number(), HEAD, Hash.ZERO, Hash.ZERO, 0, 0),
-                                List.of(),
-                                List.of()),
-                        certificate(HEAD, ROUND, signedHead));
+        PublicKey third = List.copyOf(genesis.memberSet().keys()).get(1);
+        BlockSource blocks =
+                height ->
+                        Optional.of(
+                                        new CertifiedBlock(
+                                                new Block(
+                                                        new BlockHeader(
+                                                                inForce.number(), height, Hash.ZERO, Hash.ZERO, 0, 0),
+                                                        List.of(),
+                                                        List.of()),
+                                                certificate(height, ROUND, height == HEAD ? signedHead : third)))
+                                .filter(_ -> height >= lowest);
         StoredChain found =
                 new StoredChain(
                         new ChainState(HEAD, BLOCK, 0, UtxoAccumulator.EMPTY),
@@ -485,7 +511,7 @@ class DoubleSignProtectionTest {
                         0,
                         0,
                         Map.of(),
-                        height -> Optional.of(head).filter(_ -> height == HEAD),
+                        blocks,
                         _ -> Optional.empty(),
                         disk,
                         RecoveryState.NONE,
