@@ -44,6 +44,7 @@ public final class WithheldClaims implements NetworkObserver {
     /** All the payments fit in half as many of the smallest blocks. */
     private static final int PAID_WITHIN_BLOCKS = 100;
 
+    private static final Duration CLAIMED_WITHIN = Duration.ofMillis(300);
     private static final Duration STEP = Duration.ofMillis(20);
     private static final int WATCHED_STEPS = 50;
 
@@ -83,6 +84,7 @@ public final class WithheldClaims implements NetworkObserver {
         for (long i = 0; i < 2 * capacity.mempoolBytes() / bytes; i++) {
             withhold(payer.signConflicts(2, bytes));
         }
+        network.run(CLAIMED_WITHIN);
         show(payments.stream().flatMap(payment -> proofOf(payment).stream()).toList());
         for (int step = 0; step < WATCHED_STEPS; step++) {
             network.run(STEP);
