@@ -44,6 +44,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
     private final LedgerStore ledger;
     private final RestoredPayments payments;
     private long pages;
+    private boolean needsNewestFormat;
 
     /**
      * Starts to fill a database.
@@ -75,6 +76,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
             }
             case VerifiedItem.StoredBlock(CertifiedBlock block, List<Utxo> spent) -> {
                 CommitWriter.putCertified(writes, block);
+                needsNewestFormat |= StorageFormats.needsNewest(block.block());
                 if (!spent.isEmpty()) {
                     writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
                 }
@@ -173,6 +175,10 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
     /** Completes the store for its key, whose own locks replace those from the backup. */
     public void finish(SigningState kept) {
         StoreFiles.putIdentity(batch.writes(), identity);
+        // The identity names the format of the genesis, which later blocks may have raised.
+        if (needsNewestFormat) {
+            StorageFormats.withClaims().put(batch.writes());
+        }
         batch.flush();
         kept.copyReportedPayments(database);
         kept.putIntoBackup(database.rows(), batch.writes());

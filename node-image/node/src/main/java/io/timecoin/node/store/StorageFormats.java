@@ -1,5 +1,7 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
@@ -31,6 +33,11 @@ public final class StorageFormats {
     static int of(Path directory, Database database) {
         return StoreCodec.toFormat(StoreFiles.meta(directory, database, KEY, StoreCodec.FORMAT_LENGTH))
                 & ~RECOVERY_FLAG;
+    }
+
+    /** Whether a store with this block must have the format {@link #NEWEST}. */
+    static boolean needsNewest(Block block) {
+        return RuleSet.of(block.header()).filter(RuleSet::hasClaims).isPresent();
     }
 
     /** Returns the row that marks a store as holding rows of rule set 4. */
