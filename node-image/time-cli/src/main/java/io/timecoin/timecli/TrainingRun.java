@@ -10,10 +10,12 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import java.io.IOException;
@@ -82,7 +84,16 @@ public final class TrainingRun {
     /** The result of each method that the commands call. */
     private static Map<String, String> results() {
         List<Member> members = Stream.of("a", "b", "c").map(TrainingRun::member).toList();
-        Genesis genesis = new Genesis("training", NetworkType.TESTNET, 2, 0, members, List.of());
+        Genesis genesis =
+                new Genesis(
+                        "training",
+                        NetworkType.TESTNET,
+                        2,
+                        0,
+                        AdmissionRule.CLOSED,
+                        RuleSet.NEWEST,
+                        members,
+                        List.of());
         return Map.of(
                 "getgenesis", "{\"settings\":%s}".formatted(genesis.toJson()),
                 "getblockchaininfo", "{\"blocks\":0}",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.NodeId;
@@ -43,6 +44,7 @@ class MasternodeCommandsTest {
                                 2,
                                 1_764_547_200,
                                 AdmissionRule.FREE,
+                                RuleSet.NEWEST,
                                 closed.members(),
                                 List.of()));
     }

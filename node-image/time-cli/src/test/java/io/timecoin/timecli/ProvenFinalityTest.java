@@ -51,6 +51,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A network of three masternodes that a fourth joined in block 1, and a transaction that the four made final. */
 class ProvenFinalityTest {
@@ -64,6 +66,7 @@ class ProvenFinalityTest {
                     2,
                     1_764_547_200,
                     AdmissionRule.FREE,
+                    RuleSet.FIRST,
                     SIGNERS.stream().limit(3).map(ProvenFinalityTest::member).toList(),
                     List.of());
     private static final Hash TXID = Sha256.hash(Bytes.utf8("a payment"));
@@ -152,8 +155,9 @@ class ProvenFinalityTest {
         assertThat(text()).contains("masternode set: block 2:");
     }
 
-    @Test
-    void aSeatIsProvenByItsMotionUnlessAnEarlierChangeIsLeftOut() {
+    @ParameterizedTest
+    @EnumSource(names = {"THIRD", "FOURTH"})
+    void aSeatIsProvenByItsMotionUnlessAnEarlierChangeIsLeftOut(RuleSet rules) {
         certify(SIGNERS.subList(1, 4));
         Membership first = Membership.genesis(GENESIS.memberSet());
         Block registered =
@@ -161,7 +165,7 @@ class ProvenFinalityTest {
                         GENESIS,
                         ChainState.genesis(GENESIS),
                         first,
-                        new BlockTerms(RuleSet.THIRD),
+                        new BlockTerms(rules),
                         List.of(joining(SIGNERS.getLast())),
                         0);
         Motion seat = new Motion(Motion.Kind.SEAT, SIGNERS.getLast().publicKey());
@@ -170,7 +174,7 @@ class ProvenFinalityTest {
                         GENESIS,
                         after(registered),
                         first.after(registered, GENESIS.type(), GENESIS.admission()),
-                        new BlockTerms(RuleSet.THIRD, Optional.of(seat)),
+                        new BlockTerms(rules, Optional.of(seat)),
                         List.of(),
                         0);
         show(registered, SIGNERS.subList(0, 3));
@@ -244,7 +248,16 @@ class ProvenFinalityTest {
 
     @Test
     void onAClosedChainACertificateOfAnySetIsCheckedWithoutANode() throws IOException {
-        Genesis closed = new Genesis("test", NetworkType.TESTNET, 2, 1_764_547_200, GENESIS.members(), List.of());
+        Genesis closed =
+                new Genesis(
+                        "test",
+                        NetworkType.TESTNET,
+                        2,
+                        1_764_547_200,
+                        AdmissionRule.CLOSED,
+                        RuleSet.NEWEST,
+                        GENESIS.members(),
+                        List.of());
         Files.writeString(folder.resolve("genesis.json"), closed.toJson());
         Path file = folder.resolve("certificate");
         node.close();

@@ -10,6 +10,8 @@ import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.masternode.AdmissionRule;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -98,7 +100,16 @@ class SeveralNetworksTest {
 
     /** Creates a network of one node, which this process simulates. */
     private StubNode run(String name) throws IOException {
-        Genesis genesis = new Genesis(name, NetworkType.TESTNET, 2, 1, WithStubNode.GENESIS.members(), List.of());
+        Genesis genesis =
+                new Genesis(
+                        name,
+                        NetworkType.TESTNET,
+                        2,
+                        1,
+                        AdmissionRule.CLOSED,
+                        RuleSet.NEWEST,
+                        WithStubNode.GENESIS.members(),
+                        List.of());
         StubNode node = new StubNode();
         node.answer("getgenesis", "{\"hash\":\"%s\",\"settings\":%s}".formatted(genesis.hash(), genesis.toJson()));
         node.answer("getblockcount", "7");

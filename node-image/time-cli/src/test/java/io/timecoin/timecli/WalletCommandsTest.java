@@ -6,12 +6,14 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PrivateKeyText;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
@@ -105,7 +107,16 @@ class WalletCommandsTest extends WithStubNode {
     @Test
     void walletOfAnotherNetworkIsRefusedBeforeAnythingIsSigned() throws IOException {
         createWallet();
-        Genesis other = new Genesis("other", NetworkType.TESTNET, 2, 1, GENESIS.members(), List.of());
+        Genesis other =
+                new Genesis(
+                        "other",
+                        NetworkType.TESTNET,
+                        2,
+                        1,
+                        AdmissionRule.CLOSED,
+                        RuleSet.NEWEST,
+                        GENESIS.members(),
+                        List.of());
         node.answer("getgenesis", "{\"hash\":\"%s\",\"settings\":%s}".formatted(other.hash(), other.toJson()));
 
         assertThat(send(LEGACY_ADDRESS, "1")).isEqualTo(2);

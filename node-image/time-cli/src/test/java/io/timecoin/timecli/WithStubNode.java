@@ -5,8 +5,10 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.wallet.CheapWallets;
@@ -34,6 +36,8 @@ abstract class WithStubNode {
                     NetworkType.TESTNET,
                     2,
                     1_764_547_200,
+                    AdmissionRule.CLOSED,
+                    RuleSet.NEWEST,
                     Stream.of(1, 2, 3).map(WithStubNode::member).toList(),
                     List.of());
 

@@ -32,7 +32,7 @@ class AccountTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Address SHOP = MemoryNode.outsider(1);
 
-    private final MemoryNode node = new MemoryNode(RuleSet.SECOND);
+    private final MemoryNode node = new MemoryNode(RuleSet.NEWEST);
     private final List<String> notices = new ArrayList<>();
     private final WalletFile file;
     private final Account account;
@@ -315,7 +315,7 @@ class AccountTest {
                                         Optional.empty(),
                                         tier.collateral(),
                                         UnaryOperator.identity(),
-                                        RuleSet.SECOND)
+                                        RuleSet.NEWEST)
                                 .fee())
                 .isEqualTo(Fees.MINIMUM);
     }

@@ -24,7 +24,7 @@ class CoinMergeTest {
     private static final long TIME = MemoryNode.TIME;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final MemoryNode node = new MemoryNode(RuleSet.SECOND);
+    private final MemoryNode node = new MemoryNode(RuleSet.NEWEST);
     private final List<String> notices = new ArrayList<>();
     private final List<String> progress = new ArrayList<>();
     private final WalletFile file;

@@ -118,7 +118,7 @@ class CoinSelectionTest {
         long[] held = values.stream().mapToLong(Long::longValue).toArray();
         long amount = LongStream.of(held).sum() / 100 * percent;
 
-        Payment payment = CoinSelection.pay(coins(held), amount, RuleSet.SECOND);
+        Payment payment = CoinSelection.pay(coins(held), amount, RuleSet.NEWEST);
 
         assertThat(payment.fee()).isBetween(Fees.least(amount), Fees.least(amount) + Fees.DUST);
         assertThat(payment.change()).isLessThan(payment.coins().getFirst().value());

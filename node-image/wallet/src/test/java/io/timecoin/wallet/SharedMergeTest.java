@@ -26,7 +26,7 @@ class SharedMergeTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Address CUSTOMER = MemoryNode.outsider(1);
 
-    private final MemoryNode node = new MemoryNode(RuleSet.SECOND);
+    private final MemoryNode node = new MemoryNode(RuleSet.NEWEST);
     private final List<OutPoint> merged = new ArrayList<>();
     private final List<SpendOutcome> outcomes = new ArrayList<>();
     private final List<WalletFile> opened = new ArrayList<>();

@@ -27,6 +27,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
@@ -109,6 +110,8 @@ public final class ForgeChain {
                         NetworkType.TESTNET,
                         BLOCK_INTERVAL_SECONDS,
                         Instant.now().getEpochSecond() - (long) blocks * BLOCK_INTERVAL_SECONDS,
+                        AdmissionRule.CLOSED,
+                        RuleSet.FIRST,
                         IntStream.range(0, VOTERS)
                                 .mapToObj(i ->
                                         new Member(signers.get(i).publicKey(), MasternodeTier.FREE, rewards, voter(i)))

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ForgedBodyTest extends OneHeight {
     private final UnconnectedNode builder = new UnconnectedNode();
     private final Block genuine =
-            builder.chain.buildNext(new BlockTerms(RuleSet.FIRST), new BlockContent(List.of(), 0));
+            builder.chain.buildNext(new BlockTerms(RuleSet.NEWEST), new BlockContent(List.of(), 0));
     private final Block forged = withPayment(0);
 
     @Test

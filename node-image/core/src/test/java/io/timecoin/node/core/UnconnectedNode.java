@@ -85,19 +85,20 @@ public final class UnconnectedNode {
     public final ConsensusRouter router;
 
     public UnconnectedNode() {
-        this(true);
+        this(RuleSet.NEWEST);
     }
 
-    /**
-     * @param knowsEndedSet whether the chain still retains the voters of set 0
-     */
-    public UnconnectedNode(boolean knowsEndedSet) {
-        this(knowsEndedSet, RuleSet.FIRST, KeyState.caughtUp(false));
+    public UnconnectedNode(RuleSet inForce) {
+        this(true, inForce, KeyState.caughtUp(false));
     }
 
-    /** Creates a node under rule set 4. */
     public UnconnectedNode(KeyState key) {
-        this(true, RuleSet.FOURTH, key);
+        this(true, RuleSet.NEWEST, key);
+    }
+
+    /** Creates a node whose chain no longer retains the voters of set 0. */
+    public static UnconnectedNode withoutEndedSet(RuleSet inForce) {
+        return new UnconnectedNode(false, inForce, KeyState.caughtUp(false));
     }
 
     private UnconnectedNode(boolean knowsEndedSet, RuleSet inForce, KeyState keyState) {

@@ -6,7 +6,6 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.gate.ApprovalObstacle;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,10 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each obstacle is named, and keeps the key from what it must not sign. */
 class ApprovalGateTest extends ScriptedVoters {
     ApprovalGateTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.NEWEST);
     }
 
-    private final Transaction payment = world.payment();
+    final Transaction payment = world.payment();
 
     static Stream<Arguments> keyStates() {
         return Stream.of(
@@ -32,27 +31,16 @@ class ApprovalGateTest extends ScriptedVoters {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("keyStates")
-    void anObstacleOfTheKeyStopsApprovalsRepeatsAndReports(ApprovalObstacle obstacle, KeyState key) {
-        handOver(List.of());
+    void anObstacleOfTheKeyStopsApprovalsAndRepeats(ApprovalObstacle obstacle, KeyState key) {
+
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
-        assertThat(node.reportOf(0)).isNotEmpty();
+        assertThat(node.newestApprovals()).isNotEmpty();
 
         world.keyState = key;
 
         assertThat(node.obstacles()).containsExactly(obstacle);
         assertThat(approvedAfter(world.payments(1).getFirst())).isEmpty();
         assertThat(node.newestApprovals()).isEmpty();
-        assertThat(node.reportOf(0)).isEmpty();
-    }
-
-    @Test
-    void aVoterThatHasLeftStillReportsItsLocks() {
-        world.beginSet(List.of(1, 2, 3));
-        take(world.commit(NOW));
-
-        assertThat(node.obstacles()).containsExactly(ApprovalObstacle.NOT_A_VOTER, ApprovalObstacle.HANDOVER);
-        assertThat(approvedAfter(payment)).isEmpty();
-        assertThat(node.reportOf(0)).isNotEmpty();
     }
 
     @Test

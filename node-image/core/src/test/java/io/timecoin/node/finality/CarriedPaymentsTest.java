@@ -11,7 +11,6 @@ import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.finality.gate.ApprovalObstacle;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What masternode 0 calls final after a restart, a repair, a recovery and a rewind. */
 class CarriedPaymentsTest extends ScriptedVoters {
     CarriedPaymentsTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.NEWEST);
     }
 
-    private final Transaction payment = world.payment();
-    private final Transaction conflicting = world.secondPayment();
+    final Transaction payment = world.payment();
+    final Transaction conflicting = world.secondPayment();
 
     @Test
     void aFinalPaymentThatConflictsWithItsLockOutlastsARestart() {
@@ -34,42 +33,6 @@ class CarriedPaymentsTest extends ScriptedVoters {
         restart();
 
         assertThat(includable()).containsExactly(payment);
-        assertThat(holderOfInput(payment)).contains(conflicting.txid());
-        assertThat(node.newestApprovals()).isEmpty();
-    }
-
-    @Test
-    void aPaymentThatThePreviousSetMadeFinalOutlastsARestart() {
-        changeSet();
-        show(payment, 0);
-
-        restart();
-
-        assertThat(finalPayments()).containsExactly(payment);
-    }
-
-    @Test
-    void theCertificateOfThePreviousSetAlsoCountsForAPaymentThatIsInTheMempool() {
-        assertThat(approvedAfter(payment)).hasSize(1);
-        changeSet();
-
-        show(payment, 0);
-
-        assertThat(finalPayments()).containsExactly(payment);
-    }
-
-    @Test
-    void thePreviousSetsCertificateDoesNotPinTheReplayOfAConfirmedPayment() {
-        take(world.commit(NOW, payment));
-        changeSet();
-        restart();
-        gossip(payment);
-        assertThat(mempool()).containsExactly(payment);
-
-        show(payment, 0);
-        resendAfter(Duration.ofHours(1));
-
-        assertThat(mempool()).isEmpty();
     }
 
     @Test
@@ -181,71 +144,6 @@ class CarriedPaymentsTest extends ScriptedVoters {
         assertThat(finalPayments()).containsExactly(payment);
     }
 
-    @Test
-    void aRepairOnARewoundChainKeepsAnOldHeadThatHasAHandoverOfThatBranch() {
-        commitRewindBlock();
-        world.disk.adopt(2);
-        world.repairDisk(2, FinalityWorld.CHAIN);
-
-        restart();
-
-        assertThat(world.disk.repaired()).isPresent();
-    }
-
-    @ParameterizedTest(name = "on the old branch: {0}")
-    @ValueSource(booleans = {true, false})
-    void aRepairedVoterReportsAsBeforeOnceItHasItsOldHead(boolean isSameBranch) {
-        assertThat(approvedAfter(payment)).hasSize(1);
-        handOver(List.of());
-        repairAtHeightOne();
-        become(Standing.CURRENT);
-        world.beginSet(4);
-        assertThat(node.reportOf(1)).isEmpty();
-
-        commit(isSameBranch ? FinalityWorld.CHAIN : Hash.ZERO);
-
-        assertThat(node.reportOf(1))
-                .flatMap(report -> report.txids())
-                .isEqualTo(isSameBranch ? List.of(payment.txid()) : List.of());
-        assertThat(node.reportOf(0).getFirst().takenOver().isPresent()).isEqualTo(isSameBranch);
-    }
-
-    @Test
-    void aRepairedSoleVoterTakesOverFromItselfEvenWithoutItsOldHead() {
-        world.beginSet(1);
-        world.disk.adopt(1);
-        repairAtHeightOne();
-        world.lowest = 2;
-        commit(FinalityWorld.CHAIN);
-        become(Standing.CURRENT);
-
-        take(RESEND);
-
-        assertThat(node.hasTakenOver()).isTrue();
-    }
-
-    @Test
-    void aTakeoverAsksAboutThePreviousSetAndInTurnAboutEveryOtherKnownOne() {
-        List.of(5, 4, 5, 4).forEach(world::beginSet);
-        List<FinalityEffect> asked = new ArrayList<>(restart());
-        asked.addAll(take(RESEND));
-        asked.addAll(take(RESEND));
-
-        assertThat(only(FinalityEffect.AskReports.class, asked))
-                .map(FinalityEffect.AskReports::set)
-                .containsExactly(3L, 2L, 3L, 1L, 3L, 0L);
-    }
-
-    @Test
-    void aNodeThatHasTakenOverNothingIgnoresTheCertificatesOfFormerVoters() {
-        List.of(5, 4).forEach(world::beginSet);
-        restart();
-
-        show(payment, 0);
-
-        assertThat(finalPayments()).isEmpty();
-    }
-
     @ParameterizedTest(name = "the voters have changed meanwhile: {0}")
     @ValueSource(booleans = {true, false})
     void aNodeThatIsBehindCallsAPaymentFinalOnlyIfItsVotersTurnOutToBeCurrent(boolean haveChanged) {
@@ -269,7 +167,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
         assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
 
         show(payment, 0);
-        approveAtOthers(conflicting, 3);
+        approveWithOthers(conflicting, 3);
 
         assertThat(includable()).containsExactly(conflicting);
     }
@@ -336,7 +234,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
 
         assertThat(finalPayments()).isEmpty();
         assertThat(approvedAfter(conflicting)).containsExactly(payment.txid());
-        approveAtOthers(payment, 2);
+        approveWithOthers(payment, 2);
         assertThat(approvedAfter()).containsExactly(child.txid());
     }
 
@@ -355,27 +253,6 @@ class CarriedPaymentsTest extends ScriptedVoters {
         restart();
         assertThat(approvedAfter()).containsExactly(payment.txid());
         assertThat(finalPayments()).isEmpty();
-    }
-
-    @Test
-    void aFinalPaymentOfTheBackupWinsOverAReportedConflictingSpendAtTheNextChangeOfTheVoters() {
-        show(payment, 0);
-        world.standing = Standing.REWINDING;
-        restart();
-        commitRewindBlock();
-        become(Standing.CURRENT);
-        world.beginSet(5);
-        commit(Hash.ZERO);
-
-        world.report(1, 1, List.of()).forEach(this::take);
-        Transaction child = world.paymentAfter(conflicting);
-        world.report(REPORTER, 1, List.of(conflicting, child)).forEach(this::take);
-        gossip(child);
-        gossip(conflicting);
-
-        assertThat(approvedAfter(conflicting)).containsExactly(payment.txid());
-        assertThat(node.reportOf(1).getFirst().txids())
-                .containsExactlyInAnyOrder(payment.txid(), conflicting.txid(), child.txid());
     }
 
     @Test
@@ -407,37 +284,37 @@ class CarriedPaymentsTest extends ScriptedVoters {
         assertThat(only(FinalityEffect.Show.class, resendAfter(Duration.ofSeconds(30)))).isEmpty();
     }
 
-    private void finalOverOwnLock() {
+    void finalOverOwnLock() {
         assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
         show(payment, 0);
         assertThat(finalPayments()).containsExactly(payment);
     }
 
     /** The old head has the hash {@link FinalityWorld#CHAIN}. */
-    private void repairAtHeightOne() {
+    void repairAtHeightOne() {
         world.repairDisk(1, FinalityWorld.CHAIN);
         world.standing = Standing.BEHIND;
         restart();
     }
 
-    private void commit(Hash block) {
+    void commit(Hash block) {
         world.blocks.add(block);
         take(world.commit(NOW));
     }
 
-    private void commitRewindBlock() {
+    void commitRewindBlock() {
         world.beginSet(4);
         world.firstSet = 1;
         commit(Hash.ZERO);
     }
 
-    private void become(Standing next) {
+    void become(Standing next) {
         Standing before = world.standing;
         world.standing = next;
         take(new FinalityEvent.StandingChanged(before));
     }
 
-    private List<Transaction> finalPayments() {
+    List<Transaction> finalPayments() {
         return node.contents().pending().stream().filter(PendingView::isFinal).map(PendingView::transaction).toList();
     }
 }

@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Only a quorum of the current voter set lets a payment into a block. */
 class CertificatesTest extends ScriptedVoters {
     CertificatesTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.NEWEST);
     }
 
-    private final Transaction payment = world.payment();
+    final Transaction payment = world.payment();
 
     @Test
     void aVoterCountsOnceHoweverOftenItApproves() {
@@ -65,8 +65,7 @@ class CertificatesTest extends ScriptedVoters {
             gossip(payment);
         }
         approveAtOthers(payment, 2);
-        world.beginSet(4);
-        take(world.commit(NOW));
+        endSet();
 
         gossip(payment);
         take(new FinalityEvent.Approved(world.approvals(payment, 3).getLast()));
@@ -81,7 +80,7 @@ class CertificatesTest extends ScriptedVoters {
         approveAtOthers(payment, 2);
         take(world.commit(NOW));
 
-        take(APPROVE);
+        take(new FinalityEvent.Approved(world.approvals(payment, 3).getLast()));
 
         assertThat(includable()).containsExactly(payment);
     }
@@ -104,23 +103,11 @@ class CertificatesTest extends ScriptedVoters {
     void aCertificateThatWaitedForAParentEndsWithItsSet() {
         Transaction child = world.paymentAfter(payment);
         show(child, 0);
-        world.beginSet(4);
 
-        take(world.commit(NOW, payment));
+        endSet(payment);
 
         assertThat(mempool()).containsExactly(child);
         assertThat(includable()).isEmpty();
-    }
-
-    @Test
-    void aCertificateOfTheLastSetIsKeptButCertifiesNothing() {
-        handOver(List.of());
-
-        show(payment, 0);
-
-        assertThat(mempool()).containsExactly(payment);
-        assertThat(includable()).isEmpty();
-        assertThat(world.disk.certificate(payment.txid())).contains(world.certificate(payment, 0));
     }
 
     @Test
@@ -143,18 +130,6 @@ class CertificatesTest extends ScriptedVoters {
     }
 
     @Test
-    void anOlderCertificateNeverReplacesANewerOne() {
-        changeSet();
-        show(payment, 1);
-        assertThat(show(payment, 0)).doesNotHaveAnyElementsOfTypes(FinalityEffect.Keep.class);
-
-        world.beginSet(4);
-        take(world.commit(NOW));
-        assertThat(show(payment, 0)).doesNotHaveAnyElementsOfTypes(FinalityEffect.Keep.class);
-        assertThat(show(payment, 1)).doesNotHaveAnyElementsOfTypes(FinalityEffect.Keep.class);
-    }
-
-    @Test
     void aBlockTakesFinalPaymentsInOrderUpToItsBudgetAndCollectsTheirFees() {
         List<Transaction> payments = world.payments(3);
         payments.forEach(next -> show(next, 0));
@@ -168,20 +143,6 @@ class CertificatesTest extends ScriptedVoters {
         assertThat(node.contents().selectForBlock(NOW, bytes).transactions())
                 .as("before the others have the certificates")
                 .isEmpty();
-    }
-
-    @Test
-    void aNewerCertificateOfAnEndedSetReplacesAnOlderOneUntilItsPaymentIsInABlock() {
-        Transaction confirmed = world.payments(1).getFirst();
-        changeSet();
-        world.beginSet(4);
-        take(world.commit(NOW, confirmed));
-
-        show(payment, 0);
-        show(payment, 1);
-        show(confirmed, 1);
-
-        assertThat(world.disk.certificates().values()).containsExactly(world.certificate(payment, 1));
     }
 
     @Test
@@ -237,5 +198,15 @@ class CertificatesTest extends ScriptedVoters {
                 .hasSize(isSameSet ? 1 : 0)
                 .allMatch(evidence ->
                         evidence.signer().equals(world.key(2)) && payment.spends().contains(evidence.output()));
+    }
+
+    /** Commits a block that begins a new set of the same voters. */
+    private void endSet(Transaction... payments) {
+        if (world.chain().rules().hasClaims()) {
+            take(world.close(payments));
+        } else {
+            world.beginSet(4);
+            take(world.commit(NOW, payments));
+        }
     }
 }

@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that no two spends of one output are both certified, that blocks contain only certified transactions, and that
- * every certified transaction reaches a block (consensus.md, Guarantees).
+ * Checks that no two spends of one output are both certified, that ordinary blocks contain only certified transactions,
+ * and that every certified transaction reaches a block, under rule set 4 before its set ends (consensus.md,
+ * Guarantees).
  */
 final class FinalityInvariants {
     private final SimulatedSets sets;
@@ -29,6 +30,9 @@ final class FinalityInvariants {
     private final Map<Hash, Long> kept = new TreeMap<>();
     private final Map<OutPoint, Set<Hash>> spenders = new HashMap<>();
     private final Map<Hash, Transaction> transactions = new TreeMap<>();
+
+    /** The voter sets that a closing block has ended. */
+    private final Set<Long> closed = new HashSet<>();
 
     private final Set<Heard> heard = new HashSet<>();
 
@@ -57,6 +61,7 @@ final class FinalityInvariants {
             approvals.computeIfAbsent(new Given(batch.set(), txid), _ -> new TreeSet<>()).add(batch.voter());
             if (mayBeCertified(batch.set(), txid) && transactions.containsKey(txid)) {
                 certified(transactions.get(txid));
+                requireInChainIfClosed(new Given(batch.set(), txid));
             }
         }
     }
@@ -107,6 +112,21 @@ final class FinalityInvariants {
                     transaction.txid() + " is in a block and was never certified");
             included.add(transaction.txid());
         }
+    }
+
+    /** Checks the closing block of a set. Approvals that are still in flight count too. */
+    void closed(long set, List<Transaction> content) {
+        closed.add(set);
+        content.forEach(transaction -> included.add(transaction.txid()));
+        approvals.keySet().stream()
+                .filter(given -> transactions.containsKey(given.txid()) && mayBeCertified(given.set(), given.txid()))
+                .forEach(this::requireInChainIfClosed);
+    }
+
+    private void requireInChainIfClosed(Given given) {
+        require(
+                !closed.contains(given.set()) || included.contains(given.txid()),
+                given.txid() + " may be certified in set " + given.set() + ", which has closed without it");
     }
 
     /**

@@ -2,12 +2,14 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.simulation.Seeds;
 import io.timecoin.node.simulation.Violation;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * Under any message order, no output has two certificates, no block carries an uncertified spend, and every certified
@@ -18,17 +20,21 @@ class FinalitySimulationTest {
     /** Two of them have seven masternodes. {@code .ci/nightly} runs further ones. */
     private static final int SEEDS = Integer.getInteger("simulation.finality", 6);
 
+    /** Rule set 1 stands for all that hand their locks over. */
+    static final List<RuleSet> RULES = List.of(RuleSet.NEWEST, RuleSet.FIRST);
+
     private static final int STEPS = 3_000;
 
     /** Seeds within which each planted defect must be found. */
     private static final int BUDGET = 200;
 
-    @Test
-    void noOutputIsSpentTwiceAndNothingCertifiedIsLost() {
+    @ParameterizedTest
+    @FieldSource("RULES")
+    void noOutputIsSpentTwiceAndNothingCertifiedIsLost(RuleSet rules) {
         long certificates = 0;
         long blocks = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
-            FinalityWorld world = run(seed, FinalityDefect.NONE, Course.STEADY);
+            FinalityWorld world = run(rules, seed, FinalityDefect.NONE, Course.STEADY);
             certificates += world.certificates();
             blocks += world.blocks();
         }
@@ -37,12 +43,13 @@ class FinalitySimulationTest {
         assertThat(blocks).isGreaterThan(3L * SEEDS);
     }
 
-    @Test
-    void setsChangeOneByOneWhileDoubleSpendsFly() {
+    @ParameterizedTest
+    @FieldSource("RULES")
+    void setsChangeOneByOneWhileDoubleSpendsFly(RuleSet rules) {
         long certificates = 0;
         long sets = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
-            FinalityWorld world = run(seed, FinalityDefect.NONE, Course.CHANGING);
+            FinalityWorld world = run(rules, seed, FinalityDefect.NONE, Course.CHANGING);
             certificates += world.certificates();
             sets += world.sets();
         }
@@ -52,24 +59,31 @@ class FinalitySimulationTest {
     }
 
     /** The masternodes are replaced one by one: leavers stop permanently, and the others lose their stores. */
-    @Test
-    void paymentsBecomeFinalAgainWhateverStoresWereLost() {
+    @ParameterizedTest
+    @FieldSource("RULES")
+    void paymentsBecomeFinalAgainWhateverStoresWereLost(RuleSet rules) {
         for (long seed = 0; seed < Math.max(1, SEEDS / 6); seed++) {
-            FinalityWorld world = run(seed, FinalityDefect.NONE, Course.REPLACED);
+            FinalityWorld world = run(rules, seed, FinalityDefect.NONE, Course.REPLACED);
 
-            assertThat(world.sets()).isGreaterThan(10);
+            // A closing block takes longer than a handover. Seven sets lead from four voters to seven and back.
+            assertThat(world.sets()).isGreaterThan(rules.hasClaims() ? 6 : 10);
         }
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aPlantedMistakeIsFound(FinalityDefect defect) {
-        assertThat(Seeds.firstViolation(BUDGET, defect.seedHint(), seed -> run(seed, defect, defect.course())))
-                .isNotNull();
+        for (RuleSet rules : defect.rules()) {
+            assertThat(
+                            Seeds.firstViolation(
+                                    BUDGET, defect.seedHint(), seed -> run(rules, seed, defect, defect.course())))
+                    .as("under %s", rules)
+                    .isNotNull();
+        }
     }
 
-    private static FinalityWorld run(long seed, FinalityDefect defect, Course course) {
-        FinalityWorld world = new FinalityWorld(seed % 3 == 0 ? 7 : 4, seed, defect, course);
+    private static FinalityWorld run(RuleSet rules, long seed, FinalityDefect defect, Course course) {
+        FinalityWorld world = new FinalityWorld(rules, seed % 3 == 0 ? 7 : 4, seed, defect, course);
         try {
             world.run(STEPS);
             world.settle();

@@ -7,8 +7,10 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -37,7 +40,7 @@ import java.util.stream.IntStream;
  * third, approve every transaction.
  *
  * <p>Consensus is a stub: a masternode's block is committed unless it lacks a quorum, and reaches each masternode
- * later, in order.
+ * later, in order. The voters judge a closing block one by one, while payments continue.
  */
 final class FinalityWorld {
     static final Hash CHAIN = Sha256.hash(Bytes.utf8("finality simulation"));
@@ -55,6 +58,10 @@ final class FinalityWorld {
     /** A message in flight. */
     private record Packet(SimulatedApprover to, FinalityEvent event) {}
 
+    /** A proposed closing block, the membership after it, and the voters that have prevoted for it. */
+    private record Closing(Block block, Membership after, Set<PublicKey> supporters) {}
+
+    private final RuleSet inForce;
     private final Random random;
     private final StubSignatures keys = new StubSignatures();
     private final SimulatedOwner owner = new SimulatedOwner(keys.signer("owner"));
@@ -71,14 +78,18 @@ final class FinalityWorld {
     private final Map<Hash, Transaction> transactions = new TreeMap<>();
     private Instant now = Instant.EPOCH;
 
-    FinalityWorld(int size, long seed, FinalityDefect defect, Course course) {
+    /** The latest closing block that was proposed for the next height. */
+    private Optional<Closing> closing = Optional.empty();
+
+    FinalityWorld(RuleSet inForce, int size, long seed, FinalityDefect defect, Course course) {
+        this.inForce = inForce;
         this.course = course;
         random = new Random(seed);
         List<Signer> signers =
                 IntStream.range(0, size + course.spare()).mapToObj(i -> keys.signer("approver " + i)).toList();
         List<PublicKey> all = signers.stream().map(Signer::publicKey).toList();
-        // A masternode that loses its store counts as faulty, and fewer than a third may be.
-        int faulty = (size - 1) / 3 - (course == Course.REPLACED ? 1 : 0);
+        // Under the old rules, a masternode that loses its store counts as faulty, and fewer than a third may be.
+        int faulty = (size - 1) / 3 - (course == Course.REPLACED && !inForce.hasClaims() ? 1 : 0);
         sets = new SimulatedSets(all.subList(0, size), all.subList(0, faulty), keys);
         invariants = new FinalityInvariants(sets);
         for (Signer signer : signers) {
@@ -94,6 +105,9 @@ final class FinalityWorld {
             if (course == Course.REPLACED && i % REST_EVERY == 0) {
                 rest();
                 List.copyOf(approvers).stream().filter(_ -> random.nextBoolean()).forEach(this::leaveOrLoseStore);
+            } else if (inForce.hasClaims() && i % REST_EVERY == 0) {
+                // With two rounds of messages for each payment, few would complete otherwise.
+                rest();
             }
         }
     }
@@ -102,6 +116,10 @@ final class FinalityWorld {
     private void rest() {
         now = now.plus(Duration.ofSeconds(3));
         approvers.forEach(SimulatedApprover::restartIfDown);
+        if (inForce.hasClaims()) {
+            // Only a voter that has the head can judge a closing block.
+            approvers.forEach(SimulatedApprover::catchUp);
+        }
         for (SimulatedApprover approver : approvers) {
             approver.fireAll();
             while (!packets.isEmpty()) {
@@ -109,6 +127,7 @@ final class FinalityWorld {
             }
         }
         proposeBlock(approvers.get(random.nextInt(approvers.size())));
+        approvers.forEach(this::judgeClosing);
         approvers.forEach(SimulatedApprover::catchUp);
     }
 
@@ -166,6 +185,7 @@ final class FinalityWorld {
             one.fire(random);
         } else if (dice < 88) {
             one.catchUpByOne();
+            judgeClosing(one);
         } else if (dice < 92) {
             proposeBlock(one);
         } else if (dice < 95) {
@@ -176,11 +196,14 @@ final class FinalityWorld {
     }
 
     /**
-     * A former voter stops once payments become final without it. A voter loses its store, with or without its locks.
+     * A former voter stops once payments become final without it. A voter is resynced, or under the old rules loses its
+     * store, with or without its locks.
      */
     private void leaveOrLoseStore(SimulatedApprover one) {
         Membership newest = sets.newest();
-        if (newest.set().contains(one.key())) {
+        if (newest.set().contains(one.key()) && inForce.hasClaims()) {
+            one.resync();
+        } else if (newest.set().contains(one.key())) {
             MemberSet before = newest.setOf(newest.number() - 1).orElse(newest.set());
             boolean othersKnow = informed(before, one) > before.faulty();
             boolean keepsLocks = random.nextBoolean();
@@ -203,7 +226,7 @@ final class FinalityWorld {
 
     private boolean arePaymentsFinal() {
         MemberSet members = sets.newest().set();
-        return informed(members) >= members.quorum();
+        return inForce.hasClaims() || informed(members) >= members.quorum();
     }
 
     private void deliver(Packet packet) {
@@ -233,10 +256,18 @@ final class FinalityWorld {
         }
         Membership before = sets.newest();
         Membership after = changed();
-        if (content.isEmpty() && after.equals(before)) {
+        if (inForce.hasClaims() && !after.equals(before)) {
+            // As in the later rounds of a height, an ordinary block may follow a closing block that has failed.
+            if ((closing.isEmpty() || random.nextBoolean()) && leader.closingContent().isPresent()) {
+                proposeClosing(leader, after);
+                return;
+            }
+            after = before;
+        }
+        if (content.isEmpty() && after.equals(before) && !isBlockAwaited()) {
             return;
         }
-        Block block = block(content);
+        Block block = block(List.of(), content);
         long agreeing =
                 approvers.stream()
                         .filter(approver -> before.set().contains(approver.key()))
@@ -244,10 +275,45 @@ final class FinalityWorld {
                                 isFaulty(approver) || (approver.height() == blocks.size() && approver.agreesTo(block)))
                         .count();
         if (agreeing >= before.set().quorum()) {
-            blocks.add(block);
-            sets.add(after);
+            decide(block, after);
             invariants.included(before.number(), content);
         }
+    }
+
+    /** Any block ends the pause for a closing block, and a repair at height 1 waits for another one. */
+    private boolean isBlockAwaited() {
+        return closing.isPresent() || approvers.stream().anyMatch(one -> one.silentBelow() > blocks.size());
+    }
+
+    /** A faulty leader omits the last payments, and may add one that nobody has approved. */
+    private void proposeClosing(SimulatedApprover leader, Membership after) {
+        List<Transaction> content = new ArrayList<>(leader.closingContent().orElseThrow());
+        if (isFaulty(leader) && !transactions.isEmpty()) {
+            content.subList(random.nextInt(content.size() + 1), content.size()).clear();
+            content.addAll(someTransaction(leader, content));
+        }
+        Set<PublicKey> faulty = new TreeSet<>(sets.newest().set().keys());
+        faulty.removeIf(key -> !sets.isFaulty(key));
+        closing = Optional.of(new Closing(block(List.of(OneApprover.SETTLES), content), after, faulty));
+    }
+
+    private void judgeClosing(SimulatedApprover voter) {
+        Membership before = sets.newest();
+        closing.filter(_ -> before.set().contains(voter.key()) && voter.height() == blocks.size())
+                .filter(proposed -> voter.supportsClosing(proposed.block()))
+                .ifPresent(proposed -> {
+                    proposed.supporters().add(voter.key());
+                    if (proposed.supporters().size() >= before.set().quorum()) {
+                        decide(proposed.block(), proposed.after());
+                        invariants.closed(before.number(), proposed.block().transactions());
+                    }
+                });
+    }
+
+    private void decide(Block block, Membership after) {
+        blocks.add(block);
+        sets.add(after);
+        closing = Optional.empty();
     }
 
     /** Picks a transaction that can follow the block's content, whether or not it is certified. */
@@ -261,12 +327,18 @@ final class FinalityWorld {
         return spendable ? List.of(some) : List.of();
     }
 
-    private Block block(List<Transaction> content) {
+    private Block block(List<TxOutput> terms, List<Transaction> content) {
         List<Transaction> all = new ArrayList<>();
-        all.add(new Transaction(1, List.of(), List.of(), 0, blocks.size()));
+        all.add(new Transaction(1, List.of(), terms, 0, blocks.size()));
         all.addAll(content);
         return new Block(
-                new BlockHeader(1, blocks.size() + 1L, Hash.ZERO, Hash.ZERO, now.getEpochSecond(), 0), all, List.of());
+                new BlockHeader(inForce.number(), blocks.size() + 1L, Hash.ZERO, Hash.ZERO, now.getEpochSecond(), 0),
+                all,
+                List.of());
+    }
+
+    RuleSet inForce() {
+        return inForce;
     }
 
     Instant now() {
@@ -285,7 +357,7 @@ final class FinalityWorld {
         }
         return switch (course) {
             case STEADY -> sets.newest();
-            case CHANGING -> random.nextInt(3) == 0 ? sets.changedBy(any(approvers)) : sets.newest();
+            case CHANGING -> random.nextInt(3) == 0 ? changedOrSettled(any(approvers)) : sets.newest();
             case REPLACED -> {
                 MemberSet set = sets.newest().set();
                 shrinking = set.size() >= MOST || (shrinking && set.size() > FEWEST);
@@ -294,6 +366,12 @@ final class FinalityWorld {
                 yield candidates.isEmpty() || !arePaymentsFinal() ? sets.newest() : sets.changedBy(any(candidates));
             }
         };
+    }
+
+    /** Where the masternode may neither join nor leave, rule set 4 ends the set and keeps its voters. */
+    private Membership changedOrSettled(PublicKey key) {
+        Membership changed = sets.changedBy(key);
+        return inForce.hasClaims() && changed.equals(sets.newest()) ? sets.settled() : changed;
     }
 
     private PublicKey any(List<SimulatedApprover> some) {

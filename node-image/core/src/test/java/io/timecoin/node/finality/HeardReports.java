@@ -32,7 +32,9 @@ final class HeardReports {
                     LOCKS_NOT_PERSISTED,
                     UNCERTIFIED_SPENDS,
                     LOCKS_NOT_TAKEN_OVER,
-                    OLD_CERTIFICATES ->
+                    OLD_CERTIFICATES,
+                    DEBTS_IGNORED,
+                    NO_PAUSE ->
                     List.of(report);
         };
     }

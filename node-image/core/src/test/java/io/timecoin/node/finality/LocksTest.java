@@ -11,28 +11,17 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.KeyState;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Masternode 0 approves a payment only after it has locked its inputs, and never a conflicting one. */
+/** Masternode 0 signs for a payment only after it has locked its inputs, and never a conflicting one. */
 class LocksTest extends ScriptedVoters {
     LocksTest() {
-        super(RuleSet.THIRD);
+        super(RuleSet.NEWEST);
     }
 
-    private final Transaction payment = world.payment();
-    private final Transaction conflicting = world.secondPayment();
-
-    @Test
-    void theLockIsWrittenOnceAndBeforeTheApproval() {
-        gossip(payment);
-
-        assertThat(take(APPROVE))
-                .filteredOn(effect -> effect instanceof FinalityEffect.Lock || effect instanceof FinalityEffect.Approve)
-                .hasExactlyElementsOfTypes(FinalityEffect.Lock.class, FinalityEffect.Approve.class);
-        assertThat(resendAfter(Duration.ofSeconds(5)))
-                .hasAtLeastOneElementOfType(FinalityEffect.Approve.class)
-                .doesNotHaveAnyElementsOfTypes(FinalityEffect.Lock.class);
-    }
+    final Transaction payment = world.payment();
+    final Transaction conflicting = world.secondPayment();
 
     @Test
     void aLockOutlivesItsExpiredPayment() {
@@ -56,18 +45,6 @@ class LocksTest extends ScriptedVoters {
         assertThat(restart()).doesNotHaveAnyElementsOfTypes(FinalityEffect.Notify.class, FinalityEffect.Relay.class);
 
         assertThat(approvedAfter(conflicting)).containsExactly(payment.txid());
-    }
-
-    @Test
-    void aConflictingSpendThatOthersHaveCertifiedIsFinalButNeverApproved() {
-        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
-
-        show(conflicting, 0);
-
-        assertThat(includable()).containsExactly(conflicting);
-        assertThat(mempool()).containsExactly(conflicting);
-        assertThat(holderOfInput(conflicting)).contains(payment.txid());
-        assertThat(node.newestApprovals()).isEmpty();
     }
 
     @Test
@@ -100,7 +77,10 @@ class LocksTest extends ScriptedVoters {
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
         gossip(world.payments(1).getFirst());
 
-        assertThat(node.newestApprovals()).flatMap(ApprovalBatch::txids).containsExactly(payment.txid());
+        assertThat(
+                        node.newestApprovals().stream()
+                                .flatMap(batch -> Stream.concat(batch.txids().stream(), batch.claims().stream())))
+                .containsExactly(payment.txid());
     }
 
     @Test

@@ -52,6 +52,9 @@ import java.util.stream.IntStream;
 final class OneApprover {
     static final long COIN = 100_000_000_000_000L;
 
+    /** The output by which a coinbase says that its block settles. */
+    static final TxOutput SETTLES = new TxOutput(0, Bytes.utf8("masternode/3 " + Hash.ZERO.toHex() + " settle"));
+
     private final StubSignatures keys = new StubSignatures();
     private final Signer owner = keys.signer("owner");
     private final Bytes script = Bytes.utf8(Address.of(owner.publicKey(), NetworkType.TESTNET).toString());
@@ -170,9 +173,9 @@ final class OneApprover {
 
     /** Returns a block that settles, as a leader would propose it for the next height. */
     Block closing(Transaction... payments) {
-        TxOutput terms = new TxOutput(0, Bytes.utf8("masternode/3 " + Hash.ZERO.toHex() + " settle"));
+
         List<Transaction> all = new ArrayList<>(List.of(payments));
-        all.addFirst(new Transaction(1, List.of(), List.of(terms), 0, blocks.size()));
+        all.addFirst(new Transaction(1, List.of(), List.of(SETTLES), 0, blocks.size()));
         return new Block(
                 new BlockHeader(
                         RuleSet.FOURTH.number(), blocks.size(), Hash.ZERO, Hash.ZERO, nextSlot.getEpochSecond(), 0),

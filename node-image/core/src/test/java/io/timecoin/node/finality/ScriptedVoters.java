@@ -59,6 +59,15 @@ abstract class ScriptedVoters {
         world.approvals(payment, others).forEach(batch -> take(new FinalityEvent.Approved(batch)));
     }
 
+    /** Lets the node approve the payment with these others, which under rule set 4 takes their claims too. */
+    void approveWithOthers(Transaction payment, int others) {
+        if (world.chain().rules().hasClaims()) {
+            world.claims(payment.txid(), others).forEach(batch -> take(new FinalityEvent.Approved(batch)));
+            take(APPROVE);
+        }
+        approveAtOthers(payment, others);
+    }
+
     /** A peer sends the payment with a certificate of this set. */
     List<FinalityEffect> show(Transaction payment, long set) {
         return take(new FinalityEvent.Certified(world.certificate(payment, set), Optional.of(payment)));

@@ -10,6 +10,7 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoSource;
+import io.timecoin.node.core.consensus.ReplacedStore;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
@@ -21,6 +22,7 @@ import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
+import io.timecoin.node.simulation.Violation;
 import io.timecoin.node.step.Slices;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +46,10 @@ final class SimulatedApprover implements FinalityChain {
     private int height;
     private int silentBelow;
     private boolean wasMember;
+
+    /** The head at which it has last judged a closing block. */
+    private int judgedAt = -1;
+
     private HeardReports reports;
     private Optional<Finality> finality = Optional.empty();
 
@@ -69,10 +75,11 @@ final class SimulatedApprover implements FinalityChain {
         return height;
     }
 
-    /** The simulated chain has one branch, so no block needs comparing. */
     @Override
     public Optional<Hash> blockHash(long at) {
-        return Optional.empty();
+        return at == 0
+                ? Optional.of(FinalityWorld.CHAIN)
+                : world.block(Math.toIntExact(at) - 1).filter(_ -> at <= height).map(Block::hash);
     }
 
     Optional<Utxo> unspent(OutPoint outpoint) {
@@ -106,9 +113,31 @@ final class SimulatedApprover implements FinalityChain {
         silentBelow = known;
     }
 
+    /** Crashes the node and runs {@code time-node resync}. */
+    void resync() {
+        crash();
+        ReplacedStore old =
+                new ReplacedStore(
+                        new ReplacedStore.Head.At(height, blockHash(height).orElseThrow()),
+                        set(),
+                        0,
+                        0,
+                        ReplacedStore.Loss.NOTHING);
+        long through = disk.keepOnlySigningState(old, FinalityWorld.CHAIN, height).abstainsThrough();
+        unspent.clear();
+        unspent.putAll(world.genesis());
+        height = 0;
+        silentBelow = through == 0 ? 0 : Math.toIntExact(through + 1);
+    }
+
     /** Returns the latest set for which it has completed the lock handover. */
     long adopted() {
         return disk.adopted();
+    }
+
+    /** Returns the height that it must reach before it approves. */
+    int silentBelow() {
+        return silentBelow;
     }
 
     boolean wasMember() {
@@ -179,6 +208,25 @@ final class SimulatedApprover implements FinalityChain {
                 .filter(transaction -> unspent.keySet().containsAll(transaction.spends()))
                 .limit(1)
                 .toList();
+    }
+
+    /** Returns the payments of its closing block; empty if it can propose none. */
+    Optional<List<Transaction>> closingContent() {
+        return finality.filter(machine -> machine.stance(world.now()).isAble())
+                .flatMap(Finality::closingContent)
+                .map(BlockContent::transactions);
+    }
+
+    /** Pauses, and then judges the block. */
+    boolean supportsClosing(Block block) {
+        if (finality.filter(machine -> machine.stance(world.now()).isAble()).isEmpty()) {
+            return false;
+        }
+        judgedAt = height;
+        if (defect != FinalityDefect.NO_PAUSE) {
+            take(new FinalityEvent.Paused());
+        }
+        return finality.orElseThrow().judge(block).coversDebts() || defect == FinalityDefect.DEBTS_IGNORED;
     }
 
     boolean agreesTo(Block block) {
@@ -255,7 +303,11 @@ final class SimulatedApprover implements FinalityChain {
     }
 
     private void store(FinalityEffect effect) {
-        if (!(effect instanceof FinalityEffect.Lock) || defect != FinalityDefect.LOCKS_NOT_PERSISTED) {
+        boolean isLock =
+                effect instanceof FinalityEffect.Lock
+                        || effect instanceof FinalityEffect.Claim
+                        || effect instanceof FinalityEffect.Owe;
+        if (!isLock || defect != FinalityDefect.LOCKS_NOT_PERSISTED) {
             Disks.write(disk, effect);
         }
     }
@@ -264,7 +316,6 @@ final class SimulatedApprover implements FinalityChain {
         switch (effect) {
             case FinalityEffect.Lock _,
                     FinalityEffect.Contest _,
-                    FinalityEffect.Claim _,
                     FinalityEffect.Owe _,
                     FinalityEffect.Pause _,
                     FinalityEffect.DeletePayment _,
@@ -279,6 +330,8 @@ final class SimulatedApprover implements FinalityChain {
                     FinalityEffect.LateConflict _,
                     FinalityEffect.Answer _,
                     FinalityEffect.Notify _ -> {}
+            case FinalityEffect.Claim _ ->
+                    Violation.require(judgedAt != height, "a voter claims a coin after it has judged a closing block");
             case FinalityEffect.Adopted(long set) -> world.adopted(key(), set);
             case FinalityEffect.FoundEvidence(var evidence) -> world.convicted(evidence.signer());
             case FinalityEffect.Keep(FinalityCertificate certificate) -> world.kept(certificate);
@@ -301,14 +354,21 @@ final class SimulatedApprover implements FinalityChain {
         }
     }
 
-    /** A faulty masternode approves every transaction that it knows. */
+    /** A faulty masternode claims and approves every transaction that it knows. */
     private void approve(ApprovalBatch batch) {
-        ApprovalBatch said =
-                world.isFaulty(this) || defect == FinalityDefect.APPROVES_TWICE
-                        ? ApprovalBatch.sign(FinalityWorld.CHAIN, set(), world.heardOf(), signer)
-                        : batch;
-        world.approved(said);
-        world.broadcast(this, new FinalityEvent.Approved(said));
+        if (!world.isFaulty(this) && defect != FinalityDefect.APPROVES_TWICE) {
+            send(batch);
+            return;
+        }
+        send(ApprovalBatch.sign(FinalityWorld.CHAIN, set(), world.heardOf(), signer));
+        if (rules().hasClaims()) {
+            send(ApprovalBatch.sign(FinalityWorld.CHAIN, set(), List.of(), world.heardOf(), signer));
+        }
+    }
+
+    private void send(ApprovalBatch batch) {
+        world.approved(batch);
+        world.broadcast(this, new FinalityEvent.Approved(batch));
     }
 
     @Override
@@ -333,7 +393,12 @@ final class SimulatedApprover implements FinalityChain {
 
     @Override
     public RuleSet rules() {
-        return RuleSet.FIRST;
+        return world.inForce();
+    }
+
+    @Override
+    public long firstOpenSet() {
+        return rules().hasClaims() ? set() : 0;
     }
 
     @Override

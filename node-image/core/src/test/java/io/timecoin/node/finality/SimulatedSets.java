@@ -101,13 +101,14 @@ final class SimulatedSets {
             case FinalityEvent.Certified(FinalityCertificate certificate, _) ->
                     node.setOf(certificate.set()).isPresent()
                             && verifier(certificate.set()).faultOf(certificate).isEmpty();
+            case FinalityEvent.Claimed(var claims, _) ->
+                    claims.set() == node.set() && verifier(claims.set()).faultOf(claims).isEmpty();
             case FinalityEvent.Started _,
                     FinalityEvent.Submitted _,
                     FinalityEvent.Gossiped _,
                     FinalityEvent.Committed _,
                     FinalityEvent.Recovered _,
                     FinalityEvent.StandingChanged _,
-                    FinalityEvent.Claimed _,
                     FinalityEvent.Paused _,
                     FinalityEvent.Intended _,
                     FinalityEvent.Named _,
@@ -140,11 +141,21 @@ final class SimulatedSets {
         if (members.size() < Membership.LEAST || 3 * wrong >= members.size()) {
             return before;
         }
+        return next(new MemberSet(members));
+    }
+
+    /** Begins a new set of the same voters. */
+    Membership settled() {
+        return next(newest().set());
+    }
+
+    private Membership next(MemberSet voters) {
+        Membership before = newest();
         List<MemberSet> earlier = new ArrayList<>(before.earlier());
         earlier.add(before.set());
         return new Membership(
                 before.number() + 1,
-                new MemberSet(members),
+                voters,
                 earlier.subList(Math.max(0, earlier.size() - Membership.KEPT), earlier.size()),
                 List.of(),
                 new TreeMap<>());

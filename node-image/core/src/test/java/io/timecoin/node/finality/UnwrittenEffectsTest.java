@@ -8,6 +8,7 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -19,10 +20,13 @@ import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.step.Step;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The event loop writes once for many steps, so no decision may wait for the store to show an earlier effect. */
 class UnwrittenEffectsTest {
@@ -30,11 +34,12 @@ class UnwrittenEffectsTest {
     private static final FinalityEvent TAKEOVER = new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER);
     private static final FinalityEvent APPROVE = new FinalityEvent.TimerFired(FinalityTimer.APPROVE);
 
-    private final OneApprover world = new OneApprover(RuleSet.THIRD);
-    private final Finality node = world.finality;
+    private final OneApprover world = new OneApprover(RuleSet.NEWEST);
+    private Finality node = world.finality;
 
     @Test
     void theTakeoverSeesAPaymentThatArrivesInTheTickThatCompletesTheReports() {
+        underRuleSet3();
         Transaction payment = world.payment();
         Transaction conflicting = world.secondPayment();
         tick(new FinalityEvent.Submitted(0, conflicting), APPROVE);
@@ -53,6 +58,7 @@ class UnwrittenEffectsTest {
     /** The store deletes the loser with that block. A report that lists it could never be completed. */
     @Test
     void aReportOmitsAPaymentThatLostInTheLastBlockOfItsSet() {
+        underRuleSet3();
         tick(new FinalityEvent.Submitted(0, world.secondPayment()), APPROVE);
         world.beginSet(5);
 
@@ -79,6 +85,7 @@ class UnwrittenEffectsTest {
 
     @Test
     void aLockCountsHoweverManyFollowInItsTick() {
+        underRuleSet3();
         Transaction payment = world.payment();
         BufferedStore store = new BufferedStore(world.chain(), world.disk, stepAtNow());
         List<TxInput> many =
@@ -93,7 +100,8 @@ class UnwrittenEffectsTest {
     }
 
     @Test
-    void readsShowTheSameBeforeAndAfterTheWrite() {
+    void oldLocksAndReportsReadTheSameBeforeAndAfterTheWrite() {
+        underRuleSet3();
         List<Transaction> payments = world.payments(4);
         List<ReportedPayment> reported = payments.stream().map(UnwrittenEffectsTest::unchecked).toList();
         world.disk.saveLocks(payments.get(0), 1);
@@ -152,6 +160,7 @@ class UnwrittenEffectsTest {
 
     @Test
     void aPaymentThatLostInAnUnwrittenBlockContestsNothing() {
+        underRuleSet3();
         Transaction payment = world.payment();
         Transaction winner = world.payments(1).getFirst();
         world.disk.saveLocks(
@@ -179,6 +188,7 @@ class UnwrittenEffectsTest {
 
     @Test
     void aPaymentKeepsWaitingForItsParentThroughTwoTakeoversInOneTick() {
+        underRuleSet3();
         Transaction child = world.paymentAfter(world.payment());
         world.beginSet(5);
         world.beginSet(4);
@@ -189,6 +199,81 @@ class UnwrittenEffectsTest {
                 new FinalityEvent.Recovered(2, List.of(), List.of()));
 
         assertThat(world.disk.reportedPayments()).extracting(ReportedPayment::transaction).containsExactly(child);
+    }
+
+    @Test
+    void aPauseCountsInItsOwnTick() {
+        Transaction payment = world.payment();
+
+        List<FinalityEffect> effects =
+                tick(new FinalityEvent.Submitted(0, payment), new FinalityEvent.Paused(), APPROVE);
+
+        assertThat(effects).doesNotHaveAnyElementsOfTypes(FinalityEffect.Claim.class, FinalityEffect.Approve.class);
+    }
+
+    @Test
+    void aClosingBlockMustHoldAPaymentThatWasApprovedInItsTick() {
+        Transaction payment = world.payment();
+        node.step(new FinalityEvent.Submitted(0, payment), NOW);
+        world.claims(payment.txid(), 3).forEach(batch -> node.step(new FinalityEvent.Approved(batch), NOW));
+        assertThat(node.step(APPROVE, NOW)).anyMatch(approves(payment));
+
+        node.step(new FinalityEvent.Paused(), NOW);
+
+        assertThat(node.judge(world.closing()).coversDebts()).isFalse();
+        assertThat(node.judge(world.closing(payment)).coversDebts()).isTrue();
+    }
+
+    @Test
+    void aCoinIsFreeInTheTickOfTheClosingBlockAndItsNewClaimIsKept() {
+        Transaction payment = world.payment();
+        Transaction rival = world.secondPayment();
+        tick(new FinalityEvent.Submitted(0, payment), APPROVE, new FinalityEvent.Gossiped(rival, false));
+
+        tick(world.close(), new FinalityEvent.Submitted(0, rival), APPROVE);
+
+        assertThat(world.disk.pending()).containsExactly(rival);
+        assertThat(world.disk.lock(rival.spends().getFirst()).map(OutputLock::txid)).contains(rival.txid());
+    }
+
+    @ParameterizedTest(name = "with a closing block: {0}")
+    @ValueSource(booleans = {false, true})
+    void claimsAndDebtsReadTheSameBeforeAndAfterTheWrite(boolean closes) {
+        List<Transaction> payments = world.payments(4);
+        world.disk.claim(payments.get(0), 0, 1);
+        world.disk.claim(payments.get(1), 0, 1);
+        world.disk.saveRival(payments.get(0).txid(), Hash.ZERO);
+        Step<FinalityEffect> step = stepAtNow();
+        BufferedStore store = new BufferedStore(world.chain(), world.disk, step);
+        Supplier<List<?>> reads =
+                () ->
+                        List.of(
+                                store.pending().map(Transaction::txid).sorted().toList(),
+                                store.pause(),
+                                payments.stream().map(payment -> store.rival(payment.txid())).toList(),
+                                payments.stream().map(payment -> store.transaction(payment.txid())).toList(),
+                                payments.stream().map(payment -> store.lock(payment.spends().getFirst())).toList());
+
+        store.owe(payments.get(1), Optional.empty());
+        store.claim(payments.get(2));
+        store.pauseForClosing();
+        if (closes) {
+            world.close();
+            store.forgetPayments();
+        }
+        store.claim(payments.get(3));
+        store.saveRival(payments.get(3).txid(), Hash.ZERO);
+        List<?> before = reads.get();
+        world.store(step.end());
+        store.written();
+
+        assertThat(reads.get()).isEqualTo(before);
+        assertThat(store.pending()).containsExactlyInAnyOrderElementsOf(payments.subList(closes ? 3 : 0, 4));
+    }
+
+    private void underRuleSet3() {
+        world.activate(RuleSet.THIRD);
+        node = world.restarted();
     }
 
     private static ReportedPayment unchecked(Transaction payment) {

@@ -56,6 +56,7 @@ class RecoveryTrackerTest {
                     2,
                     NetworkType.TESTNET.genesisTime(),
                     AdmissionRule.CLOSED,
+                    RuleSet.NEWEST,
                     voters.stream()
                             .map(voter ->
                                     new Member(
@@ -164,7 +165,7 @@ class RecoveryTrackerTest {
     @Test
     void consensusCannotDecideARecoveryBlock() {
         Block block = record(first.declare(1)).plan(genesis, keys).blocks().getLast();
-        TransactionRules rules = new TransactionRules(genesis.type(), genesis.hash(), keys).under(RuleSet.THIRD);
+        TransactionRules rules = new TransactionRules(genesis.type(), genesis.hash(), keys).under(genesis.rules());
 
         assertThat(
                         new BlockRules(genesis, rules)

@@ -34,6 +34,7 @@ import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.recovery.RecoveryState;
@@ -75,6 +76,8 @@ final class StoreWrites {
                     NetworkType.TESTNET,
                     2,
                     1_764_547_200,
+                    AdmissionRule.CLOSED,
+                    RuleSet.NEWEST,
                     List.of(new Member(KEY, MasternodeTier.FREE, OWNER, "free-0")),
                     Collections.nCopies(COINS, new Genesis.Allocation(OWNER, COIN)));
 
@@ -278,7 +281,7 @@ final class StoreWrites {
     Write.Commit nextCommit(List<Transaction> payments) {
         Block block =
                 BlockBuilder.next(
-                        GENESIS, model.head(), model.membership(), new BlockTerms(RuleSet.FIRST), payments, 0);
+                        GENESIS, model.head(), model.membership(), new BlockTerms(RuleSet.NEWEST), payments, 0);
         List<UtxoChange> changes = TransactionEffects.of(block, model::unspent).orElseThrow();
         ChainState after = model.head().after(block, changes);
         return new Write.Commit(new CertifiedBlock(block, certificate(after)), after, changes, Optional.empty());

@@ -7,12 +7,14 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -39,6 +41,8 @@ abstract class SyncFixture {
                     NetworkType.TESTNET,
                     2,
                     1_764_547_200,
+                    AdmissionRule.CLOSED,
+                    RuleSet.NEWEST,
                     List.of(new Member(VOTER, MasternodeTier.FREE, "TIME0reward", "free-0")),
                     List.of());
 

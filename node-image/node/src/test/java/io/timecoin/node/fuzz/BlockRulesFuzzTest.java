@@ -8,7 +8,6 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeException;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
-import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.ChainState;
@@ -18,6 +17,7 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
@@ -38,6 +38,8 @@ class BlockRulesFuzzTest {
                     NetworkType.TESTNET,
                     2,
                     1_764_547_200,
+                    AdmissionRule.CLOSED,
+                    RuleSet.NEWEST,
                     List.of(
                             new Member(
                                     new PublicKey(Bytes.fromHex("11".repeat(32))),
@@ -51,10 +53,7 @@ class BlockRulesFuzzTest {
             new BlockRules(GENESIS, new TransactionRules(GENESIS.type(), GENESIS.hash(), (_, _, _) -> false));
     private static final Block RIGHT = BlockBuilder.next(GENESIS, TIP, GENESIS.memberSet());
 
-    /**
-     * With an empty mempool, the only valid next block is the one of the current or next rule set. No other block makes
-     * the rules throw.
-     */
+    /** With an empty mempool, changed bytes give no other valid block. None makes the rules throw. */
     @FuzzTest(maxDuration = "30m")
     void aChangedBlockIsInvalidForAReason(FuzzedDataProvider data) {
         byte[] image = Bincode.encode(RIGHT).toArray();
@@ -68,29 +67,14 @@ class BlockRulesFuzzTest {
             return;
         }
         switch (check(block)) {
-            case BlockVerdict.Valid _ -> assertThat(block).isIn(RIGHT, underNextRules());
-            case BlockVerdict.Invalid invalid ->
-                    assertThat(block).as("refused as %s", invalid).isNotIn(RIGHT, underNextRules());
+            case BlockVerdict.Valid _ -> assertThat(block).isEqualTo(RIGHT);
+            case BlockVerdict.Invalid invalid -> assertThat(block).as("refused as %s", invalid).isNotEqualTo(RIGHT);
         }
     }
 
     @Test
     void theUnchangedBlockIsValid() {
         assertThat(check(Bincode.decodeBlock(Bincode.encode(RIGHT)))).isInstanceOf(BlockVerdict.Valid.class);
-    }
-
-    private static Block underNextRules() {
-        BlockHeader header = RIGHT.header();
-        return new Block(
-                new BlockHeader(
-                        RuleSet.SECOND.number(),
-                        header.height(),
-                        header.previousHash(),
-                        header.merkleRoot(),
-                        header.timestamp(),
-                        header.blockReward()),
-                RIGHT.transactions(),
-                RIGHT.masternodeRewards());
     }
 
     private static BlockVerdict check(Block block) {

@@ -43,6 +43,7 @@ import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.RepairedStore;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipCodec;
@@ -158,7 +159,15 @@ class NodeParsersTest extends ParsersContract {
     private static Genesis genesis() {
         PublicKey key = new Ed25519().signer(Bytes.fromHex(HEX)).publicKey();
         Member member = new Member(key, MasternodeTier.FREE, Address.of(key, NetworkType.TESTNET).toString(), "free-0");
-        return new Genesis("fuzz", NetworkType.TESTNET, 2, 1_764_547_200, List.of(member), List.of());
+        return new Genesis(
+                "fuzz",
+                NetworkType.TESTNET,
+                2,
+                1_764_547_200,
+                AdmissionRule.CLOSED,
+                RuleSet.NEWEST,
+                List.of(member),
+                List.of());
     }
 
     private static Parser tlsKey() {

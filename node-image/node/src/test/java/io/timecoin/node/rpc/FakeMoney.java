@@ -31,6 +31,7 @@ import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.SubmissionOutcome;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -77,7 +78,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     private volatile List<Utxo> rewards = List.of();
     private volatile List<TransactionLocation> history = List.of(FIRST);
     private volatile Optional<OutputLock> lock = Optional.empty();
-    private volatile RuleSet rules = RuleSet.FIRST;
+    private volatile RuleSet rules = RuleSet.NEWEST;
     private volatile CountDownLatch finish = new CountDownLatch(0);
     private final MemoryFinalityStore store = new MemoryFinalityStore();
     private final Map<OutPoint, UtxoState> spent = new HashMap<>();
@@ -107,9 +108,15 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
                         .toList();
     }
 
-    /** Stores a locked payment that is not in the mempool. */
+    /** Stores a claimed payment that is not in the mempool. */
     public void storeLocked(Transaction payment) {
-        store.saveLocks(payment, NOW.getEpochSecond());
+        store.claim(payment, 0, NOW.getEpochSecond());
+    }
+
+    /** Starts the node on a store with an approved payment. */
+    public void startWithDebt(Transaction payment) {
+        store.approve(payment, 0, NOW.getEpochSecond(), Optional.empty());
+        finality.step(new FinalityEvent.Started(), NOW);
     }
 
     /** Records that a block has spent the coin with this payment. */
@@ -132,7 +139,14 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
 
     Genesis genesis() {
         return new Genesis(
-                "test", NetworkType.TESTNET, 2, 1_764_547_200, List.of(FakeNode.GOLD, FakeNode.FREE), List.of());
+                "test",
+                NetworkType.TESTNET,
+                2,
+                1_764_547_200,
+                AdmissionRule.CLOSED,
+                RuleSet.NEWEST,
+                List.of(FakeNode.GOLD, FakeNode.FREE),
+                List.of());
     }
 
     /** Makes reads of the outputs block until {@link #finishReading}. */
@@ -271,8 +285,9 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
         lock = Optional.of(new OutputLock(txid, NOW.getEpochSecond(), set, false));
     }
 
-    /** Locks the coin for a transaction that has left the mempool. */
+    /** Goes back to rule set 3, and locks the coin for a transaction that has left the mempool. */
     public void lockFor(Hash txid) {
+        rules = RuleSet.THIRD;
         lock = Optional.of(new OutputLock(txid, NOW.getEpochSecond()));
     }
 

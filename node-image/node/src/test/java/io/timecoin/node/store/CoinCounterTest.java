@@ -7,7 +7,6 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.LittleEndian;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
@@ -140,7 +139,7 @@ class CoinCounterTest {
 
     @Test
     void aCountIsNotContinuedAcrossPrunedBlocks() {
-        store.write(List.of(chain.nextUnder(RuleSet.NEWEST)));
+
         give(OWNER, MANY);
         CoinCount before = count(CoinCount.NONE);
         pay(1);

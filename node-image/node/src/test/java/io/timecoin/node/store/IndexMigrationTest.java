@@ -2,10 +2,12 @@ package io.timecoin.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.query.TransactionLocation;
@@ -24,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class IndexMigrationTest {
     @TempDir private Path directory;
-    private final TestChain chain = new TestChain();
+    private final TestChain chain = TestChain.under(RuleSet.FIRST, AdmissionRule.CLOSED);
     private final TestPayments payments = new TestPayments(chain, 1);
 
     private ChainStore open(String name) {

@@ -11,12 +11,14 @@ import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.store.backup.Backup;
@@ -47,7 +49,16 @@ class StoreSizeTest {
                                     Address.of(key, NetworkType.TESTNET).toString(),
                                     "free-" + key.toHex().substring(0, 4)))
                     .toList();
-    private final Genesis genesis = new Genesis("size", NetworkType.TESTNET, 2, 1_764_547_200, members, List.of());
+    private final Genesis genesis =
+            new Genesis(
+                    "size",
+                    NetworkType.TESTNET,
+                    2,
+                    1_764_547_200,
+                    AdmissionRule.CLOSED,
+                    RuleSet.NEWEST,
+                    members,
+                    List.of());
 
     @Test
     @Tag("slow")

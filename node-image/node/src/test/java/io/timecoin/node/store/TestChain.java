@@ -63,15 +63,21 @@ public final class TestChain {
     }
 
     public TestChain(String network, AdmissionRule admission) {
-        this(network, admission, "TIME0reward");
+        this(network, admission, RuleSet.NEWEST, "TIME0reward");
+    }
+
+    /** A chain that begins under an earlier rule set. */
+    public static TestChain under(RuleSet first, AdmissionRule admission) {
+        return new TestChain("test", admission, first, "TIME0reward");
     }
 
     /** A chain whose genesis a node accepts from a file. */
     static TestChain withValidRewardAddress() {
-        return new TestChain("test", AdmissionRule.CLOSED, Address.of(KEY, NetworkType.TESTNET).toString());
+        return new TestChain(
+                "test", AdmissionRule.CLOSED, RuleSet.NEWEST, Address.of(KEY, NetworkType.TESTNET).toString());
     }
 
-    private TestChain(String network, AdmissionRule admission, String rewardAddress) {
+    private TestChain(String network, AdmissionRule admission, RuleSet first, String rewardAddress) {
         genesis =
                 new Genesis(
                         network,
@@ -79,6 +85,7 @@ public final class TestChain {
                         2,
                         1_764_547_200,
                         admission,
+                        first,
                         List.of(new Member(KEY, MasternodeTier.FREE, rewardAddress, "free-0")),
                         List.of());
         membership = Membership.genesis(genesis.memberSet());
@@ -144,13 +151,16 @@ public final class TestChain {
             ChainState state = ChainState.genesis(genesis);
             commit = commit(genesis.block(), state, changes(genesis.block()));
         } else {
-            RuleSet rules = RuleSet.of(commits.getLast().block().block().header()).orElseThrow();
-            Block block = BlockBuilder.next(genesis, head(), membership, new BlockTerms(rules), List.of(), 0);
+            Block block = BlockBuilder.next(genesis, head(), membership, terms(), List.of(), 0);
             List<UtxoChange> changes = Stream.concat(changes(block).stream(), Stream.of(more)).toList();
             commit = commit(block, head().after(block, changes), changes);
         }
         commits.add(commit);
         return commit;
+    }
+
+    private BlockTerms terms() {
+        return new BlockTerms(genesis.rulesAfter(commits.getLast().block().block().header()).orElseThrow());
     }
 
     /** The statement of the first masternode as the only survivor. */
@@ -207,8 +217,7 @@ public final class TestChain {
                         List.of(new TxOutput(utxo.value() - FEE, receiver)),
                         0,
                         0);
-        Block block =
-                BlockBuilder.next(genesis, head(), membership, new BlockTerms(RuleSet.FIRST), List.of(payment), FEE);
+        Block block = BlockBuilder.next(genesis, head(), membership, terms(), List.of(payment), FEE);
         List<UtxoChange> changes = new ArrayList<>(changes(block));
         changes.add(new UtxoChange.Spent(utxo));
         Write.Commit commit = commit(block, head().after(block, changes), changes);
@@ -216,16 +225,16 @@ public final class TestChain {
         return commit;
     }
 
-    /** The next block, which activates this rule set. */
-    public Write.Commit nextUnder(RuleSet rules) {
-        Block block = BlockBuilder.next(genesis, head(), membership, new BlockTerms(rules), List.of(), 0);
+    /** The next block, which settles. */
+    public Write.Commit nextSettling() {
+        Block block = BlockBuilder.next(genesis, head(), membership, BlockTerms.settling(RuleSet.NEWEST), List.of(), 0);
         commits.add(commit(block, head().after(block, changes(block)), changes(block)));
         return commits.getLast();
     }
 
     /** The next block, with transactions that spend these outputs. */
     Write.Commit nextWith(List<Transaction> payments, List<Utxo> spent) {
-        Block block = BlockBuilder.next(genesis, head(), membership, new BlockTerms(RuleSet.FIRST), payments, 0);
+        Block block = BlockBuilder.next(genesis, head(), membership, terms(), payments, 0);
         List<UtxoChange> changes = new ArrayList<>(changes(block));
         spent.forEach(utxo -> changes.add(new UtxoChange.Spent(utxo)));
         Write.Commit commit = commit(block, head().after(block, changes), changes);

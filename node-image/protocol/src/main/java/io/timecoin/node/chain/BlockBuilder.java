@@ -17,9 +17,9 @@ public final class BlockBuilder {
 
     private BlockBuilder() {}
 
-    /** Builds the next block under rule set 1, with only a coinbase that pays the given masternodes. */
+    /** Builds the next block under the chain's first rule set, with only a coinbase that pays the given masternodes. */
     public static Block next(Genesis genesis, ChainState state, MemberSet members) {
-        return next(genesis, state, Membership.genesis(members), new BlockTerms(RuleSet.FIRST), List.of(), 0);
+        return next(genesis, state, Membership.genesis(members), new BlockTerms(genesis.rules()), List.of(), 0);
     }
 
     /**

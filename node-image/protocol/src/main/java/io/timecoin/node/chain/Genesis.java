@@ -67,29 +67,6 @@ public record Genesis(
         supply(allocations);
     }
 
-    /** Creates the genesis of a chain that begins under rule set 1. */
-    public Genesis(
-            String network,
-            NetworkType type,
-            int blockIntervalSeconds,
-            long genesisTime,
-            AdmissionRule admission,
-            List<Member> members,
-            List<Allocation> allocations) {
-        this(network, type, blockIntervalSeconds, genesisTime, admission, RuleSet.FIRST, members, allocations);
-    }
-
-    /** Creates the genesis of a closed chain, whose masternodes never change, under rule set 1. */
-    public Genesis(
-            String network,
-            NetworkType type,
-            int blockIntervalSeconds,
-            long genesisTime,
-            List<Member> members,
-            List<Allocation> allocations) {
-        this(network, type, blockIntervalSeconds, genesisTime, AdmissionRule.CLOSED, members, allocations);
-    }
-
     /** Returns the settings as canonical single-line JSON. */
     public String toJson() {
         return GenesisJson.write(this);

@@ -38,9 +38,9 @@ public final class TransactionRules {
         this(network, chainId, AdmissionRule.CLOSED, verifier);
     }
 
-    /** Creates the rules under rule set 1, with which every chain starts. */
+    /** Creates the rules under the newest rule set; {@link #under} selects another. */
     public TransactionRules(NetworkType network, Hash chainId, AdmissionRule admission, SignatureVerifier verifier) {
-        this(network, chainId, admission, verifier, RuleSet.FIRST);
+        this(network, chainId, admission, verifier, RuleSet.NEWEST);
     }
 
     /**

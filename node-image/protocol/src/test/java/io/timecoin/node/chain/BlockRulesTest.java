@@ -128,7 +128,7 @@ class BlockRulesTest {
         assertRefused(
                 withHeader(
                         new BlockHeader(
-                                1,
+                                GENESIS.rules().number(),
                                 header.height(),
                                 header.previousHash(),
                                 Hash.ZERO,
@@ -144,7 +144,7 @@ class BlockRulesTest {
         assertRefused(
                 withHeader(
                         new BlockHeader(
-                                1,
+                                GENESIS.rules().number(),
                                 header.height(),
                                 header.previousHash(),
                                 header.merkleRoot(),
@@ -205,8 +205,9 @@ class BlockRulesTest {
 
     @Test
     void aBodyMustFitTheRuleSetThatItsHeaderNames() {
-        assertThat(BlockRules.faultOfBody(withVersion(99))).contains("its rule set 99 needs a later release");
-        assertThat(BlockRules.faultOfBody(withVersion(RuleSet.THIRD.number())))
+        assertThat(BlockRules.faultOfBody(withVersion(NEXT, 99))).contains("its rule set 99 needs a later release");
+        Block old = BlockBuilder.next(TestGenesis.ofFour(RuleSet.FIRST), STATE, MEMBERS);
+        assertThat(BlockRules.faultOfBody(withVersion(old, RuleSet.THIRD.number())))
                 .as("without a commitment to the membership")
                 .isPresent();
     }
@@ -229,14 +230,19 @@ class BlockRulesTest {
 
     private static BlockHeader header(long height, Hash previousHash, long timestamp) {
         return new BlockHeader(
-                1, height, previousHash, NEXT.header().merkleRoot(), timestamp, NEXT.header().blockReward());
+                GENESIS.rules().number(),
+                height,
+                previousHash,
+                NEXT.header().merkleRoot(),
+                timestamp,
+                NEXT.header().blockReward());
     }
 
     private static Block withTransactions(List<Transaction> transactions) {
         BlockHeader header = NEXT.header();
         return new Block(
                 new BlockHeader(
-                        1,
+                        GENESIS.rules().number(),
                         header.height(),
                         header.previousHash(),
                         Merkle.rootOf(transactions),
@@ -246,16 +252,18 @@ class BlockRulesTest {
                 NEXT.masternodeRewards());
     }
 
-    private static Block withVersion(int version) {
-        BlockHeader header = NEXT.header();
-        return withHeader(
+    private static Block withVersion(Block block, int version) {
+        BlockHeader header = block.header();
+        return new Block(
                 new BlockHeader(
                         version,
                         header.height(),
                         header.previousHash(),
                         header.merkleRoot(),
                         header.timestamp(),
-                        header.blockReward()));
+                        header.blockReward()),
+                block.transactions(),
+                block.masternodeRewards());
     }
 
     private static Block padded(int bytes) {

@@ -38,7 +38,7 @@ class BlockSpendsTest {
                         GENESIS,
                         STATE,
                         Membership.genesis(MEMBERS),
-                        new BlockTerms(RuleSet.FIRST),
+                        new BlockTerms(RuleSet.NEWEST),
                         List.of(first, second),
                         2_000_000);
 
@@ -62,7 +62,7 @@ class BlockSpendsTest {
                 List.of(spend(alice, coin.outpoint(), 9_000_000), spend(alice, coin.outpoint(), 8_000_000));
         Block block =
                 BlockBuilder.next(
-                        GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.FIRST), spends, 3_000_000);
+                        GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.NEWEST), spends, 3_000_000);
 
         assertThat(((Invalid) check(block, only(coin))).code()).isEqualTo(Violation.INVALID_TRANSACTION);
     }
@@ -149,7 +149,7 @@ class BlockSpendsTest {
     void feesThatNobodyPaidAreNotPaidOut() {
         Block block =
                 BlockBuilder.next(
-                        GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.FIRST), List.of(), 1);
+                        GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.NEWEST), List.of(), 1);
 
         assertThat(((Invalid) check(block, _ -> Optional.empty())).code()).isEqualTo(Violation.WRONG_BLOCK_REWARD);
     }
@@ -173,7 +173,7 @@ class BlockSpendsTest {
 
     private static Block blockOf(List<Transaction> spends, long fees) {
         return BlockBuilder.next(
-                GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.FIRST), spends, fees);
+                GENESIS, STATE, Membership.genesis(MEMBERS), new BlockTerms(RuleSet.NEWEST), spends, fees);
     }
 
     private static Utxo coin(Signer owner, long value) {

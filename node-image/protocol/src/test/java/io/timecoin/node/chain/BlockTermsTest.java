@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BlockTermsTest {
-    private static final Genesis CLOSED = TestGenesis.ofFour();
+    private static final Genesis CLOSED = TestGenesis.ofFour(RuleSet.FIRST);
     private static final Genesis OPEN = open(CLOSED.members());
     private static final PublicKey ABSENT = CLOSED.members().getFirst().publicKey();
     private static final BlockTerms REMOVAL =
@@ -221,7 +221,8 @@ class BlockTermsTest {
     }
 
     private static Genesis open(List<Member> members) {
-        return new Genesis("open", CLOSED.type(), 2, CLOSED.genesisTime(), AdmissionRule.FREE, members, List.of());
+        return new Genesis(
+                "open", CLOSED.type(), 2, CLOSED.genesisTime(), AdmissionRule.FREE, CLOSED.rules(), members, List.of());
     }
 
     private static Block block(Genesis genesis, BlockTerms terms) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class GenesisTest {
     private static final Genesis GENESIS = TestGenesis.ofFour();
+    private static final Genesis FIRST = TestGenesis.ofFour(RuleSet.FIRST);
 
     @Test
     void settingsAreReadAsTheyWereWritten() {
@@ -30,6 +31,8 @@ class GenesisTest {
                         GENESIS.type(),
                         GENESIS.blockIntervalSeconds(),
                         GENESIS.genesisTime(),
+                        AdmissionRule.CLOSED,
+                        GENESIS.rules(),
                         GENESIS.members().reversed(),
                         GENESIS.allocations());
         String spaced = reordered.toJson().replace(",", " ,\n ");
@@ -45,6 +48,8 @@ class GenesisTest {
                         GENESIS.type(),
                         GENESIS.blockIntervalSeconds() + 1,
                         GENESIS.genesisTime(),
+                        AdmissionRule.CLOSED,
+                        GENESIS.rules(),
                         GENESIS.members(),
                         GENESIS.allocations());
 
@@ -129,11 +134,11 @@ class GenesisTest {
     void aGenesisWithoutARuleSetMeansTheFirstAndAnotherIsAnotherChain() {
         Genesis newest = Genesis.parse(with("\"rule_set\":3"));
 
-        assertThat(GENESIS.toJson()).doesNotContain("rule_set");
-        assertThat(Genesis.parse(GENESIS.toJson()).rules()).isEqualTo(RuleSet.FIRST);
+        assertThat(FIRST.toJson()).doesNotContain("rule_set");
+        assertThat(Genesis.parse(FIRST.toJson()).rules()).isEqualTo(RuleSet.FIRST);
         assertThat(Genesis.parse(newest.toJson()).rules()).isEqualTo(RuleSet.THIRD);
         assertThat(newest.rulesAfter(newest.block().header())).contains(RuleSet.THIRD);
-        assertThat(newest.hash()).isNotEqualTo(GENESIS.hash());
+        assertThat(newest.hash()).isNotEqualTo(FIRST.hash());
     }
 
     @Test
@@ -157,6 +162,6 @@ class GenesisTest {
     }
 
     private static String with(String fields) {
-        return "{" + fields + "," + GENESIS.toJson().substring(1);
+        return "{" + fields + "," + FIRST.toJson().substring(1);
     }
 }

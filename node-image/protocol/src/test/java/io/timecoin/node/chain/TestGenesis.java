@@ -3,6 +3,7 @@ package io.timecoin.node.chain;
 import io.timecoin.node.Vectors;
 import io.timecoin.node.chain.Genesis.Allocation;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import java.util.List;
@@ -13,6 +14,10 @@ public final class TestGenesis {
     private TestGenesis() {}
 
     public static Genesis ofFour() {
+        return ofFour(RuleSet.NEWEST);
+    }
+
+    public static Genesis ofFour(RuleSet rules) {
         List<PublicKey> keys =
                 Vectors.list("addresses.json", "addresses")
                         .map(one -> PublicKey.fromHex(one.required("public_key_hex").textValue()))
@@ -22,6 +27,8 @@ public final class TestGenesis {
                 NetworkType.TESTNET,
                 2,
                 NetworkType.TESTNET.genesisTime(),
+                AdmissionRule.CLOSED,
+                rules,
                 List.of(
                         member(keys.get(0), MasternodeTier.FREE),
                         member(keys.get(1), MasternodeTier.BRONZE),

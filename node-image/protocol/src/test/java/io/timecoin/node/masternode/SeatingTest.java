@@ -44,6 +44,7 @@ class SeatingTest {
                     2,
                     1_764_547_200,
                     AdmissionRule.FREE,
+                    RuleSet.NEWEST,
                     Stream.of("a", "b", "c", "d").map(SeatingTest::member).toList(),
                     List.of());
 
@@ -125,7 +126,7 @@ class SeatingTest {
     void activationMakesStandbysAndDeparturesOfTheQueue() {
         commit(new BlockTerms(RuleSet.SECOND), join("e"), join("f"), join("g"), leave("a"));
 
-        commit();
+        commit(new BlockTerms(RuleSet.THIRD));
 
         assertThat(names(membership.set().members())).containsExactly("a", "b", "c", "d", "e");
         assertThat(names(membership.standbys())).containsExactly("f", "g");
@@ -194,11 +195,11 @@ class SeatingTest {
 
     private void carry(Kind kind, String name, Transaction... spends) {
         assertThat(isAdmissible(kind, name)).isTrue();
-        commit(new BlockTerms(RuleSet.THIRD, Optional.of(new Motion(kind, key(name)))), spends);
+        commit(new BlockTerms(RuleSet.NEWEST, Optional.of(new Motion(kind, key(name)))), spends);
     }
 
     private Block commit(Transaction... spends) {
-        return commit(new BlockTerms(RuleSet.THIRD), spends);
+        return commit(new BlockTerms(RuleSet.NEWEST), spends);
     }
 
     private Block commit(BlockTerms terms, Transaction... spends) {
@@ -219,7 +220,7 @@ class SeatingTest {
     }
 
     private boolean isAdmissible(Kind kind, String name) {
-        return new Motion(kind, key(name)).isAdmissible(membership, RuleSet.THIRD, GENESIS.admission());
+        return new Motion(kind, key(name)).isAdmissible(membership, RuleSet.NEWEST, GENESIS.admission());
     }
 
     private Transaction join(String name) {

@@ -155,7 +155,7 @@ public final class ScriptedChain implements AutoCloseable {
     private synchronized JsonNode call(String method, JsonNode parameters) throws Refusal, IOException {
         return switch (method) {
             case "getgenesis" -> JSON.createObjectNode().set("settings", JSON.readTree(genesis.toJson()));
-            case "getrules" -> JSON.createObjectNode().put("inForce", RuleSet.SECOND.number());
+            case "getrules" -> JSON.createObjectNode().put("inForce", RuleSet.NEWEST.number());
             case "listunspent" ->
                     unspent(
                             parameters.path(2).path(0).asText(),
@@ -243,7 +243,7 @@ public final class ScriptedChain implements AutoCloseable {
         if (!pending.containsKey(txid)) {
             TransactionVerdict verdict =
                     new TransactionRules(
-                                    genesis.type(), genesis.hash(), genesis.admission(), new Ed25519(), RuleSet.SECOND)
+                                    genesis.type(), genesis.hash(), genesis.admission(), new Ed25519(), RuleSet.NEWEST)
                             .check(transaction, input -> Optional.ofNullable(unspent.get(input)));
             if (verdict instanceof TransactionVerdict.Invalid invalid) {
                 throw Refusal.of("INVALID", invalid.sentence());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class BlockValidatorTest {
     private final UnconnectedNode node = new UnconnectedNode();
     private final List<Transaction> payments = List.of(node.payment(0), node.payment(1));
-    private final Block block = block(RuleSet.FIRST, payments);
+    private final Block block = block(payments);
     private final BlockValidator validator = validator(Slices.DEFAULT);
 
     @Test
@@ -50,8 +50,7 @@ class BlockValidatorTest {
 
     @Test
     void aBlockThatAQuorumHasCommittedNeedsNoCertificatesButMustBeValid() {
-        Block doubleSpend =
-                block(RuleSet.FIRST, List.of(payments.getFirst(), node.conflictingWith(payments.getFirst())));
+        Block doubleSpend = block(List.of(payments.getFirst(), node.conflictingWith(payments.getFirst())));
 
         assertThat(verdictsOnceCommitted(block)).hasExactlyElementsOfTypes(Validity.Valid.class);
         assertThat(verdictsOnceCommitted(doubleSpend)).hasExactlyElementsOfTypes(Validity.Invalid.class);
@@ -59,7 +58,7 @@ class BlockValidatorTest {
 
     @Test
     void aWaitingBodyIsRejectedOnlyIfItDoesNotMatchItsHeader() {
-        Block empty = block(RuleSet.FIRST, List.of());
+        Block empty = block(List.of());
         Block forged = new Block(empty.header(), block.transactions(), block.masternodeRewards());
         validator.add(block);
         validator.add(forged);
@@ -77,14 +76,17 @@ class BlockValidatorTest {
 
     @Test
     void aBlockOfRulesThatThisNodeHasNotAgreedToIsOpposed() {
-        validator.add(block(RuleSet.SECOND, List.of()));
+        UnconnectedNode old = new UnconnectedNode(RuleSet.FIRST);
+        BlockValidator ofOld = new BlockValidator(old.chain, old.finality, old.rules, Slices.DEFAULT, old.step);
 
-        assertThat(verdicts(validator.takeResults())).hasExactlyElementsOfTypes(Validity.Opposed.class);
+        ofOld.add(old.chain.buildNext(new BlockTerms(RuleSet.SECOND), new BlockContent(List.of(), 0)));
+
+        assertThat(verdicts(ofOld.takeResults())).hasExactlyElementsOfTypes(Validity.Opposed.class);
     }
 
     @Test
     void nothingOfAHeightOutlivesIt() {
-        validator.add(block(RuleSet.FIRST, List.of()));
+        validator.add(block(List.of()));
         validator.markCommitted(block.hash());
 
         validator.clear();
@@ -103,8 +105,9 @@ class BlockValidatorTest {
         return new BlockValidator(node.chain, node.finality, node.rules, slices, node.step);
     }
 
-    private Block block(RuleSet rules, List<Transaction> content) {
-        return node.chain.buildNext(new BlockTerms(rules), new BlockContent(content, content.size() * Fees.MINIMUM));
+    private Block block(List<Transaction> content) {
+        return node.chain.buildNext(
+                new BlockTerms(node.chain.rules()), new BlockContent(content, content.size() * Fees.MINIMUM));
     }
 
     private static List<Validity> verdicts(List<ConsensusEvent> events) {

@@ -55,7 +55,7 @@ class DoubleSignProtectionTest {
     private static final long ABSTAINS_THROUGH = HEAD + DoubleSignProtection.ABSTAINED_HEIGHTS;
     private static final long APPROVES_ABOVE = ABSTAINS_THROUGH + NodeStatus.Chain.RECENT;
 
-    private final Genesis genesis = TestGenesis.ofFour();
+    private final Genesis genesis = TestGenesis.ofFour(RuleSet.FIRST);
     private final PublicKey voter = genesis.memberSet().keys().first();
     private final PublicKey other = genesis.memberSet().keys().last();
     private final PublicKey standby = new StubSignatures().signer("standby").publicKey();

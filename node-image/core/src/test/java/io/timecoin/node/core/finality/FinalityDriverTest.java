@@ -35,9 +35,9 @@ import org.junit.jupiter.api.Test;
 
 /** Approvals, certificates and lock reports reach finality only with the signatures of their own voter set. */
 class FinalityDriverTest {
-    private final UnconnectedNode node = new UnconnectedNode();
-    private final Finality finality = node.finality.state();
-    private final Transaction payment = node.payment(0);
+    private UnconnectedNode node = new UnconnectedNode();
+    private Finality finality = node.finality.state();
+    private Transaction payment = node.payment(0);
 
     @Test
     void onlyApprovalsOfTheCurrentSetByItsVotersCount() {
@@ -75,6 +75,12 @@ class FinalityDriverTest {
         assertThat(refusesForgedClaims(voter, claimed, voter.payment(2))).as("beside an unknown one").isTrue();
         voter.step.begin(voter.step.now().plusSeconds(1));
         assertThat(refusesForgedClaims(voter, claimed)).as("as a sign of life").isTrue();
+    }
+
+    private void underRuleSet3() {
+        node = new UnconnectedNode(RuleSet.THIRD);
+        finality = node.finality.state();
+        payment = node.payment(0);
     }
 
     private static boolean refusesForgedClaims(UnconnectedNode voter, Transaction... payments) {
@@ -131,6 +137,7 @@ class FinalityDriverTest {
 
     @Test
     void onlyLockReportsOfVotersOfTheEndedSetCount() {
+        underRuleSet3();
         LockReport valid = report(0, 2);
         node.receive(FinalityWire.toWire(report(0, 0)));
         node.receive(FinalityWire.toWire(report(0, 1)));
@@ -149,6 +156,7 @@ class FinalityDriverTest {
 
     @Test
     void locksCertificatesAndTheTakeoverBecomeWrites() {
+        underRuleSet3();
         Transaction reported = node.payment(1);
         LockReport listing =
                 LockReport.sign(node.chain.chainId(), 0, List.of(reported.txid()), false, node.key(2)).getFirst();
@@ -169,6 +177,7 @@ class FinalityDriverTest {
 
     @Test
     void aContestedOutputBecomesAWrite() {
+        underRuleSet3();
         Transaction conflicting = node.conflictingWith(payment);
 
         node.finality.recovered(new FinalityEvent.Recovered(1, List.of(payment, conflicting), List.of()));
@@ -183,12 +192,13 @@ class FinalityDriverTest {
 
         node.finality.timedOut(FinalityTimer.APPROVE);
 
-        assertThat(node.step.end()).doesNotHaveAnyElementsOfTypes(Write.Lock.class);
+        assertThat(node.step.end()).doesNotHaveAnyElementsOfTypes(Write.Claim.class, Write.Approve.class);
     }
 
     @Test
     void aLockReportOfASetWhoseVotersAreUnknownStoresNothing() {
-        UnconnectedNode forgetful = new UnconnectedNode(false);
+        underRuleSet3();
+        UnconnectedNode forgetful = UnconnectedNode.withoutEndedSet(RuleSet.THIRD);
         LockReport report =
                 LockReport.sign(node.chain.chainId(), 0, List.of(payment.txid()), false, node.key(9)).getFirst();
 
@@ -205,7 +215,7 @@ class FinalityDriverTest {
         node.approve(payment);
 
         node.finality.committed(
-                node.chain.buildNext(new BlockTerms(RuleSet.FIRST), new BlockContent(List.of(payment), Fees.MINIMUM)));
+                node.chain.buildNext(new BlockTerms(RuleSet.NEWEST), new BlockContent(List.of(payment), Fees.MINIMUM)));
 
         assertThat(finality.size().transactions()).isZero();
     }

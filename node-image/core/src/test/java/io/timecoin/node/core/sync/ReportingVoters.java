@@ -3,6 +3,7 @@ package io.timecoin.node.core.sync;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.UnconnectedNode;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.StoredChain;
@@ -61,6 +62,7 @@ final class ReportingVoters {
                         2,
                         NetworkType.TESTNET.genesisTime(),
                         AdmissionRule.FREE,
+                        RuleSet.NEWEST,
                         voters.members(),
                         List.of());
         ChainState start = ChainState.genesis(genesis);

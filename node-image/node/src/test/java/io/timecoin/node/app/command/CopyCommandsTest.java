@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.app.Main;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.TestNode;
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Ed25519;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class CopyCommandsTest {
-    private final SignedChain chain = SignedChain.withEd25519().activate(RuleSet.THIRD).seat("new").pay(4);
+    private final SignedChain chain = SignedChain.withEd25519().pay(2).seat("new").pay(4);
     @TempDir private Path folder;
     private Path config = Path.of("");
     private String said = "";

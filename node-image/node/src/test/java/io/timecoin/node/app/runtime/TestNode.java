@@ -17,6 +17,7 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
@@ -27,6 +28,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import java.io.IOException;
@@ -100,6 +102,8 @@ public final class TestNode {
                         NetworkType.TESTNET,
                         (int) interval.toSeconds(),
                         Instant.now().getEpochSecond(),
+                        AdmissionRule.CLOSED,
+                        RuleSet.NEWEST,
                         members,
                         List.of());
         Files.writeString(directory.resolve("genesis.json"), genesis.toJson());

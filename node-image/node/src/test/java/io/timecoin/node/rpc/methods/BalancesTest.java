@@ -170,7 +170,7 @@ class BalancesTest {
                 ledger,
                 Set.of(FakeMoney.OWNER),
                 mempool,
-                new LockHorizon(0, RuleSet.FIRST, Duration.ZERO, Instant.EPOCH),
+                new LockHorizon(0, RuleSet.NEWEST, Duration.ZERO, Instant.EPOCH),
                 collateral,
                 NetworkType.TESTNET);
     }
@@ -209,6 +209,6 @@ class BalancesTest {
     }
 
     private void lock(Transaction payment) {
-        store.write(List.of(new Write.Lock(payment, 1)));
+        store.write(List.of(new Write.Claim(payment, 0, 1)));
     }
 }

@@ -135,7 +135,8 @@ class FinalRegistrationTest {
         if (hasKey) {
             members.add(member("first"));
         }
-        return new Genesis("test", NetworkType.TESTNET, 2, 1_764_547_200, AdmissionRule.FREE, members, List.of());
+        return new Genesis(
+                "test", NetworkType.TESTNET, 2, 1_764_547_200, AdmissionRule.FREE, RuleSet.NEWEST, members, List.of());
     }
 
     private static Member member(String name) {

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.rpc.FakeMoney;
 import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
 import java.util.List;
@@ -44,8 +46,13 @@ class RecoveryMethodsTest {
     @ValueSource(strings = {"previewrecovery", "declarerecovery"})
     void aStatementIsRefusedBeforeItIsBuiltIfItsPaymentsDoNotFit(String method) throws InterruptedException {
         node.ledger()
-                .storeLocked(
-                        new Transaction(1, List.of(), List.of(new TxOutput(1, Bytes.of(new byte[MEGABYTE]))), 0, 0));
+                .startWithDebt(
+                        new Transaction(
+                                1,
+                                List.of(new TxInput(FakeMoney.COIN, Bytes.EMPTY, 0)),
+                                List.of(new TxOutput(1, Bytes.of(new byte[MEGABYTE]))),
+                                0,
+                                0));
         JsonRpc rpc = new JsonRpc(RecoveryMethods.of(node, 10 * MEGABYTE));
 
         JsonNode answer = call(rpc, method, "[\"%s\"]".formatted("01".repeat(NodeId.LENGTH)));

@@ -3,7 +3,6 @@ package io.timecoin.node.store.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.ChainStore;
@@ -47,7 +46,7 @@ class ArchiveTest {
         TestChain branch = new TestChain();
         try (ChainStore store = ChainStore.open(directory.resolve("data"), branch.identity())) {
             branch.write(store, 2, TestChain.record(3));
-            store.write(List.of(branch.nextUnder(RuleSet.SECOND)));
+            store.write(List.of(branch.nextSettling()));
         }
     }
 

@@ -13,6 +13,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.simulation.Seeds;
 import io.timecoin.node.store.ChainVerifier;
@@ -90,12 +91,25 @@ class OneWrongItemTest {
     private static final List<Fault> FAULTS =
             Stream.concat(Collections.nCopies(3, Fault.VALUE).stream(), Stream.of(Fault.values())).toList();
 
+    /** The rule set of a chain's genesis, and the one that it reaches. */
+    private record Rules(RuleSet first, RuleSet last) {}
+
+    /** Their number is coprime to that of the shapes, so further seeds give every pair. */
+    private static final List<Rules> RULES =
+            List.of(
+                    new Rules(RuleSet.NEWEST, RuleSet.NEWEST),
+                    new Rules(RuleSet.FIRST, RuleSet.THIRD),
+                    new Rules(RuleSet.FIRST, RuleSet.NEWEST),
+                    new Rules(RuleSet.NEWEST, RuleSet.NEWEST),
+                    new Rules(RuleSet.FIRST, RuleSet.FIRST),
+                    new Rules(RuleSet.FIRST, RuleSet.SECOND));
+
     /** A seed's chain with its clean copies. */
     private final class Run {
         final Random random;
         final Shape shape;
         final Path directory;
-        final SignedChain chain = SignedChain.stubbed();
+        final SignedChain chain;
         final RuleSet rules;
         int restores;
 
@@ -103,12 +117,17 @@ class OneWrongItemTest {
             this.random = new Random(seed * 0x9e3779b97f4a7c15L);
             this.shape = shape;
             this.directory = folder.resolve(kind + seed);
-            this.rules =
-                    shape == Shape.UNPROVEN ? RuleSet.THIRD : RuleSet.of(1 + Math.floorMod(seed + 2, 3)).orElseThrow();
+            Rules chosen = RULES.get(Math.floorMod(seed, RULES.size()));
+            // Only a block that commits to the membership can prove it.
+            this.rules = shape == Shape.UNPROVEN && !chosen.last().hasSeats() ? RuleSet.THIRD : chosen.last();
+            this.chain = SignedChain.stubbed(chosen.first());
             if (shape != Shape.AT_GENESIS) {
                 chain.pay(random.nextInt(1, 3)).activate(rules).seat("one").pay(random.nextInt(1, 3));
                 List<Runnable> events =
                         new ArrayList<>(List.of(chain::recover, chain::rewind, () -> chain.seat("two")));
+                if (rules.hasClaims()) {
+                    events.add(chain::settle);
+                }
                 Collections.shuffle(events, random);
                 events.subList(0, random.nextInt(1, events.size() + 1)).forEach(Runnable::run);
                 addPending();
@@ -128,18 +147,30 @@ class OneWrongItemTest {
                             parent.txid(),
                             OptionalInt.empty(),
                             new Signature(Bytes.of(new byte[Signature.LENGTH])));
+            chain.add(chain.approval(chain.spend(Utxo.createdBy(parent).getFirst())));
+            Transaction first = chain.spend(contested);
+            Transaction rival = chain.spend(contested);
+            long set = chain.membership().number();
+            if (chain.rules().hasClaims()) {
+                chain.add(
+                        new Write.Claim(first, set, 1),
+                        new Write.SaveRival(first.txid(), rival.txid()),
+                        new Write.Pause(new ClosingPause(set, chain.height() + 1)),
+                        new Write.LocksLost(1));
+            } else {
+                chain.add(
+                        new Write.Lock(first, 1),
+                        new Write.Lock(rival, 1),
+                        new Write.Contest(contested.outpoint(), 1),
+                        new Write.SaveReported(
+                                new ReportedPayment(chain.spend(chain.coin()), voter, ReportedPayment.UNCHECKED)),
+                        new Write.Adopted(set));
+            }
             chain.add(
-                    new Write.Lock(chain.spend(Utxo.createdBy(parent).getFirst()), 1),
-                    new Write.Lock(chain.spend(contested), 1),
-                    new Write.Lock(chain.spend(contested), 1),
-                    new Write.Contest(contested.outpoint(), 1),
-                    new Write.SaveReported(
-                            new ReportedPayment(chain.spend(chain.coin()), voter, ReportedPayment.UNCHECKED)),
                     new Write.SaveEvidence(new Evidence.TwoProposals(voter, 1, 0, signed, signed)),
                     new Write.SaveRecord(TestChain.record(chain.height()).toBytes()),
                     new Write.SaveAbsences(new TreeMap<>(Map.of(voter, Duration.ofDays(1)))),
-                    new Write.SaveMissedSlots(1),
-                    new Write.Adopted(chain.membership().number()));
+                    new Write.SaveMissedSlots(1));
         }
 
         Path writeStore() {
@@ -329,7 +360,8 @@ class OneWrongItemTest {
 
     /** The competing chain has the same genesis, but none of its signatures is by the real voters or owners. */
     private static Path writeCompetingChain(Run run) {
-        SignedChain competing = SignedChain.forged().pay(3).activate(run.rules).seat("thief").pay(6);
+        SignedChain competing =
+                SignedChain.forged(run.chain.genesis().rules()).pay(3).activate(run.rules).seat("thief").pay(6);
         competing.makeFinal(competing.spend(competing.coin()));
         competing.add(
                 new Write.SaveReported(

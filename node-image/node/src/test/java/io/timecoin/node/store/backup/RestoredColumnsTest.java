@@ -52,10 +52,10 @@ class RestoredColumnsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
     @Tag("slow")
     void nothingOfARebuiltOrDroppedColumnReachesTheStore(RuleSet rules) throws IOException {
-        SignedChain chain = SignedChain.stubbed().pay(2).activate(rules).seat("new").pay(2);
+        SignedChain chain = SignedChain.stubbed(RuleSet.FIRST).pay(2).activate(rules).seat("new").pay(2);
         chain.makeFinal(chain.spend(chain.coin()));
         Path data = chain.writeTo(folder.resolve("data"), 1);
         Map<Column, Map<Bytes, Bytes>> clean = restore(chain, data, "clean");
@@ -82,7 +82,7 @@ class RestoredColumnsTest {
     @Test
     @Tag("slow")
     void aWrongRowInAVerifiedColumnRefusesTheBackup() throws IOException {
-        SignedChain chain = SignedChain.stubbed().pay(2).activate(RuleSet.THIRD).seat("new").pay(2);
+        SignedChain chain = SignedChain.stubbed().pay(4).seat("new").pay(2);
         Path data = chain.writeTo(folder.resolve("data"), 7);
         Map<Column, Bytes> keys =
                 Map.of(

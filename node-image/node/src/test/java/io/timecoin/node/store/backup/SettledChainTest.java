@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Copies of a closed chain whose blocks have settled, and the repairs of a key under rule set 4. */
 class SettledChainTest {
-    private final SignedChain chain = SignedChain.closed().activate(RuleSet.FOURTH).pay(1).settle().pay(3);
+    private final SignedChain chain = SignedChain.closed(RuleSet.FIRST).activate(RuleSet.FOURTH).pay(1).settle().pay(3);
 
     @TempDir private Path folder;
 
@@ -118,7 +118,7 @@ class SettledChainTest {
 
     @Test
     void aStoreKeepsItsFormatUntilRuleSet4Activates() {
-        Path data = SignedChain.closed().activate(RuleSet.THIRD).pay(1).writeTo(folder.resolve("data"), 1);
+        Path data = SignedChain.closed(RuleSet.FIRST).activate(RuleSet.THIRD).pay(1).writeTo(folder.resolve("data"), 1);
 
         assertThat(StoreSummary.read(data).format()).isEqualTo(2);
     }

@@ -6,7 +6,9 @@ import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.SignedBytes;
 import io.timecoin.node.certificate.commit.VoteStep;
+import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.ClaimCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
@@ -83,28 +85,34 @@ public final class SignedChain {
     private final Map<Long, MemberSet> sets = new HashMap<>();
     private ChainState head;
     private Membership membership;
-    private RuleSet rules = RuleSet.FIRST;
+    private RuleSet rules;
     private long payments;
 
     /** A chain with cheap keyed hashes for signatures. */
     static SignedChain stubbed() {
+        return stubbed(RuleSet.NEWEST);
+    }
+
+    /** Like {@link #stubbed()}, for a chain that begins under this rule set. */
+    static SignedChain stubbed(RuleSet first) {
         StubSignatures stubs = new StubSignatures();
-        return new SignedChain(stubs, stubs::signer, AdmissionRule.FREE);
+        return new SignedChain(stubs, stubs::signer, AdmissionRule.FREE, first);
     }
 
     /** Like {@link #stubbed}, for a chain that admits nobody. */
-    static SignedChain closed() {
+    static SignedChain closed(RuleSet first) {
         StubSignatures stubs = new StubSignatures();
-        return new SignedChain(stubs, stubs::signer, AdmissionRule.CLOSED);
+        return new SignedChain(stubs, stubs::signer, AdmissionRule.CLOSED, first);
     }
 
     /** Like {@link #stubbed}, with the same genesis and keys, by somebody who has none of the private keys. */
-    static SignedChain forged() {
+    static SignedChain forged(RuleSet first) {
         StubSignatures stubs = new StubSignatures();
         return new SignedChain(
                 stubs,
                 name -> new Impostor(stubs.signer(name).publicKey(), stubs.signer("forger")),
-                AdmissionRule.FREE);
+                AdmissionRule.FREE,
+                first);
     }
 
     private record Impostor(PublicKey publicKey, Signer forger) implements Signer {
@@ -117,10 +125,13 @@ public final class SignedChain {
     /** A chain that the commands accept. */
     public static SignedChain withEd25519() {
         Ed25519 real = new Ed25519();
-        return new SignedChain(real, name -> real.signer(Sha256.hash(Bytes.utf8(name)).bytes()), AdmissionRule.FREE);
+        return new SignedChain(
+                real, name -> real.signer(Sha256.hash(Bytes.utf8(name)).bytes()), AdmissionRule.FREE, RuleSet.NEWEST);
     }
 
-    private SignedChain(SignatureVerifier signatures, Function<String, Signer> keys, AdmissionRule admission) {
+    private SignedChain(
+            SignatureVerifier signatures, Function<String, Signer> keys, AdmissionRule admission, RuleSet first) {
+        rules = first;
         this.signatures = signatures;
         this.keys = keys;
         payer = signer("payer");
@@ -131,6 +142,7 @@ public final class SignedChain {
                         2,
                         1_764_547_200,
                         admission,
+                        first,
                         IntStream.range(0, 4).mapToObj(i -> member("founder-" + i)).toList(),
                         Collections.nCopies(COINS, new Genesis.Allocation(address(payer).toString(), COIN)));
         head = ChainState.genesis(genesis);
@@ -176,6 +188,10 @@ public final class SignedChain {
 
     public CertifiedBlock block(long height) {
         return blocks.get(Math.toIntExact(height));
+    }
+
+    RuleSet rules() {
+        return rules;
     }
 
     Membership membership() {
@@ -244,6 +260,22 @@ public final class SignedChain {
         return this;
     }
 
+    /** Returns what a voter stores when it approves the payment under the rule set in force. */
+    Write approval(Transaction payment) {
+        if (!rules.hasClaims()) {
+            return new Write.Lock(payment, head.timestamp());
+        }
+        long set = membership.number();
+        List<Approval> claims =
+                signersOf(membership.set().members().subList(0, membership.set().quorum())).stream()
+                        .map(voter ->
+                                ApprovalBatch.sign(genesis.hash(), set, List.of(), List.of(payment.txid()), voter))
+                        .map(batch -> new ApprovalBatch.Entry(batch, 0).approval())
+                        .toList();
+        return new Write.Approve(
+                payment, set, head.timestamp(), Optional.of(new ClaimCertificate(payment.txid(), set, claims)));
+    }
+
     /** Locks a payment and stores its certificate by the current voters. */
     Transaction makeFinal(Transaction payment) {
         makeFinal(List.of(payment));
@@ -252,7 +284,7 @@ public final class SignedChain {
 
     private void makeFinal(List<Transaction> approved) {
         List<Write> batch = new ArrayList<>();
-        approved.forEach(payment -> batch.add(new Write.Lock(payment, head.timestamp())));
+        approved.forEach(payment -> batch.add(approval(payment)));
         certify(membership.number(), approved).forEach(one -> batch.add(new Write.SaveCertificate(one)));
         batches.add(batch);
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The backups of a store from which a release before 1.5.0 has pruned a change of the voters. */
 @Tag("slow")
 class UnprovenBackupTest {
-    private final SignedChain chain = SignedChain.stubbed();
+    private final SignedChain chain = SignedChain.stubbed(RuleSet.FIRST);
     @TempDir private Path folder;
 
     private Path data() {

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What a restore keeps of genuine copies, and how it treats the forgeries that matter most. */
 @Tag("slow")
 class VerifiedRestoreTest {
-    private final SignedChain chain = SignedChain.stubbed();
+    private SignedChain chain = SignedChain.stubbed();
     @TempDir private Path folder;
 
     private Path data() {
@@ -85,8 +85,9 @@ class VerifiedRestoreTest {
     }
 
     @ParameterizedTest(name = "rule set {0}, blocks from {1}")
-    @CsvSource({"FIRST, 1", "FIRST, 6", "SECOND, 7", "THIRD, 1", "THIRD, 9"})
+    @CsvSource({"FIRST, 1", "FIRST, 6", "SECOND, 7", "THIRD, 1", "THIRD, 9", "FOURTH, 1", "FOURTH, 10"})
     void aRestoredStoreAnswersAsItsSource(RuleSet rules, long lowest) {
+        chain = SignedChain.stubbed(RuleSet.FIRST);
         chain.pay(2).activate(rules).seat("one").pay(3).seat("two").pay(3);
         chain.writeTo(data(), lowest);
         List<String> passes = new ArrayList<>();
@@ -118,7 +119,7 @@ class VerifiedRestoreTest {
 
     @Test
     void missingUndoDataIsRebuiltFromTheBlocks() {
-        chain.activate(RuleSet.THIRD).pay(6).writeTo(data(), 1);
+        chain.pay(2).pay(6).writeTo(data(), 1);
         Map<Column, Map<Bytes, Bytes>> whole = StoreRows.of(data());
         change(writes -> writes.delete(Column.UNDO, StoreCodec.key(6)));
 
@@ -131,7 +132,7 @@ class VerifiedRestoreTest {
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "THIRD"})
     void finalAndPendingPaymentsSurviveARewind(RuleSet rules) {
-        chain.activate(rules).pay(1);
+        chain = SignedChain.stubbed(rules).pay(1);
         Transaction parent = chain.makeFinal(chain.spend(chain.coin()));
         Transaction child = chain.makeFinal(chain.spend(Utxo.createdBy(parent).getFirst()));
         Transaction waiting = chain.spend(chain.coin());
@@ -155,6 +156,7 @@ class VerifiedRestoreTest {
 
     @Test
     void aFinalPaymentWinsItsCoinAndTwoOthersContestTheirs() {
+        chain = SignedChain.stubbed(RuleSet.FIRST);
         List<Transaction> winners = new ArrayList<>();
         // Their order in the copy follows their IDs, so several pairs meet in both orders.
         for (int pair = 0; pair < 8; pair++) {
@@ -174,6 +176,7 @@ class VerifiedRestoreTest {
 
     @Test
     void aCertificateOfEarlierVotersOnlyDecidesAContest() {
+        chain = SignedChain.stubbed(RuleSet.FIRST);
         chain.seat("one").seat("two");
         Transaction ofPrevious = chain.spend(chain.coin());
         Transaction alone = chain.spend(chain.coin());
@@ -195,6 +198,7 @@ class VerifiedRestoreTest {
 
     @Test
     void aCertificateFromBeforeARecoveryMakesNoPendingPaymentFinal() {
+        chain = SignedChain.stubbed(RuleSet.FIRST);
         Transaction payment = chain.makeFinal(chain.spend(chain.coin()));
         chain.recover();
 
@@ -206,6 +210,7 @@ class VerifiedRestoreTest {
 
     @Test
     void aCertificateFromBeforeARewindCountsOnlyForAPaymentInABlock() {
+        chain = SignedChain.stubbed(RuleSet.FIRST);
         Utxo coin = chain.pay(1).coin();
         Transaction dropped = chain.makeFinal(chain.spend(coin));
         chain.rewind().add(new Write.Lock(chain.spend(coin), 1)).pay(1);
@@ -220,6 +225,7 @@ class VerifiedRestoreTest {
 
     @Test
     void noCoinIsLockedForAThiefOrWithoutAPayment() {
+        chain = SignedChain.stubbed(RuleSet.FIRST);
         Utxo stolen = chain.coin();
         Utxo frozen = chain.coin();
         chain.add(
@@ -242,7 +248,7 @@ class VerifiedRestoreTest {
 
     @Test
     void aCertificateWithoutAQuorumRefusesTheCopy() {
-        Transaction payment = chain.activate(RuleSet.THIRD).spend(chain.coin());
+        Transaction payment = chain.spend(chain.coin());
         chain.add(
                 new Write.Lock(payment, 1),
                 new Write.SaveCertificate(new FinalityCertificate(payment.txid(), 0, List.of())));
@@ -333,7 +339,7 @@ class VerifiedRestoreTest {
 
     @Test
     void aNodeThatBeganWithASnapshotProvesItsVotersEvenIfTheSnapshotsBlockChangedThem() {
-        chain.activate(RuleSet.THIRD).seat("one").pay(2).seat("two");
+        chain.pay(2).seat("one").pay(2).seat("two");
         Path file = folder.resolve("snapshot");
         Snapshot.export(
                 chain.writeTo(folder.resolve("source"), 1),

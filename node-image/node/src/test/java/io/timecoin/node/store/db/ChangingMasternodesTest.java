@@ -11,6 +11,7 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.Member;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.MetaKeys;
 import io.timecoin.node.store.ProgressListener;
@@ -130,7 +131,7 @@ class ChangingMasternodesTest {
             store.rebuild(chain.genesis());
 
             assertThat(store.load().membership()).contains(chain.membership());
-            assertThat(chain.membership().set().contains(JOINER)).isTrue();
+            assertThat(chain.membership().standbys()).extracting(Member::publicKey).containsExactly(JOINER);
             assertThat(store.membershipChanges(0, 10)).containsExactly(2L);
             assertThat(store.membershipChanges(2, 10)).isEmpty();
         }

@@ -75,7 +75,7 @@ class BlockHashIndexTest {
         try (ChainStore store = open()) {
             assertAllAreFound(store);
         }
-        assertThat(StoreSummary.read(directory).format()).as("no new format").isEqualTo(2);
+        assertThat(StoreSummary.read(directory).format()).as("no new format").isEqualTo(3);
     }
 
     @Test

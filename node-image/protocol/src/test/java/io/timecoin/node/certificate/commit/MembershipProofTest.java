@@ -125,6 +125,7 @@ class MembershipProofTest {
                         2,
                         GENESIS.genesisTime(),
                         AdmissionRule.FREE,
+                        RuleSet.NEWEST,
                         GENESIS.members(),
                         List.of());
         List<Transaction> joins = IntStream.range(0, 4).mapToObj(MembershipProofTest::join).toList();

@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
@@ -112,6 +113,14 @@ class JoinIT {
                                     "gold-" + number);
                         })
                         .toList();
-        return new Genesis("others", NetworkType.TESTNET, 1, 1_790_000_000L, AdmissionRule.FREE, members, List.of());
+        return new Genesis(
+                "others",
+                NetworkType.TESTNET,
+                1,
+                1_790_000_000L,
+                AdmissionRule.FREE,
+                RuleSet.NEWEST,
+                members,
+                List.of());
     }
 }

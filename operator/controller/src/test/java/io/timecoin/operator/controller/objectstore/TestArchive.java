@@ -1,8 +1,10 @@
 package io.timecoin.operator.controller.objectstore;
 
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TestGenesis;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.AdmissionRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,8 @@ record TestArchive(Path directory, Genesis genesis) {
                         base.type(),
                         base.blockIntervalSeconds(),
                         base.genesisTime(),
+                        AdmissionRule.CLOSED,
+                        RuleSet.NEWEST,
                         base.members(),
                         base.allocations()));
     }

@@ -13,8 +13,10 @@ import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -82,6 +84,8 @@ class NodeProvisionerTest {
                         NetworkType.TESTNET,
                         2,
                         NetworkType.TESTNET.genesisTime(),
+                        AdmissionRule.CLOSED,
+                        RuleSet.NEWEST,
                         List.of(new Member(key, MasternodeTier.FREE, address, "a")),
                         List.of());
         String hash = genesis.hash().toHex();
