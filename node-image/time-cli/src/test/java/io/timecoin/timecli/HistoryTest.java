@@ -106,6 +106,20 @@ class HistoryTest {
     }
 
     @Test
+    void aPaymentOfAnEarlyBlockStaysInThePeriodInWhichItWasSigned() {
+        String ahead = "\"time\":" + Instant.now().plusSeconds(3_600).getEpochSecond();
+        shell.node().answerWith("listtransfers", query -> transfers(query).replace("\"time\":80", ahead));
+
+        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "csv", "--to", Instant.now().toString())).isZero();
+        assertThat(shell.out()).contains(out.txid().toHex(), in.txid().toHex());
+        assertThat(shell.err()).contains("1 payment of early blocks");
+
+        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "csv", "--to", "1970-01-01T00:01:15Z")).isZero();
+        assertThat(shell.out()).contains(in.txid().toHex()).doesNotContain(out.txid().toHex());
+        assertThat(shell.err()).doesNotContain("early blocks");
+    }
+
+    @Test
     void whatANodeHasPrunedIsNotGuessed() {
         // The block of the first is gone, and with it the input of the second.
         shell.node()

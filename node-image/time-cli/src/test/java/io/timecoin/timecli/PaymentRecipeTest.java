@@ -39,7 +39,7 @@ class PaymentRecipeTest {
                 """
                 #!/bin/sh
                 case $1 in
-                    send) [ "$5" != stuck ] || exit 4; echo "tx-of-$5" ;;
+                    send) [ "$5" != stuck ] || exit 4; [ "$2 $7" != "TIME0own --only-to-others" ] || exit 2; echo "tx-of-$5" ;;
                     wallet) [ "$4" = 7:0 ] || echo '7:0 tx:0 address 1250' ;;
                 esac
                 """);
@@ -105,9 +105,10 @@ class PaymentRecipeTest {
                 "w-2 TIME0a\nw-3 TIME0a 1\n",
                 "w-2 TIME0a all\nw-3 TIME0a 1\n",
                 "w-2 TIME0a 1 000\nw-3 TIME0a 1\n",
-                "w-2 --help 1\nw-3 TIME0a 1\n"
+                "w-2 --help 1\nw-3 TIME0a 1\n",
+                "w-2 TIME0own 1\nw-3 TIME0a 1\n"
             })
-    void aLineThatIsCutOffOrMalformedIsNamedAndEndsThePayments(String rest) throws Exception {
+    void aLineThatIsCutOffOrMalformedOrToTheShopItselfIsNamedAndEndsThePayments(String rest) throws Exception {
         Files.writeString(folder.resolve("withdrawals"), "w-1 TIME0a 5\n" + rest);
 
         assertThat(run("pay_withdrawals 2> errors")).isNotZero();

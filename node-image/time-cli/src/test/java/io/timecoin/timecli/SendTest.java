@@ -284,4 +284,40 @@ class SendTest {
                         "{\"code\":-32004,\"message\":\"refused\",\"data\":{\"reason\":\"%s\"}}".formatted(reason));
         shell.node().refuse("gettransaction", StubNode.NOT_FOUND);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%2$s 0",
+                "%2$s 0.000001",
+                "%1$s 5 %2$s 0",
+                "%2$s 0 %1$s 5",
+                "%1$s 5 %2$s 0.000001",
+                "%2$s 5 %2$s 0",
+                "time:%2$s?amount=0",
+                "%1$s 5 %2$s 0 --id batch",
+                "%2$s 0 --dry-run"
+            })
+    void anAmountThatIsTooSmallIsRefusedWithItsRecipientAndNobodyIsPaid(String recipients) {
+        assertThat(shell.run(("send " + recipients.formatted(shell.address(), RECEIVER)).split(" ", -1)))
+                .as(shell.err())
+                .isEqualTo(2);
+
+        assertThat(shell.err()).contains(RECEIVER, "the smallest amount");
+        assertThat(shell.node().calls()).noneMatch(call -> call.startsWith("sendrawtransaction"));
+    }
+
+    @Test
+    void onlyToOthersAlsoRefusesAnAddressThatAnotherCopyHasHandedOut() throws Exception {
+        String later;
+        try (WalletFile file = shell.open()) {
+            later = file.wallet().addresses(500, 501).getFirst().toString();
+        }
+
+        assertThat(shell.run("send", RECEIVER, "1", later, "1", "--only-to-others")).isEqualTo(2);
+
+        assertThat(shell.err()).contains(later + " is an address of this wallet");
+        assertThat(shell.node().calls()).noneMatch(call -> call.startsWith("sendrawtransaction"));
+        assertThat(shell.run("send", RECEIVER, "1", "--only-to-others")).isZero();
+    }
 }

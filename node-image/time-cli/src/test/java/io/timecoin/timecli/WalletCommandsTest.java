@@ -105,6 +105,36 @@ class WalletCommandsTest extends WithStubNode {
     }
 
     @Test
+    void oneFileMayHoldBothPassphrases() throws IOException {
+        createWallet();
+        Files.writeString(folder.resolve("passphrase"), "correct horse\nbattery staple\n");
+
+        assertThat(wallet("change-passphrase", "--new-passphrase-file", file("./passphrase"))).isZero();
+
+        assertThat(wallet("addresses")).isEqualTo(2);
+        Files.writeString(folder.resolve("passphrase"), "battery staple\n");
+        assertThat(wallet("addresses")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"passphrase", "copy"})
+    void aChangeThatWouldKeepThePassphraseIsRefused(String source) throws IOException {
+        createWallet();
+        Files.writeString(folder.resolve("copy"), "correct horse\r\n");
+
+        assertThat(wallet("change-passphrase", "--new-passphrase-file", file(source))).isEqualTo(2);
+
+        assertThat(err()).contains("nothing was changed").doesNotContain("the passphrase was changed");
+    }
+
+    @Test
+    void aRestoreDoesNotTakeTheRecoveryPhraseAsItsPassphrase() {
+        assertThat(run("wallet", "restore", "-w", file("wallet"), "--passphrase-file", "/dev/stdin")).isEqualTo(2);
+
+        assertThat(err()).contains("standard input carries the recovery phrase");
+    }
+
+    @Test
     void walletOfAnotherNetworkIsRefusedBeforeAnythingIsSigned() throws IOException {
         createWallet();
         Genesis other =

@@ -180,9 +180,10 @@ public final class Account {
      * Plans a payment, and reads only as many coins as it needs. If the request's ID has been paid, only the unpaid
      * part is planned. It stores nothing but the transactions with which another copy of the wallet has paid that ID.
      *
-     * @throws WalletException if the ID belongs to another payment, an address is on another network, funds are
-     *     insufficient, the wallet file has no room for it, the node does not confirm a previously final transaction of
-     *     this ID, it cannot tell whether another copy has paid it, or a frozen transaction may still pay it
+     * @throws WalletException if the ID belongs to another payment, an address is on another network, an amount is too
+     *     small, funds are insufficient, the wallet file has no room for it, the node does not confirm a previously
+     *     final transaction of this ID, it cannot tell whether another copy has paid it, or a frozen transaction may
+     *     still pay it
      */
     public Prepared prepare(Order request) throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : request.recipients()) {
@@ -195,6 +196,12 @@ public final class Account {
         Order stored = request.id().flatMap(file.wallet()::order).orElse(request);
         if (!stored.isSameRequestAs(request)) {
             throw request.idTaken("");
+        }
+        // An ID that has transactions keeps reporting them, whatever it asked for.
+        if (!stored.sweep() && stored.parts().isEmpty()) {
+            for (Recipient recipient : stored.recipients()) {
+                CoinSelection.requirePayable(recipient);
+            }
         }
         requireStillFinal(stored);
         requireRoomForId(stored);

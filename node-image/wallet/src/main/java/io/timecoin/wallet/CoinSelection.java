@@ -75,7 +75,16 @@ public final class CoinSelection {
         return new Payment(largest, sum - fee, 0, fee);
     }
 
-    static void requirePayable(long amount) throws WalletException {
+    static void requirePayable(Recipient recipient) throws WalletException {
+        if (recipient.amount() < Fees.DUST) {
+            throw new WalletException(
+                    Reason.BAD_INPUT,
+                    "%s would get %s TIME, but the smallest amount is %s TIME; nothing was sent"
+                            .formatted(recipient.address(), time(recipient.amount()), time(Fees.DUST)));
+        }
+    }
+
+    private static void requirePayable(long amount) throws WalletException {
         if (amount < Fees.DUST) {
             throw new WalletException(
                     Reason.BAD_INPUT, "the smallest amount is " + time(Fees.DUST) + " TIME, not " + time(amount));

@@ -58,7 +58,7 @@ public record PaymentPlan(List<Draft> drafts) {
             throws WalletException {
         long available = CoinSelection.sum(coins);
         for (Recipient recipient : recipients) {
-            CoinSelection.requirePayable(recipient.amount());
+            CoinSelection.requirePayable(recipient);
             if (recipient.amount() > available) {
                 throw CoinSelection.insufficient(coins, recipient.amount());
             }

@@ -45,7 +45,7 @@ record PaymentPlanner(WalletNode node, Consumer<String> notices) {
     Optional<PaymentPlan> payWith(List<Coin> required, CoinSearch search, List<Recipient> recipients)
             throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : recipients) {
-            CoinSelection.requirePayable(recipient.amount());
+            CoinSelection.requirePayable(recipient);
         }
         RuleSet rules = node.rules();
         boolean isCrowded = node.needsFeeBySize();

@@ -64,6 +64,10 @@ final class WalletCipher {
         return new WalletCipher(new SecretKeySpec(key, "AES"));
     }
 
+    boolean hasKeyOf(WalletCipher other) {
+        return key.equals(other.key);
+    }
+
     static byte[] random(int length) {
         byte[] bytes = new byte[length];
         new SecureRandom().nextBytes(bytes);

@@ -292,11 +292,15 @@ public final class WalletFile implements AutoCloseable {
     /**
      * Encrypts the wallet under another passphrase, with a new salt. Copies of the file still open with the old one.
      *
-     * @throws WalletException if the passphrase is too short
+     * @throws WalletException if the passphrase is too short, or is the current one
      * @throws IOException if the file cannot be written; the old passphrase then stays
      */
     public void changePassphrase(char[] passphrase) throws WalletException, IOException {
-        WalletFile changed = encrypt(file, lock, wallet, newSecret(passphrase), header.cost(), renewed);
+        Bytes secret = newSecret(passphrase);
+        if (WalletCipher.of(secret, header.salt(), header.cost()).hasKeyOf(cipher)) {
+            throw new WalletException(Reason.BAD_INPUT, "the new passphrase is the current one; nothing was changed");
+        }
+        WalletFile changed = encrypt(file, lock, wallet, secret, header.cost(), renewed);
         cipher = changed.cipher;
         header = changed.header;
     }

@@ -21,7 +21,8 @@ final class ChangePassphrase extends WalletSubcommand {
     @Option(
             names = "--new-passphrase-file",
             paramLabel = "FILE",
-            description = "A file whose first line is the new passphrase. Default: a prompt.")
+            description =
+                    "A file whose first line is the new passphrase; its second, if --passphrase-file names the same file. Default: a prompt.")
     private Optional<Path> source = Optional.empty();
 
     ChangePassphrase(CliContext context) {
@@ -36,7 +37,7 @@ final class ChangePassphrase extends WalletSubcommand {
         try (WalletFile file = wallet.open(context)) {
             char[] passphrase =
                     source.isPresent()
-                            ? WalletOptions.firstLine(source.get())
+                            ? wallet.newPassphraseIn(source.get())
                             : WalletOptions.promptTwice(context.terminal());
             beforeSaving("keep both passphrases until time-cli wallet addresses has opened the wallet with one");
             try {

@@ -7,6 +7,7 @@ import io.timecoin.cli.Plural;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PrivateKeyText;
+import io.timecoin.node.text.TextDecoder;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.LegacyWallet;
 import io.timecoin.wallet.OwnedKey;
@@ -82,7 +83,8 @@ final class ImportKey extends WalletSubcommand {
     private static Bytes seed(Path source, Wallet into) throws IOException, WalletException {
         Bytes content = Bytes.of(InputFile.bytes(source));
         if (!content.startsWith(LEGACY_VERSION)) {
-            String text = InputFile.text(source);
+            // The file may be a pipe, which can be read only once.
+            String text = CommandException.validate(source + ": ", () -> TextDecoder.decode(content.toArray()));
             return CommandException.validate(
                     source + " is not a time-wallet.dat, and ", () -> PrivateKeyText.parse(text));
         }

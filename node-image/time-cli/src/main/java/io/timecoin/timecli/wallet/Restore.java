@@ -2,6 +2,7 @@ package io.timecoin.timecli.wallet;
 
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
+import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Plural;
 import io.timecoin.cli.context.CliContext;
@@ -21,6 +22,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -41,6 +43,9 @@ final class Restore extends WalletSubcommand {
 
     @Override
     public Integer call() throws Exception {
+        CommandException.require(
+                !wallet.readsPassphraseFrom(Path.of("/dev/stdin")) || context.terminal().isInputTyped(),
+                "standard input carries the recovery phrase, so --passphrase-file must name another file");
         NewWallet.check(context, wallet);
         int unused = gap.addresses();
         try (RpcClient client = node.client(context)) {

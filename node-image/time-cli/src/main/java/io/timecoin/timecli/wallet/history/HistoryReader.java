@@ -44,10 +44,13 @@ final class HistoryReader {
     private final Map<Hash, Optional<KnownTransaction>> asked = new HashMap<>();
     private final Map<Hash, String> notes = new HashMap<>();
     private final Set<Hash> frozen = new LinkedHashSet<>();
+    private final Instant now;
     private long missingBelow;
+    private int datedAhead;
 
     /** Creates a reader for one query; {@code holdings} are the coins of these addresses that are not spendable. */
-    HistoryReader(OnlineWallet online, Set<Address> own, Holdings holdings) {
+    HistoryReader(OnlineWallet online, Set<Address> own, Holdings holdings, Instant now) {
+        this.now = now;
         this.node = online.client();
         this.network = online.wallet().network();
         this.own = own;
@@ -87,7 +90,7 @@ final class HistoryReader {
         WalletCalls.TransferPage page =
                 transfers.before(new WalletCalls.Cursor(node.call(Calls.blockCount()) + 1, 0), pageSize);
         page.transfers().forEach(transfer -> unconfirmed.remove(transfer.txid()));
-        unconfirmed.values().forEach(rows::add);
+        unconfirmed.values().forEach(rows::addIfInPeriod);
         while (add(page, unconfirmed.keySet(), rows)) {
             progress.accept("reading the history: " + Plural.of(rows.count, "transaction") + " so far");
             page = transfers.before(page.cursor().orElseThrow(), pageSize);
@@ -109,13 +112,17 @@ final class HistoryReader {
             this.out = out;
         }
 
-        void add(HistoryRow row) {
+        void addIfInPeriod(HistoryRow row) {
             if (period.contains(row.time())) {
-                isCut = count == limit;
-                if (!isCut) {
-                    count++;
-                    out.accept(row);
-                }
+                add(row);
+            }
+        }
+
+        void add(HistoryRow row) {
+            isCut = count == limit;
+            if (!isCut) {
+                count++;
+                out.accept(row);
             }
         }
     }
@@ -125,7 +132,8 @@ final class HistoryReader {
      *
      * @param shown transactions that have a row already
      */
-    private boolean add(WalletCalls.TransferPage page, Set<Hash> shown, Rows rows) {
+    private boolean add(WalletCalls.TransferPage page, Set<Hash> shown, Rows rows)
+            throws RpcException, InterruptedException {
         for (WalletCalls.Transfer transfer : page.transfers()) {
             if (rows.isCut) {
                 return false;
@@ -136,14 +144,34 @@ final class HistoryReader {
             if (rows.period.startsAfter(transfer.time())) {
                 return false;
             }
-            if (!shown.contains(transfer.txid())) {
+            if (shown.contains(transfer.txid())) {
+                continue;
+            }
+            if (rows.period.contains(transfer.time())) {
                 rows.add(toRow(transfer));
+            } else if (isEarlyAndSignedIn(rows.period, transfer)) {
+                rows.add(toRow(transfer));
+                datedAhead += rows.isCut ? 0 : 1;
             }
         }
         if (!page.more() && !rows.isCut) {
             missingBelow = page.completeFrom();
         }
         return page.more() && !rows.isCut;
+    }
+
+    /** Until its block's time has come, a payment stays in the period in which it was listed before it had a block. */
+    private boolean isEarlyAndSignedIn(TimeRange period, WalletCalls.Transfer transfer)
+            throws RpcException, InterruptedException {
+        return transfer.time().filter(now::isBefore).isPresent()
+                && period.contains(
+                        node.find(Calls.transaction(transfer.txid()))
+                                .map(known -> Instant.ofEpochSecond(known.transaction().timestamp())));
+    }
+
+    /** The number of rows that are dated after the period, because their block came early. */
+    int datedAhead() {
+        return datedAhead;
     }
 
     /** The height below which the node lacks blocks that the rows should have covered; 0 if none are missing. */

@@ -8,6 +8,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
@@ -19,18 +20,22 @@ import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.Holdings;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Order;
+import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.PaymentPlan;
 import io.timecoin.wallet.Recipient;
 import io.timecoin.wallet.SpendOutcome;
+import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,6 +80,11 @@ public final class Send extends WalletSubcommand {
                     "Makes the command idempotent: the wallet pays each KEY once, however often it is repeated, also after a restore.")
     private Optional<String> id = Optional.empty();
 
+    @Option(
+            names = "--only-to-others",
+            description = "Refuse an address of this wallet, because wallet deposits would not list the payment.")
+    private boolean onlyToOthers;
+
     public Send(CliContext context) {
         super(context);
     }
@@ -89,6 +99,9 @@ public final class Send extends WalletSubcommand {
                 online.discoverAllAddresses(AddressScan.GAP);
             } else if (!repeated && id.isPresent()) {
                 online.discoverUsedAddresses(0);
+            }
+            if (onlyToOthers) {
+                refuseOwnAddresses(request, online.wallet());
             }
             Account account = online.account();
             id.flatMap(online.wallet()::order).map(Order::txids).ifPresent(online::reportOnInterrupt);
@@ -138,6 +151,20 @@ public final class Send extends WalletSubcommand {
         return new SpendReport(
                         receipt.outcomes(), receipt.order().fee(), Duration.between(start, context.clock().instant()))
                 .print(online, output, details, remark);
+    }
+
+    /**
+     * Looks as far ahead as {@code wallet deposits}, because the file may be a copy that lacks the newest addresses.
+     */
+    private static void refuseOwnAddresses(Order request, Wallet wallet) {
+        Set<Address> own = new HashSet<>(wallet.addresses(0, wallet.derived() + AddressScan.GAP));
+        wallet.imported().forEach(seed -> own.add(OwnedKey.of(seed).address(wallet.network())));
+        for (Recipient recipient : request.recipients()) {
+            CommandException.require(
+                    !own.contains(recipient.address()),
+                    "%s is an address of this wallet, so the payment would be no deposit; nothing was sent. Book it internally"
+                            .formatted(recipient.address()));
+        }
     }
 
     private Order request() {

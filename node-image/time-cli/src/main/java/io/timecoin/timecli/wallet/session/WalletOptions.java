@@ -8,10 +8,12 @@ import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Option;
@@ -37,7 +39,7 @@ public final class WalletOptions {
     private Optional<Path> passphraseFile = Optional.empty();
 
     /** The file may be a pipe, which can be read only once. */
-    private Optional<char[]> fromFile = Optional.empty();
+    private Optional<List<String>> linesOfFile = Optional.empty();
 
     /** Returns the path of the wallet file. */
     public Path file(CliContext context) {
@@ -145,14 +147,43 @@ public final class WalletOptions {
         if (passphraseFile.isEmpty()) {
             return PassphraseVariable.read().map(String::toCharArray);
         }
-        if (fromFile.isEmpty()) {
-            fromFile = Optional.of(firstLine(passphraseFile.get()));
-        }
-        return fromFile.map(char[]::clone);
+        return Optional.of(firstOf(linesOfFile()));
     }
 
-    public static char[] firstLine(Path file) throws IOException {
-        return InputFile.secret(file, "passphrase").lines().findFirst().orElse("").toCharArray();
+    /** Whether {@code --passphrase-file} names this file or stream, by whichever path. */
+    public boolean readsPassphraseFrom(Path other) throws IOException {
+        return passphraseFile.isPresent()
+                && Files.exists(passphraseFile.get())
+                && Files.exists(other)
+                && Files.isSameFile(passphraseFile.get(), other);
+    }
+
+    /** Reads a new passphrase: the file's first line, or its second if the first is the current passphrase. */
+    public char[] newPassphraseIn(Path source) throws IOException {
+        if (!readsPassphraseFrom(source)) {
+            return firstOf(lines(source));
+        }
+        List<String> both = linesOfFile();
+        CommandException.require(
+                both.size() > 1,
+                "%s has the current passphrase in its first line, and needs the new one in its second; nothing was changed"
+                        .formatted(source));
+        return both.get(1).toCharArray();
+    }
+
+    private List<String> linesOfFile() throws IOException {
+        if (linesOfFile.isEmpty()) {
+            linesOfFile = Optional.of(lines(passphraseFile.orElseThrow()));
+        }
+        return linesOfFile.get();
+    }
+
+    private static List<String> lines(Path file) throws IOException {
+        return InputFile.secret(file, "passphrase").lines().toList();
+    }
+
+    private static char[] firstOf(List<String> lines) {
+        return lines.stream().findFirst().orElse("").toCharArray();
     }
 
     private static char[] prompt(Terminal terminal, String prompt) {
