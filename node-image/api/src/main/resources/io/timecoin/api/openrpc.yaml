@@ -551,8 +551,8 @@ methods:
   - name: estimatesmartfee
     x-command: estimate-smart-fee
     summary: >-
-      The fee rule. The least fee is a share of the amount, so there is no fee rate; the rule is returned in the field
-      where Bitcoin Core explains a missing estimate. While blocks are crowded, getmempoolinfo has a fee by size.
+      The fee rule, in the field where Bitcoin Core explains an estimate. The least fee is a share of the amount, so
+      there is a fee rate only while blocks are crowded: a payment then needs the higher of the two.
     params:
       - name: conf_target
         summary: Confirmation target in blocks; ignored.
@@ -614,7 +614,7 @@ methods:
     x-command: get-masternode
     summary: The registration of a masternode key, even while it is queued; NOT_FOUND if it is not registered.
     params:
-      - {name: public_key, summary: The masternode's key., required: true, schema: {$ref: '#/components/schemas/Hash'}}
+      - {name: public_key, summary: "The masternode's key, node ID or name.", required: true, schema: {type: string}}
     result: {name: masternode, schema: {$ref: '#/components/schemas/Registration'}}
     examples:
       - name: a member
@@ -629,7 +629,7 @@ methods:
     summary: >-
       The registration of a masternode key once every final transaction has taken effect, also those that are in no block yet.
     params:
-      - {name: public_key, summary: The masternode's key., required: true, schema: {$ref: '#/components/schemas/Hash'}}
+      - {name: public_key, summary: "The masternode's key, node ID or name.", required: true, schema: {type: string}}
     result:
       name: registration
       schema:
@@ -1206,7 +1206,10 @@ components:
       type: object
       additionalProperties: false
       required: [errors, blocks]
-      properties: {errors: {type: array, items: {type: string}}, blocks: {type: integer, minimum: 1}}
+      properties:
+        feerate: {type: number, description: 'TIME per 1,000 bytes; only while blocks are crowded.'}
+        errors: {type: array, items: {type: string}}
+        blocks: {type: integer, minimum: 1}
     MempoolEntry:
       type: object
       additionalProperties: false
@@ -1293,7 +1296,7 @@ components:
         is_masternode: {type: boolean}
         lastseen: {$ref: '#/components/schemas/Seconds'}
         services: {type: string}
-        subver: {type: string}
+        subver: {type: string, description: 'Empty for a peer that announces no version, such as a reference node.'}
         tier: {oneOf: [{$ref: '#/components/schemas/Tier'}, {type: 'null'}]}
         timeoffset: {type: integer}
         version: {type: integer}

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
 import java.util.Map;
 import org.slf4j.event.KeyValuePair;
 
@@ -36,6 +37,7 @@ final class EcsLayout extends LayoutBase<ILoggingEvent> {
             switch (field.value) {
                 case Boolean flag -> line.put(key, flag);
                 case Double number -> line.put(key, number);
+                case BigDecimal number -> line.put(key, number);
                 case Long number -> line.put(key, number);
                 case Integer number -> line.put(key, number);
                 case null, default -> line.put(key, String.valueOf(field.value));

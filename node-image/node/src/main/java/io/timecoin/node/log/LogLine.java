@@ -2,6 +2,7 @@ package io.timecoin.node.log;
 
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.PeerInfo;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -41,7 +42,9 @@ final class LogLine {
 
     /** Adds a duration in milliseconds, with microsecond precision. */
     LogLine with(String field, Duration duration) {
-        return add(field + "Millis", TimeUnit.NANOSECONDS.toMicros(duration.toNanos()) / 1e3);
+        // A double is printed with an exponent from ten million on.
+        BigDecimal millis = BigDecimal.valueOf(TimeUnit.MICROSECONDS.convert(duration), 3).stripTrailingZeros();
+        return add(field + "Millis", millis.setScale(Math.max(1, millis.scale())));
     }
 
     LogLine with(String field, Enum<?> value) {

@@ -42,6 +42,7 @@ public final class NodeLog {
     private final InstantSource clock;
     private final PeerLog peers;
     private final LogRateLimiter refusedMessages = new LogRateLimiter();
+    private long missedInARow;
 
     /**
      * @param clock used to rate-limit the lines that peers can trigger
@@ -156,7 +157,7 @@ public final class NodeLog {
                         });
     }
 
-    private static void write(BlockCommitted block) {
+    private void write(BlockCommitted block) {
         LogLine.at(Level.INFO, CHAIN)
                 .with("height", block.height())
                 .with("hash", block.hash())
@@ -164,11 +165,20 @@ public final class NodeLog {
                 .with("signatures", block.signatures())
                 .with("afterSlot", block.afterSlot())
                 .log("block committed");
-        if (block.missed()) {
+        // After a halt every block is late, until the chain has caught up with the clock.
+        if (block.missed() && missedInARow++ == 0) {
             LogLine.at(Level.WARN, CHAIN)
                     .with("height", block.height())
                     .with("afterSlot", block.afterSlot())
                     .log("slot missed: the next one opened before the block was committed");
+        } else if (!block.missed()) {
+            if (missedInARow > 1) {
+                LogLine.at(Level.INFO, CHAIN)
+                        .with("height", block.height())
+                        .with("missed", missedInARow)
+                        .log("blocks are on time again");
+            }
+            missedInARow = 0;
         }
     }
 

@@ -8,6 +8,7 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerReport;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,25 @@ class NodeLogTest {
                         "INFO  chain block committed height=5 hash="
                                 + Hash.ZERO
                                 + " round=1 signatures=3 afterSlotMillis=12.0");
+    }
+
+    @Test
+    void aChainThatCatchesUpWarnsOnce() {
+        List.of(true, true, true, false, false, true).forEach(missed -> log.write(committed(missed)));
+
+        assertThat(chain.lines())
+                .filteredOn(line -> !line.contains("block committed"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("slot missed"),
+                        end -> assertThat(end).endsWith("blocks are on time again height=5 missed=3"),
+                        next -> assertThat(next).contains("slot missed"));
+    }
+
+    @Test
+    void aLongDurationHasNoExponent() {
+        log.write(new NodeReport.BlockCommitted(5, Hash.ZERO, 0, 3, Duration.ofNanos(305_803_911_400_000L), false));
+
+        assertThat(chain.lines()).singleElement().asString().endsWith("afterSlotMillis=305803911.4");
     }
 
     @Test

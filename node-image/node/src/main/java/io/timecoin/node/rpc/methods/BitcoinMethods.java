@@ -13,6 +13,7 @@ import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.CallException;
@@ -41,7 +42,10 @@ record BitcoinMethods(NodeQuery node) {
                         CLIENT,
                         LIGHT,
                         List.of("conf_target", "estimate_mode"),
-                        BitcoinMethods::fee),
+                        given ->
+                                fee(
+                                        given.optionalLong("conf_target", 1, 1, MAX_TARGET),
+                                        node.finality(Finality::needsFeeBySize))),
                 new Method(
                         "decoderawtransaction",
                         CLIENT,
@@ -104,14 +108,21 @@ record BitcoinMethods(NodeQuery node) {
         return json.put("coinbase", made.filter(location -> location.index() == 0).isPresent());
     }
 
-    /** Returns no fee rate, like Bitcoin Core without an estimate: fees here do not depend on size. */
-    private static JsonNode fee(Parameters parameters) throws CallException {
-        long blocks = parameters.optionalLong("conf_target", 1, 1, MAX_TARGET);
+    /** Returns a rate only while blocks are crowded. Otherwise it answers like Bitcoin Core without an estimate. */
+    static JsonNode fee(long blocks, boolean isCrowded) {
+        String least =
+                "1/%d of all outputs at most, and at least %s TIME"
+                        .formatted(Fees.RATE_DIVISOR, Amounts.text(Fees.MINIMUM));
         ObjectNode json = Json.object();
+        if (isCrowded) {
+            json.put("feerate", Amounts.decimal(Fees.forSize(MempoolMethods.SIZE_FEE_BYTES)));
+        }
         json.putArray("errors")
                 .add(
-                        "the least fee does not depend on the size: it is 1/%d of all outputs at most, and at least %s TIME"
-                                .formatted(Fees.RATE_DIVISOR, Amounts.text(Fees.MINIMUM)));
+                        isCrowded
+                                ? "blocks are crowded: pay this rate by size, or the least fee if that is higher. The least fee is "
+                                        + least
+                                : "the least fee does not depend on the size: it is " + least);
         return json.put("blocks", blocks);
     }
 }

@@ -46,7 +46,16 @@ record MasternodeMethods(NodeQuery node) {
 
     /** Also finds a masternode whose registration is queued or still in the mempool. */
     private JsonNode registered(Parameters parameters) throws CallException, InterruptedException {
-        PublicKey key = new PublicKey(parameters.hash("public_key").bytes());
+        Member found =
+                MasternodeSelector.of(parameters).find(candidates()).orElseThrow(MasternodeMethods::notRegistered);
+        ObjectNode answer = LedgerJson.masternode(found);
+        return node.registered().find(found.publicKey()).isPresent()
+                ? answer.put("state", "member").put("seat", seat(node.status(), found))
+                : answer.put("state", "joining");
+    }
+
+    /** Returns the members, and then the masternodes that are joining. */
+    private List<Member> candidates() throws InterruptedException {
         // Read in the order that a registration advances, so that it cannot be missed.
         Stream<Bytes> inMempool =
                 node.finality(finality -> finality.contents().pending()).stream()
@@ -56,24 +65,24 @@ record MasternodeMethods(NodeQuery node) {
                 node.collateral().stream()
                         .flatMap(deposit -> node.ledger().find(deposit).stream())
                         .map(Utxo::scriptPubkey);
-        Optional<Member> member = node.registered().find(key);
-        Member found =
-                member.or(() ->
-                                Stream.concat(inBlocks, inMempool)
-                                        .flatMap(
-                                                script -> LedgerView.registered(script, node.genesis().type()).stream())
-                                        .filter(joining -> joining.publicKey().equals(key))
-                                        .findFirst())
-                        .orElseThrow(() ->
-                                new CallException(ErrorCode.NOT_FOUND, "no masternode is registered with this key"));
-        ObjectNode answer = LedgerJson.masternode(found);
-        return member.isPresent()
-                ? answer.put("state", "member").put("seat", seat(node.status(), found))
-                : answer.put("state", "joining");
+        Stream<Member> joining =
+                Stream.concat(inBlocks, inMempool)
+                        .flatMap(script -> LedgerView.registered(script, node.genesis().type()).stream());
+        return Stream.concat(node.registered().members().stream(), joining).toList();
     }
 
+    private static CallException notRegistered() {
+        return new CallException(ErrorCode.NOT_FOUND, "no masternode is registered with this key, node ID or name");
+    }
+
+    /** A key need not be a member's or that of a queued registration: the answer says what is known of it. */
     private JsonNode newest(Parameters parameters) throws CallException, InterruptedException {
-        PublicKey key = new PublicKey(parameters.hash("public_key").bytes());
+        MasternodeSelector wanted = MasternodeSelector.of(parameters);
+        PublicKey key =
+                wanted.find(candidates())
+                        .map(Member::publicKey)
+                        .or(wanted::asKey)
+                        .orElseThrow(MasternodeMethods::notRegistered);
         FinalRegistration newest = FinalRegistration.of(key, node.registry(), node.genesis().type());
         ObjectNode answer = Json.object();
         answer.set("masternode", newest.member().map(LedgerJson::masternode).orElse(null));

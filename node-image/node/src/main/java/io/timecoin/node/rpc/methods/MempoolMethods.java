@@ -31,7 +31,7 @@ record MempoolMethods(NodeQuery node) {
     private static final long MAX_MEMPOOL = 300_000_000;
 
     /** {@code sizefee} is the fee for this many bytes. */
-    private static final long SIZE_FEE_BYTES = 1_000;
+    static final long SIZE_FEE_BYTES = 1_000;
 
     List<Method> methods() {
         return List.of(

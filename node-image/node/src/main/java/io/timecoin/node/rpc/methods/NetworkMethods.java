@@ -102,7 +102,7 @@ record NetworkMethods(NodeQuery node) {
         return members.stream().filter(member -> member.nodeId().toHex().equals(peer.nodeId())).findFirst();
     }
 
-    private static ObjectNode peer(NodeStatus status, NodeStatus.Peer peer, Optional<Member> member) {
+    static ObjectNode peer(NodeStatus status, NodeStatus.Peer peer, Optional<Member> member) {
         Instant now = status.startedAt().plus(status.uptime());
         return Json.object()
                 .put("active", peer.missedPongs() == 0)
@@ -112,7 +112,8 @@ record NetworkMethods(NodeQuery node) {
                 .put("is_masternode", member.isPresent())
                 .put("lastseen", now.getEpochSecond())
                 .put("services", SERVICES)
-                .put("subver", agent(peer.version()))
+                // A reference node announces no version. Bitcoin Core lists such a peer with an empty text.
+                .put("subver", peer.version().isEmpty() ? "" : agent(peer.version()))
                 .put("tier", member.map(m -> m.tier().wireName()).orElse(null))
                 .put("timeoffset", 0)
                 .put("version", number(peer.version()));

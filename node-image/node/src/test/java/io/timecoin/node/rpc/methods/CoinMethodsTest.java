@@ -101,6 +101,7 @@ class CoinMethodsTest {
         assertThat(call("listunspent", "0,null,[],null,null,true").at("/0/masternode/name").asText()).isEqualTo("mine");
         assertThat(call("getmasternode", "\"" + FakeMoney.JOINING.toHex() + "\"").path("state").asText())
                 .isEqualTo("joining");
+        assertThat(call("getmasternode", "\"mine\"").path("public_key").asText()).isEqualTo(FakeMoney.JOINING.toHex());
 
         node.deposit(false);
 

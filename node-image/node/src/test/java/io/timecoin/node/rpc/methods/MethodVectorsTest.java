@@ -9,12 +9,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.status.StatusCodec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -123,6 +126,22 @@ class MethodVectorsTest {
         assertThat(peer.path("tier").textValue()).isEqualTo("Free");
         assertThat(peer.path("lastseen").longValue() - peer.path("conntime").longValue()).isBetween(9L, 10L);
         assertThat(peer.path("version").longValue()).isEqualTo(1_000_000);
+    }
+
+    @Test
+    void aPeerWithoutAVersionIsNotListedAsOurs() throws Exception {
+        NodeStatus status =
+                StatusCodec.parse(StatusCodec.toTree(new FakeNode().status()).toString().replace("\"1.0.0\"", "\"\""));
+
+        assertThat(NetworkMethods.peer(status, status.peers().getFirst(), Optional.empty()).path("subver").textValue())
+                .isEmpty();
+    }
+
+    @Test
+    void theFeeEstimateHasARateOnlyWhileBlocksAreCrowded() {
+        assertThat(BitcoinMethods.fee(1, false).has("feerate")).isFalse();
+        assertThat(BitcoinMethods.fee(1, true).path("feerate").decimalValue()).isEqualByComparingTo("0.001");
+        assertThat(BitcoinMethods.fee(1, true).toString()).doesNotContain("does not depend on the size");
     }
 
     @Test
