@@ -95,6 +95,7 @@
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.1</jackson.version>
+    <jagged.version>1.0.0</jagged.version>
     <jib.version>0.28.1</jib.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jazzer.version>0.30.0</jazzer.version>

@@ -1,5 +1,8 @@
 package io.timecoin.crds.check;
 
+import io.timecoin.api.text.SecretMask;
+import java.util.List;
+
 /**
  * One validation error in a manifest.
  *
@@ -7,6 +10,11 @@ package io.timecoin.crds.check;
  * @param message what is wrong and what is allowed
  */
 public record Problem(String path, String message) {
+    /** The path has the names of unknown fields, and a parser's message may quote the text. */
+    public Problem {
+        path = SecretMask.forInput(List.of(path.split("[.\\[\\]]", -1))).apply(path);
+        message = SecretMask.BY_FORM.apply(message);
+    }
 
     /** Returns the path and the message on one line. */
     @Override

@@ -1,6 +1,7 @@
 package io.timecoin.crds.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -71,7 +72,14 @@ final class SchemaCheck {
             if ("anyOf".equals(evaluation.getName(i))) {
                 return node;
             }
-            node = node.path(evaluation.getName(i));
+            JsonNode child = node.path(evaluation.getName(i));
+            // The items of a list have no description of their own.
+            node =
+                    "items".equals(evaluation.getName(i))
+                                    && child instanceof ObjectNode item
+                                    && !item.has("description")
+                            ? item.deepCopy().put("description", node.path("description").asText())
+                            : child;
         }
         return node;
     }

@@ -2,6 +2,7 @@ package io.timecoin.crds.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
+import io.timecoin.api.text.SecretMask;
 import io.timecoin.api.text.Spelling;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,13 @@ final class SchemaMessages {
      */
     static String of(Error error, JsonNode schema) {
         JsonNode value = error.getInstanceNode();
+        return value.isTextual() && SecretMask.hasPrivateKey(value.asText())
+                ? "is a private key, which no manifest may hold; replace that key if others can read the file"
+                        + purpose(schema)
+                : violation(error, value, schema);
+    }
+
+    private static String violation(Error error, JsonNode value, JsonNode schema) {
         return switch (error.getKeyword()) {
             case "additionalProperties" -> unknownField(error.getProperty(), schema);
             case "required" -> "is required";
@@ -68,6 +76,7 @@ final class SchemaMessages {
         return abbreviate(value)
                 + " is not allowed"
                 + validForm(value.asText(), pattern)
+                        .filter(_ -> !SecretMask.looksSecret(value.asText()))
                         .map(valid -> " (write " + valid + ")" + purpose(schema))
                         .orElseGet(() -> purpose(schema) + " (form " + pattern + ")");
     }
@@ -132,7 +141,11 @@ final class SchemaMessages {
     }
 
     private static String abbreviate(JsonNode value) {
-        String text = value.toString();
+        String text = SecretMask.forInput(textsOf(value).toList()).apply(value.toString());
         return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "…";
+    }
+
+    private static Stream<String> textsOf(JsonNode value) {
+        return value.isTextual() ? Stream.of(value.asText()) : value.valueStream().flatMap(SchemaMessages::textsOf);
     }
 }

@@ -1,5 +1,6 @@
 package io.timecoin.cli;
 
+import io.timecoin.api.text.SecretMask;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ public final class Guidance {
     private Optional<Supplier<String>> notice = Optional.empty();
     private UnaryOperator<String> completion = UnaryOperator.identity();
     private Optional<Thread> runner = Optional.empty();
+    private SecretMask secrets = SecretMask.BY_FORM;
     private boolean prompting;
     private boolean interrupted;
 
@@ -72,6 +74,14 @@ public final class Guidance {
 
     private synchronized UnaryOperator<String> completion() {
         return completion;
+    }
+
+    synchronized void setSecrets(SecretMask next) {
+        secrets = next;
+    }
+
+    synchronized SecretMask secrets() {
+        return secrets;
     }
 
     synchronized void setPrompting(boolean now) {

@@ -120,6 +120,12 @@ public record Terminal(
     /** Runs a command line and returns its exit code, which is never 0 if its output could not be written. */
     public int execute(CommandLine program, String... arguments) {
         guidance.reset();
+        guidance.setSecrets(SecretArguments.of(List.of(arguments)));
+        CommandLine.IExecutionStrategy strategy = program.getExecutionStrategy();
+        program.setExecutionStrategy(parsed -> {
+            guidance.setSecrets(SecretArguments.of(parsed));
+            return strategy.execute(parsed);
+        });
         Thread hook = new Thread(() -> reportInterrupt(program.getCommandName()), "interrupt");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
@@ -232,16 +238,25 @@ public record Terminal(
 
     /** Prints a message to standard output; on a terminal it is wrapped between words. */
     public void printText(String message) {
-        out.println(fit(message, out, 1));
+        out.println(fit(withHints(message), out, 1));
     }
 
     /** Prints a message to standard error; on a terminal it is wrapped between words. */
     public void printErr(String message) {
-        err.println(fit(message, err, 2));
+        err.println(fit(withHints(message), err, 2));
     }
 
-    private String fit(String message, PrintStream stream, int descriptor) {
-        String text = withHints(message);
+    /** Prints why a command has failed, without the arguments that look like secrets. */
+    public void printFailure(String message) {
+        err.println(fit(withoutSecrets(withHints(message)), err, 2));
+    }
+
+    /** Masks the arguments of the running command that look like secrets. */
+    public String withoutSecrets(String message) {
+        return guidance.secrets().apply(message);
+    }
+
+    private String fit(String text, PrintStream stream, int descriptor) {
         if (text.length() <= SHORT_MESSAGE || prompter.isEmpty() || !(stream instanceof CheckedOutput)) {
             return text;
         }

@@ -36,7 +36,7 @@ public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, Strin
                                 ? explain(command, String.valueOf(error.getMessage()))
                                 : explainUnknown(command, unmatched.getFirst()));
         lines.add("see " + command.qualifiedName() + " --help");
-        terminal.printErr(tree.name() + ": " + Secrets.maskUrls(String.join("\n", lines)));
+        terminal.printFailure(tree.name() + ": " + Secrets.maskUrls(String.join("\n", lines)));
         return command.exitCodeOnInvalidInput();
     }
 

@@ -55,7 +55,7 @@ public final class TimeCli {
                     case WalletException wallet -> codeOf(wallet);
                     default -> ExitCode.FAILED;
                 };
-        context.terminal().printErr("time-cli: " + describe(failure) + advice(failure, context));
+        context.terminal().printFailure("time-cli: " + describe(failure) + advice(failure, context));
         return code.number();
     }
 

@@ -2,21 +2,27 @@ package io.timecoin.timecli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.cli.MisplacedSecrets;
 import io.timecoin.stub.StubServer;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** A secret works however it was saved, or is refused with its cause. No output quotes it. */
 class SecretsInErrorsTest extends WithStubNode {
@@ -125,5 +131,68 @@ class SecretsInErrorsTest extends WithStubNode {
         Files.writeString(folder.resolve("key.pem"), form.formatted(SECRET));
 
         assertThat(wallet("import", file("key.pem"))).isEqualTo(2);
+    }
+
+    /** The node serves no other call, so nothing is paid. A label may be any text, so only failures count. */
+    @Test
+    @Tag("slow")
+    void noArgumentOfAnyCommandQuotesASecret() throws IOException {
+        createWallet();
+        List<MisplacedSecrets.Place> places = MisplacedSecrets.placesOf(TimeCliCommand.commandLine(context)).toList();
+        List<String> quoting = new ArrayList<>();
+        assertThat(places).hasSizeGreaterThan(100);
+        int next = 0;
+        for (MisplacedSecrets.Place place : places) {
+            // Options that many commands share get another secret in each.
+            boolean isShared =
+                    places.stream()
+                                    .filter(other -> other.argument().toString().equals(place.argument().toString()))
+                                    .count()
+                            > MisplacedSecrets.ALL.size();
+            for (String secret :
+                    isShared
+                            ? List.of(MisplacedSecrets.ALL.get(next++ % MisplacedSecrets.ALL.size()))
+                            : MisplacedSecrets.ALL) {
+                int before = err().length();
+                List<String> words = withDefaults(place, secret);
+                if (TimeCli.run(context, words.toArray(String[]::new)) != 0
+                        && err().substring(before).toLowerCase(Locale.ROOT).contains(MisplacedSecrets.MARK)) {
+                    quoting.add(words + "\n" + err().substring(before));
+                }
+            }
+        }
+        assertThat(quoting).isEmpty();
+        forgetOutput();
+    }
+
+    private List<String> withDefaults(MisplacedSecrets.Place place, String secret) {
+        boolean createsFile = place.name().matches("wallet (create|restore)");
+        List<String> words =
+                new ArrayList<>(
+                        place.with(
+                                secret,
+                                argument ->
+                                        switch (argument.paramLabel()) {
+                                            case "ADDRESS" -> LEGACY_ADDRESS;
+                                            case "TXID" -> "a".repeat(64);
+                                            default -> "1";
+                                        }));
+        // Without a passphrase, no wallet is created under the secret's name.
+        Map.of(
+                        "--rpc-url",
+                        node.url(),
+                        "--rpc-cookie",
+                        file("cookie"),
+                        "--wallet",
+                        file("wallet"),
+                        "--passphrase-file",
+                        file(createsFile ? "missing" : "passphrase"))
+                .forEach((name, value) -> {
+                    OptionSpec option = place.command().findOption(name);
+                    if (option != null && !option.equals(place.argument())) {
+                        words.add(name + "=" + value);
+                    }
+                });
+        return words;
     }
 }

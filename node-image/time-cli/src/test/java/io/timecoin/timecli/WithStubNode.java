@@ -93,6 +93,11 @@ abstract class WithStubNode {
         return folder.resolve(name).toString();
     }
 
+    void forgetOutput() {
+        out.reset();
+        err.reset();
+    }
+
     String out() {
         return out.toString(StandardCharsets.UTF_8);
     }

@@ -30,7 +30,7 @@ public record BackupSpec(
         @JsonPropertyDescription("Object store to which every backup is uploaded; the claim is then a cache.")
                 @Nullable ObjectStoreSpec objectStore,
         @JsonPropertyDescription(
-                        "Public keys of age, as age-keygen prints them. Each backup then carries the generated keys and the genesis, encrypted so that any one of the private keys opens them. A new Mainnet with generated keys needs one.")
+                        "X25519 public keys of age, as age-keygen prints them without options; post-quantum, plugin and SSH keys do not work. Each backup then carries the generated keys and the genesis, encrypted so that any one of the private keys opens them. A new Mainnet with generated keys needs one.")
                 @Size(max = 8)
                 List<@Pattern("^age1[02-9ac-hj-np-z]{58}$") @Size(max = 62) String> keyRecipients) {
     public BackupSpec {

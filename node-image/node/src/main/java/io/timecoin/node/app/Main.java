@@ -2,6 +2,7 @@ package io.timecoin.node.app;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import io.timecoin.api.text.CheckedOutput;
+import io.timecoin.api.text.SecretMask;
 import io.timecoin.api.text.TextLocale;
 import io.timecoin.node.app.command.ArchiveCommand;
 import io.timecoin.node.app.command.ConfigCommand;
@@ -24,6 +25,7 @@ import java.security.Security;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -143,10 +145,22 @@ public final class Main {
     }
 
     public static CommandLine commandLine() {
-        return new CommandLine(new Main())
-                .setExpandAtFiles(false)
+        CommandLine program = new CommandLine(new Main());
+        CommandLine.IParameterExceptionHandler usage = program.getParameterExceptionHandler();
+        return program.setExpandAtFiles(false)
+                .setParameterExceptionHandler(
+                        (error, arguments) -> usage.handleParseException(withoutSecrets(error, arguments), arguments))
                 .setExecutionExceptionHandler(
                         (failure, command, _) -> reportFailure(failure, command.getErr()).orElseThrow(() -> failure));
+    }
+
+    private static CommandLine.ParameterException withoutSecrets(
+            CommandLine.ParameterException error, String[] arguments) {
+        String message = String.valueOf(error.getMessage());
+        String masked =
+                SecretMask.forInput(Stream.of(arguments).map(word -> word.replaceFirst("^--[\\w-]+=", "")).toList())
+                        .apply(message);
+        return masked.equals(message) ? error : new CommandLine.ParameterException(error.getCommandLine(), masked);
     }
 
     /** Prints an expected failure and returns its exit code; empty for a bug, which keeps its stack trace. */
@@ -160,7 +174,7 @@ public final class Main {
     }
 
     private static OptionalInt printError(PrintWriter err, Exception failure, int exitCode) {
-        err.println("time-node: " + failure.getMessage());
+        err.println(SecretMask.BY_FORM.apply("time-node: " + failure.getMessage()));
         return OptionalInt.of(exitCode);
     }
 }

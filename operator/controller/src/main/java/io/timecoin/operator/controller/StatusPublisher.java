@@ -10,6 +10,8 @@ import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.controller.status.IncidentStatus;
 import io.timecoin.operator.controller.status.StatusWriter;
+import io.timecoin.operator.platform.MaskedStatus;
+import io.timecoin.operator.platform.SpecSecrets;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.status.ConditionReason;
@@ -42,9 +44,10 @@ record StatusPublisher(TimeNetwork network, StatusWriter status, EventRecorder e
         Instant now = operator.clock().instant();
         TimeNetworkStatus previous = status.stored();
         TimeNetworkStatus shown =
-                IncidentStatus.hasIncident(previous)
-                        ? withKstatus(IncidentStatus.carryOver(previous, decision.status()))
-                        : decision.status();
+                withoutSecrets(
+                        IncidentStatus.hasIncident(previous)
+                                ? withKstatus(IncidentStatus.carryOver(previous, decision.status()))
+                                : decision.status());
         operator.metrics().export(network, shown);
         boolean needsWrite = !decision.isQuiet() || StatusWriter.needsUpdate(previous, shown, now);
         if (needsWrite && !status.store(shown)) {
@@ -122,7 +125,7 @@ record StatusPublisher(TimeNetwork network, StatusWriter status, EventRecorder e
 
     /** Updates the metrics first, since they need no API server. Returns whether the status was written. */
     boolean publish(TimeNetworkStatus edited) {
-        TimeNetworkStatus next = withKstatus(edited);
+        TimeNetworkStatus next = withoutSecrets(withKstatus(edited));
         operator.metrics().export(network, next);
         return StatusWriter.needsUpdate(status.stored(), next, operator.clock().instant()) && status.store(next);
     }
@@ -138,5 +141,9 @@ record StatusPublisher(TimeNetwork network, StatusWriter status, EventRecorder e
     /** Recomputes {@code Reconciling} and {@code Stalled} after the controller has edited the conditions. */
     private TimeNetworkStatus withKstatus(TimeNetworkStatus edited) {
         return Kstatus.addTo(edited, status.stored(), operator.clock().instant());
+    }
+
+    private TimeNetworkStatus withoutSecrets(TimeNetworkStatus decided) {
+        return MaskedStatus.of(decided, SpecSecrets.of(network));
     }
 }

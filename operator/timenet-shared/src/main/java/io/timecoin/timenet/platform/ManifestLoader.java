@@ -68,7 +68,8 @@ public final class ManifestLoader {
         JsonNode tree = objects.network();
         convertGenesisTimeToUtc(tree, notices);
         TimeNetwork network = accepted(source, CHECKER.check(tree));
-        List<String> mistyped = SpecAddresses.problems(network.getSpec());
+        List<String> mistyped = new ArrayList<>(SpecAddresses.problems(network.getSpec()));
+        mistyped.addAll(KeyRecipients.problems(network.getSpec()));
         if (!mistyped.isEmpty()) {
             throw CommandException.refused(source, mistyped);
         }

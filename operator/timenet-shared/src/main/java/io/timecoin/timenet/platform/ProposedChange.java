@@ -1,5 +1,6 @@
 package io.timecoin.timenet.platform;
 
+import io.timecoin.operator.platform.SpecSecrets;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
@@ -29,7 +30,10 @@ public record ProposedChange(String network, boolean isNew, List<String> fields,
      */
     public static ProposedChange of(Optional<TimeNetwork> known, TimeNetwork wanted, ChangePlan plan) {
         List<String> fields = new ArrayList<>();
-        known.ifPresent(before -> compare("spec", spec(before), spec(wanted), fields));
+        known.ifPresent(before -> {
+            compare("spec", spec(before), spec(wanted), fields);
+            fields.replaceAll(SpecSecrets.of(before, wanted)::apply);
+        });
         return new ProposedChange(wanted.getMetadata().getName(), known.isEmpty(), fields, plan);
     }
 

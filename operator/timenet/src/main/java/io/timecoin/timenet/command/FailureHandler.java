@@ -33,7 +33,7 @@ public record FailureHandler(CliContext context) implements IExecutionExceptionH
                     case IOException disk -> explain(disk);
                     default -> throw failure;
                 };
-        context.terminal().printErr("timenet: " + expected.getMessage());
+        context.terminal().printFailure("timenet: " + expected.getMessage());
         Networks local = Networks.of(context);
         // A full disk ends nodes and supervisors, which then cannot record why.
         if (expected.exitCode() != ExitCode.BAD_INPUT && local.isDiskFull()) {

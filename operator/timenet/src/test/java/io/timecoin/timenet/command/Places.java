@@ -219,14 +219,13 @@ final class Places implements AutoCloseable {
 
     /** Runs a command line, in which {@code ~} is the home. */
     Run run(String line) {
+        return run(List.of(line.split(" +")));
+    }
+
+    Run run(List<String> words) {
         written.reset();
         Map<String, String> before = state();
-        int code =
-                Timenet.run(
-                        context,
-                        Stream.of(line.split(" +"))
-                                .map(word -> word.replace("~", home.toString()))
-                                .toArray(String[]::new));
+        int code = Timenet.run(context, words.stream().map(word -> word.replace("~", home.toString())).toArray(String[]::new));
         Map<String, String> after = state();
         Set<String> changed = new TreeSet<>(before.keySet());
         changed.addAll(after.keySet());

@@ -1,5 +1,6 @@
 package io.timecoin.node.app.config;
 
+import io.timecoin.api.text.SecretMask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public final class ConfigProblems {
         try {
             return Optional.of(parser.apply(text));
         } catch (IllegalArgumentException e) {
-            add(place, String.valueOf(e.getMessage()));
+            add(place, SecretMask.forInput(List.of(text)).apply(String.valueOf(e.getMessage())));
             return Optional.empty();
         }
     }

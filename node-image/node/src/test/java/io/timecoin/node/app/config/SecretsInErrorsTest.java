@@ -1,15 +1,20 @@
 package io.timecoin.node.app.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.timecoin.node.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No error of the configuration quotes a key or a token. */
@@ -52,5 +57,16 @@ class SecretsInErrorsTest {
         Map<String, String> flags = new HashMap<>(Map.of("keyFile", folder.resolve("key.pem").toString()));
         flags.put(setting, value);
         SetupFiles.read(ConfigReader.read(Files.writeString(folder.resolve("node.yaml"), ""), Map.of(), flags));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Setting.class)
+    void noSettingQuotesATokenThatItRefuses(Setting setting) throws IOException {
+        Path file = Files.writeString(folder.resolve("node.yaml"), "");
+        for (String secret : List.of("MARKED" + "7a".repeat(29), PEM, "Marked&Tr0ub4dor")) {
+            Throwable refusal = catchThrowable(() -> ConfigReader.read(file, Map.of(), Map.of(setting.key(), secret)));
+
+            assertThat(String.valueOf(refusal)).doesNotContainIgnoringCase("MARKED");
+        }
     }
 }

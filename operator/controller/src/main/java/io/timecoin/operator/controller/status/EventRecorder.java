@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.platform.SpecSecrets;
 import io.timecoin.operator.platform.kubernetes.Inheritance;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.time.Instant;
@@ -34,7 +35,8 @@ public final class EventRecorder {
     }
 
     /** Emits an event. Events are best effort: a failed write is only logged. */
-    public void emit(String reason, String message, boolean warning, Instant now) {
+    public void emit(String reason, String text, boolean warning, Instant now) {
+        String message = SpecSecrets.of(network).apply(text);
         LOG.info("{}: {}", reason, message);
         try {
             client.resource(event(reason, message, warning, now)).create();

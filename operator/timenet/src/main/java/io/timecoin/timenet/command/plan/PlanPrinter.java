@@ -53,7 +53,7 @@ public record PlanPrinter(CliContext context, Format format) {
 
     /** Maps invalid input to exit code 1, because 2 means that there are changes. */
     private int refuse(String command, CommandException refusal) {
-        print(command, PlanReport.refused(refusal.reasons()));
+        print(command, PlanReport.refused(refusal.reasons().stream().map(context.terminal()::withoutSecrets).toList()));
         return refusal.exitCode() == ExitCode.BAD_INPUT ? ExitCode.FAILED.number() : refusal.exitCode().number();
     }
 
@@ -62,7 +62,8 @@ public record PlanPrinter(CliContext context, Format format) {
             case TEXT ->
                     report.lines(command).stream()
                             .map(context.terminal()::withHints)
-                            .forEach(context.terminal()::print);
+.map(line -> report.refused().isEmpty() ? line : context.terminal().withoutSecrets(line))
+.forEach(context.terminal()::print);
             case JSON -> context.terminal().print(StateFiles.toJson(report));
         }
     }
