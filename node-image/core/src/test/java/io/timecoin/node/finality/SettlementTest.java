@@ -12,6 +12,7 @@ import io.timecoin.node.finality.api.SettleTimes;
 import io.timecoin.node.status.LockStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests when masternode 0 asks for, supports and wants a block that settles. */
@@ -81,19 +82,41 @@ class SettlementTest extends ScriptedClaims {
     }
 
     @Test
-    void aVoterWithoutItsLocksNeedNotWaitButOnlyOnceInAnHour() {
+    void aVoterWithoutItsLocksNeedNotWaitButEachRepeatWaitsTwiceAsLongUpToAnHour() {
         take(world.close());
-
         request(SettleRequest.LOST_LOCKS);
         assertThat(node.stance(NOW)).isEqualTo(new ClosingStance(true, true, true));
 
-        take(world.close());
-        request(SettleRequest.LOST_LOCKS);
-        assertThat(node.stance(NOW)).isEqualTo(new ClosingStance(true, false, false));
+        Instant answered = NOW;
+        for (int minutes : List.of(10, 20, 40, 60, 60)) {
+            node.step(world.close(), answered);
+            answered = answered.plus(Duration.ofMinutes(minutes));
+            node.step(lostLocks(), answered.minusSeconds(1));
 
-        tickAfter(Duration.ofHours(1));
-        request(SettleRequest.LOST_LOCKS);
-        assertThat(node.stance(NOW).wantsSettle()).isTrue();
+            assertThat(node.stance(answered.minusSeconds(1)).supportsSettle()).isFalse();
+            assertThat(node.stance(answered).wantsSettle()).isTrue();
+        }
+    }
+
+    @Test
+    void twoQuietHoursEndThoseWaits() {
+        for (int i = 0; i < 4; i++) {
+            request(SettleRequest.LOST_LOCKS);
+            take(world.close());
+        }
+        Instant later = NOW.plus(Duration.ofHours(2));
+        tickAfter(Duration.ofHours(2));
+        node.step(lostLocks(), later);
+        node.step(world.close(), later);
+
+        Instant next = later.plus(world.blockInterval);
+        node.step(lostLocks(), next);
+
+        assertThat(node.stance(next).wantsSettle()).isTrue();
+    }
+
+    private FinalityEvent lostLocks() {
+        return new FinalityEvent.Approved(world.claims(SettleRequest.LOST_LOCKS.txid(), 1).getFirst());
     }
 
     private void request(SettleRequest request) {

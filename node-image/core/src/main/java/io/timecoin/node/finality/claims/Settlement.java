@@ -23,12 +23,16 @@ public final class Settlement {
     /** The longest that a voter waits if it loses its locks again. It also limits the settlements that a liar gets. */
     private static final Duration LOST_AGAIN_AFTER = Duration.ofHours(1);
 
+    /**
+     * When a closing block last answered a voter that had lost its locks, and how long its next request must wait. That
+     * begins with one block interval and doubles, so that a second accident heals at once, and a liar gains little.
+     */
+    private record Answer(Instant at, Duration pause) {}
+
     private final FinalityChain chain;
     private final Consumer<SettleRequest> send;
     private final Map<PublicKey, Instant> lostLocks = new TreeMap<>();
-
-    /** When a closing block last answered a voter that had lost its locks. */
-    private final Map<PublicKey, Instant> answered = new TreeMap<>();
+    private final Map<PublicKey, Answer> answered = new TreeMap<>();
 
     private Instant frozenCoinAt = Instant.MIN;
     private Instant askedAt = Instant.MIN;
@@ -92,17 +96,29 @@ public final class Settlement {
     private boolean isUrgent(Instant now) {
         return lostLocks.entrySet().stream()
                 .anyMatch(asked ->
-                        Cooldown.isRunning(asked.getValue(), REQUEST_TTL, now)
-                                && !answered.containsKey(asked.getKey()));
+                        Cooldown.isRunning(asked.getValue(), REQUEST_TTL, now) && !mustWait(asked.getKey(), now));
     }
 
+    private boolean mustWait(PublicKey voter, Instant now) {
+        Answer last = answered.get(voter);
+        return last != null && Cooldown.isRunning(last.at(), last.pause(), now);
+    }
+
+    /** Forgets the answers to voters that have not asked for a whole pause after their longest one. */
     void expireAnswers(Instant now) {
-        Duration wait = Collections.min(List.of(LOST_AGAIN_AFTER, chain.settleTimes().interval()));
-        answered.values().removeIf(at -> !Cooldown.isRunning(at, wait, now));
+        answered.values().removeIf(last -> !Cooldown.isRunning(last.at(), longestPause().multipliedBy(2), now));
+    }
+
+    private Duration longestPause() {
+        return Collections.min(List.of(LOST_AGAIN_AFTER, chain.settleTimes().interval()));
     }
 
     void setChanged(Instant now) {
-        lostLocks.keySet().forEach(voter -> answered.put(voter, now));
+        for (PublicKey voter : lostLocks.keySet()) {
+            Answer last = answered.get(voter);
+            Duration pause = last == null ? chain.blockInterval() : last.pause().multipliedBy(2);
+            answered.put(voter, new Answer(now, Collections.min(List.of(pause, longestPause()))));
+        }
         lostLocks.clear();
         frozenCoinAt = Instant.MIN;
         askedAt = Instant.MIN;

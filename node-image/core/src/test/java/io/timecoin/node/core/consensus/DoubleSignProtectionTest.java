@@ -61,7 +61,7 @@ class DoubleSignProtectionTest {
     private final PublicKey standby = new StubSignatures().signer("standby").publicKey();
     private Instant now = genesis.slotTime(HEAD);
     private long lowest = 1;
-    private RuleSet inForce = RuleSet.FIRST;
+    private RuleSet inForce = RuleSet.NEWEST;
     private final MemoryFinalityStore disk = new MemoryFinalityStore();
     private final Step<NodeEffect> step = new Step<>();
 
@@ -78,7 +78,8 @@ class DoubleSignProtectionTest {
     }
 
     @Test
-    void withoutARecordAKeyThatSignedRecentlyAbstainsFromTwoHeightsAndApprovesMuchLater() {
+    void underRuleSet1WithoutARecordAKeyThatSignedRecentlyAbstainsFromTwoHeightsAndApprovesMuchLater() {
+        inForce = RuleSet.FIRST;
         DoubleSignProtection guard = start(voter, voter, Optional.empty());
         assertThat(guard.needsQuorum()).isTrue();
         assertThat(guard.isIntact()).isFalse();
@@ -94,7 +95,8 @@ class DoubleSignProtectionTest {
     }
 
     @Test
-    void aVoterThatIsInNoRecentCertificateSignsOnceAQuorumHasAnswered() {
+    void underRuleSet1AVoterThatIsInNoRecentCertificateSignsOnceAQuorumHasAnswered() {
+        inForce = RuleSet.FIRST;
         DoubleSignProtection guard = start(voter, other, Optional.empty());
         assertThat(guard.allowsApprovals(HEAD)).isFalse();
 
@@ -106,7 +108,8 @@ class DoubleSignProtectionTest {
     }
 
     @Test
-    void aFormerVoterWithoutARecordReportsItsLocksOnlyIfItSignedNothingRecently() {
+    void underRuleSet1AFormerVoterWithoutARecordReportsItsLocksOnlyIfItSignedNothingRecently() {
+        inForce = RuleSet.FIRST;
         PublicKey former = TestKeys.signer("former").publicKey();
 
         assertThat(start(former, other, Optional.empty()).needsQuorum()).isFalse();
@@ -152,7 +155,8 @@ class DoubleSignProtectionTest {
     }
 
     @Test
-    void theAbstentionForALostRecordDoesNotShortenThatOfARepair() {
+    void underRuleSet1TheAbstentionForALostRecordDoesNotShortenThatOfARepair() {
+        inForce = RuleSet.FIRST;
         disk.abstain(APPROVES_ABOVE + 1);
         DoubleSignProtection guard = start(voter, voter, Optional.empty());
 
@@ -247,7 +251,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void underRuleSet4AKeyWithoutARecordIsMuteUntilAClosingBlockAboveItsAbstention() {
-        inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, voter, Optional.empty());
         assertThat(guard.allows(HEAD + 1)).isFalse();
         assertThat(step.end())
@@ -265,7 +268,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void theClosingBlockThatEndsALossEndsTheWaitThatARepairOrAnEarlierReleaseHasStoredWithIt() {
-        inForce = RuleSet.FOURTH;
         disk.abstain(APPROVES_ABOVE);
         disk.locksLost(ABSTAINS_THROUGH);
         DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
@@ -279,7 +281,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void thatClosingBlockDoesNotEndALongerWait() {
-        inForce = RuleSet.FOURTH;
         disk.abstain(APPROVES_ABOVE + 100);
         disk.locksLost(ABSTAINS_THROUGH);
         DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
@@ -291,7 +292,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void aKeyThatSignedLongAgoVotesAtOnceButIsMuteAlsoAfterARestartDuringItsSync() {
-        inForce = RuleSet.FOURTH;
         start(voter, other, Optional.empty())
                 .checkRecordAgainst(certificate(HEAD - NodeStatus.Chain.RECENT, ROUND, voter));
         assertThat(step.end()).containsExactly(new Write.LocksLost(Long.MAX_VALUE));
@@ -326,7 +326,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void onlyARecoveryThatThisProcessHasSignedVerifiesADisk() {
-        inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
         guard.diskKnown(DiskState.UNVERIFIED);
 
@@ -341,7 +340,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void aStandbyCannotRuleOutASeatWhileAHigherBlockMayExist() {
-        inForce = RuleSet.FOURTH;
         now = genesis.slotTime(HEAD + 1);
         DoubleSignProtection guard = start(standby, other, Optional.empty());
 
@@ -354,7 +352,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void aClockThatIsBehindTheChainProvesNothing() {
-        inForce = RuleSet.FOURTH;
         now = genesis.slotTime(1);
         DoubleSignProtection guard = start(standby, other, Optional.empty());
 
@@ -375,7 +372,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void aVoterWithoutARecordIsMuteAlthoughNoBlockShowsItsSignature() {
-        inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, other, Optional.empty());
 
         assertThat(guard.allows(HEAD + 1)).isTrue();
@@ -387,7 +383,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void theMarkOfAFirstStartUndoesWhatTheMissingRecordHasCaused() {
-        inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, other, Optional.empty());
         guard.allows(HEAD + 1);
 
@@ -403,7 +398,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void thatMarkDoesNotOutweighASignature() {
-        inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, voter, Optional.empty());
 
         guard.diskKnown(DiskState.FIRST);
@@ -414,7 +408,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void anUnverifiedDiskCountsAsLostUntilItIsVouchedForAndNothingStoresThat() {
-        inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
         guard.diskKnown(DiskState.UNVERIFIED);
         assertThat(guard.isIntact()).isFalse();
@@ -431,7 +424,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void vouchingUndoesNoLossThatTheNodeHasSeen() {
-        inForce = RuleSet.FOURTH;
         for (Optional<ConsensusRecord> record :
                 List.of(Optional.of(ConsensusRecord.committed(HEAD)), Optional.<ConsensusRecord>empty())) {
             DoubleSignProtection guard = start(voter, voter, record);
@@ -449,7 +441,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void aMuteKeyAsksForAClosingBlockOnceTheNextWouldHelpAndARecoveryEndsThat() {
-        inForce = RuleSet.FOURTH;
         disk.locksLost(HEAD);
         DoubleSignProtection guard = start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
         assertThat(guard.needsClosing()).isTrue();
@@ -461,7 +452,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void aRecoveryThatSeatsAKeyWithoutItsRecordMutesItUnlessItIsAReplay() {
-        inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, other, Optional.of(ConsensusRecord.committed(HEAD - 1)));
 
         guard.recoveredWithoutRecord(HEAD - 1);
@@ -472,7 +462,6 @@ class DoubleSignProtectionTest {
 
     @Test
     void aRecoveryDoesNotEndALossThatALaterBlockHasShown() {
-        inForce = RuleSet.FOURTH;
         DoubleSignProtection guard = start(voter, voter, Optional.of(locked(HEAD - 2, Optional.empty())));
 
         guard.recovered(HEAD - 1, true);
