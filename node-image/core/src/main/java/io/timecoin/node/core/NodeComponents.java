@@ -11,7 +11,7 @@ import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.finality.FinalityPeers;
 import io.timecoin.node.core.heartbeat.HeartbeatDriver;
 import io.timecoin.node.core.heartbeat.HeartbeatStatus;
-import io.timecoin.node.core.peers.CountingVoters;
+import io.timecoin.node.core.peers.ApprovingVoters;
 import io.timecoin.node.core.peers.MemberNotices;
 import io.timecoin.node.core.peers.MessageRelay;
 import io.timecoin.node.core.peers.PresenceTracker;
@@ -116,7 +116,7 @@ final class NodeComponents {
                         presence,
                         heartbeats::expiryOf,
                         step);
-        CountingVoters counting = new CountingVoters(own, chain, presence, activity, this::counts);
+        ApprovingVoters counting = new ApprovingVoters(own, chain, presence, activity, this::counts);
         seats =
                 new SeatMonitor(
                         settings,

@@ -4,7 +4,7 @@ import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.consensus.DoubleSignProtection;
 import io.timecoin.node.core.finality.FinalityDriver;
-import io.timecoin.node.core.peers.CountingVoters;
+import io.timecoin.node.core.peers.ApprovingVoters;
 import io.timecoin.node.core.peers.PresenceTracker;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.sync.SyncDriver;
@@ -41,7 +41,7 @@ final class ReadinessCheck {
     private final LocalChain chain;
     private final PeerTable peers;
     private final PresenceTracker presence;
-    private final CountingVoters counting;
+    private final ApprovingVoters counting;
     private final ConsensusDriver driver;
     private final SyncDriver sync;
     private final FinalityDriver finality;
@@ -51,7 +51,7 @@ final class ReadinessCheck {
             LocalChain chain,
             PeerTable peers,
             PresenceTracker presence,
-            CountingVoters counting,
+            ApprovingVoters counting,
             ConsensusDriver driver,
             SyncDriver sync,
             FinalityDriver finality) {

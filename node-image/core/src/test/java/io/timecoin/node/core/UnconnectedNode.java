@@ -23,7 +23,7 @@ import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.finality.FinalityPeers;
 import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.core.heartbeat.HeartbeatDriver;
-import io.timecoin.node.core.peers.CountingVoters;
+import io.timecoin.node.core.peers.ApprovingVoters;
 import io.timecoin.node.core.peers.MemberNotices;
 import io.timecoin.node.core.peers.MessageRelay;
 import io.timecoin.node.core.peers.PresenceTracker;
@@ -166,7 +166,7 @@ public final class UnconnectedNode {
                         activity,
                         notices,
                         presence,
-                        new CountingVoters(own, chain, presence, activity, () -> true),
+                        new ApprovingVoters(own, chain, presence, activity, () -> true),
                         heartbeats.standbys(),
                         step);
         rules = new RulesDriver(settings, chain, peers, seats, finality, notices, step);

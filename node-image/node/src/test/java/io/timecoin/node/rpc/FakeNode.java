@@ -77,7 +77,7 @@ public final class FakeNode implements NodeQuery {
             "nodeId":"%1$s","name":"gold-0","tier":"Gold",\
             "startedAt":"2026-11-20T10:00:00Z","uptimeSeconds":12.5,"synced":true,"halted":null,\
             "clockOffsetMillis":3,\
-            "readiness":{"ready":true,"reason":"caught up with its peers","code":"Ready"},\
+            "readiness":{"ready":true,"reason":"caught up with its peers","code":"Ready","abstention":null},\
             "payments":{"approves":true,"reason":"approves payments","probes":true,"code":"Approves"},\
             "sync":{"state":"Fetching","target":500,"blocksPerSecond":250.0,\
             "secondsLeft":2.0,"backfillLeft":0},\

@@ -3,7 +3,7 @@ package io.timecoin.node.core.rules;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
-import io.timecoin.node.core.peers.CountingVoters;
+import io.timecoin.node.core.peers.ApprovingVoters;
 import io.timecoin.node.core.peers.MemberNotices;
 import io.timecoin.node.core.peers.PresenceTracker;
 import io.timecoin.node.core.state.LocalChain;
@@ -39,7 +39,7 @@ public final class SeatMonitor {
     private final VoterActivity activity;
     private final MemberNotices notices;
     private final PresenceTracker presence;
-    private final CountingVoters counting;
+    private final ApprovingVoters counting;
     private final StandbyHeartbeats heartbeats;
     private final Step<NodeEffect> step;
     private final DowntimeTracker downtime;
@@ -57,7 +57,7 @@ public final class SeatMonitor {
             VoterActivity activity,
             MemberNotices notices,
             PresenceTracker presence,
-            CountingVoters counting,
+            ApprovingVoters counting,
             StandbyHeartbeats heartbeats,
             Step<NodeEffect> step) {
         this.settings = settings;

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param ownCounts whether this node itself does
  */
-public record CountingVoters(
+public record ApprovingVoters(
         PublicKey own, LocalChain chain, PresenceTracker presence, VoterActivity activity, BooleanSupplier ownCounts) {
     /** A voter sends its probe with each heartbeat, but relays may deliver the two in either order. */
     private static final Duration RELAY_JITTER = Duration.ofSeconds(5);
