@@ -370,7 +370,7 @@ public final class ClosingDefects {
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
                                     "in which its lost store has signed",
-                                    922),
+                                    1027),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(

@@ -16,7 +16,7 @@ final class LostDiskDefects {
                                     new Defect.CallReturns("height", 0L),
                                     Scenario.GENERATED,
                                     "in which its lost store has signed",
-                                    1),
+                                    10),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -27,7 +27,7 @@ final class LostDiskDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "signs twice",
-                                    1),
+                                    10),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -38,7 +38,7 @@ final class LostDiskDefects {
                                     new Defect.DoesNothing(),
                                     Scenario.GENERATED,
                                     "in which its lost store has signed",
-                                    1),
+                                    20),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -49,7 +49,7 @@ final class LostDiskDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "is seated",
-                                    1),
+                                    9),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -60,7 +60,7 @@ final class LostDiskDefects {
                                     new Defect.Returns(Optional.empty()),
                                     Scenario.GENERATED,
                                     "promises to stay|still approves no payment|is ready with",
-                                    1),
+                                    9),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -70,8 +70,8 @@ final class LostDiskDefects {
                                     "hasApproved",
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
-                                    "departs|still approves no payment",
-                                    1),
+                                    "departs|stays at height|still approves no payment",
+                                    351),
                             Feature.NEW_RULES,
                             Feature.LOST_DISK),
                     new Planted(
@@ -82,7 +82,7 @@ final class LostDiskDefects {
                                     new Defect.Returns(false),
                                     Scenario.GENERATED,
                                     "syncs the other missed blocks",
-                                    1),
+                                    65),
                             Feature.OUTAGES,
                             Feature.EARLY_BLOCKS));
 
