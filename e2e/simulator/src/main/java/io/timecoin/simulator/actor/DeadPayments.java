@@ -75,14 +75,17 @@ public record DeadPayments(
     /** Whether the payments that honest voters have approved, and that will so pay their fees, leave half a block. */
     private boolean hasRoom() {
         return voters().stream()
-                .allMatch(voter ->
-                        voter.core().finality().contents().pending().stream()
-                                        .filter(pending ->
-                                                simulation.history().of(voter).hasApproved(pending.txid())
-                                                        || pending.isFinal())
-                                        .mapToLong(PendingView::bytes)
-                                        .sum()
-                                <= capacity.minBlockBytes() / 2);
+                .allMatch(voter -> {
+                    long debts = debtBytes(voter);
+                    return debts <= capacity.minBlockBytes() / 2 && !Drains.hasOverflowed(voter, debts, capacity);
+                });
+    }
+
+    private long debtBytes(VirtualNode voter) {
+        return voter.core().finality().contents().pending().stream()
+                .filter(pending -> simulation.history().of(voter).hasApproved(pending.txid()) || pending.isFinal())
+                .mapToLong(PendingView::bytes)
+                .sum();
     }
 
     private List<VirtualNode> voters() {

@@ -4,6 +4,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.simulator.actor.Drains;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.VirtualNetwork;
@@ -73,8 +74,9 @@ public final class VoterProgress {
 
     /** Half a block leaves room for a further payment, also while the voters drain for a closing block. */
     private static Optional<String> backlogOf(VirtualNode voter, Capacity capacity) {
-        return finalBytes(voter) > capacity.minBlockBytes() / 2
-                ? Optional.of(voter + " still has more final payments than fit in half a block")
+        long backlog = finalBytes(voter);
+        return backlog > capacity.minBlockBytes() / 2 || Drains.hasOverflowed(voter, backlog, capacity)
+                ? Optional.of(voter + " still has more final payments than fit in half a block, or in its drain")
                 : Optional.empty();
     }
 

@@ -9,6 +9,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.ClosingPause;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -17,6 +18,7 @@ import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.finality.api.SubmissionOutcome;
+import io.timecoin.node.step.Slices;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -211,6 +213,48 @@ class ClosingTest extends ScriptedClaims {
 
         approveAtOthers(payment, 1);
         assertThat(approvals(flush())).containsExactly(payment.txid());
+    }
+
+    /** The other voters have each filled the room with other payments. */
+    @Test
+    void aDrainThatHasOverflowedTakesNothingNewUntilAClosingBlockHasHadItsChance() {
+        List<Transaction> payments = drainWithSmallBlocks(9);
+        approve(payments.getFirst());
+        payments.forEach(one -> show(one, 0));
+
+        commit(payments.subList(0, 4));
+        commit(payments.subList(4, 8));
+        take(new FinalityEvent.Claimed(quorumOfClaims(payment), payment));
+        assertThat(approvals(flush())).isEmpty();
+
+        commit(payments.subList(8, 9));
+        assertThat(approvals(flush())).containsExactly(payment.txid());
+    }
+
+    @Test
+    void aBacklogThatADrainHasNotCausedHoldsNothingBackOnceThereIsRoom() {
+        List<Transaction> payments = drainWithSmallBlocks(6);
+        approve(payments.getFirst());
+        show(payments.getFirst(), 0);
+        commit(payments.subList(0, 1));
+        payments.subList(1, 6).forEach(one -> show(one, 0));
+
+        commit(payments.subList(1, 5));
+
+        assertThat(claims(sign(payment))).containsExactly(payment.txid());
+    }
+
+    /** Returns this many payments, of which four fill any block. */
+    private List<Transaction> drainWithSmallBlocks(int payments) {
+        long block = 4 * Bincode.size(payment);
+        world.blocksCarry(block);
+        node = world.restarted(Slices.DEFAULT, new Capacity(block, block, 1_000, 6 * block));
+        take(new FinalityEvent.Intended(true, false));
+        return world.payments(payments);
+    }
+
+    private void commit(List<Transaction> payments) {
+        take(world.commit(NOW, payments.toArray(Transaction[]::new)));
     }
 
     @Test

@@ -19,7 +19,8 @@ import java.util.SequencedMap;
  * or they would never drain.
  *
  * <p>Only debts take room, because a payment that never gets a quorum costs its payer nothing. Claims are merely paced,
- * so that after a block the voters fill the room with the same payments.
+ * so that after a block the voters fill the room with the same payments. A payer can still make each fill it with
+ * others, so a room that has overflowed stays shut until a closing block has had its chance.
  */
 public final class Drain {
     /** A claim that has no quorum by then is probably dead. */
@@ -40,6 +41,10 @@ public final class Drain {
     /** The claims that have timed out lately. As many more may be in flight, so no flood of them stays ahead. */
     private long deadBytes;
 
+    /** Whether this voter has used the room since the last block. */
+    private boolean isUsed;
+
+    private boolean isShut;
     private boolean isOn;
     private boolean holdsBack;
 
@@ -60,6 +65,8 @@ public final class Drain {
             inFlight.clear();
             inFlightBytes = 0;
             deadBytes = 0;
+            isUsed = false;
+            isShut = false;
         }
     }
 
@@ -88,8 +95,12 @@ public final class Drain {
         if (!isOn) {
             return true;
         }
-        long held = mempool.backlogBytes(chain.blockBytes()) + approvals.bytes() + claimed;
-        return held == 0 || held + bytes <= limit();
+        long held = debtBytes() + claimed;
+        return !isShut && (held == 0 || held + bytes <= limit());
+    }
+
+    private long debtBytes() {
+        return mempool.backlogBytes(chain.blockBytes()) + approvals.bytes();
     }
 
     private long limit() {
@@ -97,8 +108,18 @@ public final class Drain {
         return Math.min(chain.blockBytes(), closing - closing / RESERVE_DIVISOR);
     }
 
-    /** Handles a committed block, after which a flood of dead claims may have ended. */
+    /** Notes that this voter has approved a payment for which it had room. */
+    void use() {
+        isUsed = isOn;
+    }
+
+    /**
+     * Handles a committed block, after which a flood of dead claims may have ended. Call it while the block's payments
+     * are still in the mempool.
+     */
     public void committed() {
+        isShut = (isShut || isUsed) && debtBytes() > chain.closingBytes();
+        isUsed = false;
         deadBytes /= 2;
     }
 

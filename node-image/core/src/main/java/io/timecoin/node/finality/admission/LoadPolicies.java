@@ -34,9 +34,13 @@ public record LoadPolicies(
 
     /** Counts a payment that this voter is about to approve on a quorum of claims, or returns false if it must wait. */
     public boolean admitApproval(PendingTransaction pending) {
-        boolean isAdmitted = approvals.admit(pending, drain.hasRoomFor(pending.bytes()));
+        boolean hasRoom = drain.hasRoomFor(pending.bytes());
+        boolean isAdmitted = approvals.admit(pending, hasRoom);
         if (isAdmitted) {
             drain.land(pending.txid());
+            if (hasRoom) {
+                drain.use();
+            }
         }
         return isAdmitted;
     }
