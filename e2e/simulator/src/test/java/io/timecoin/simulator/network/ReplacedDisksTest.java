@@ -26,41 +26,37 @@ class ReplacedDisksTest {
     private static final Duration SOON = Duration.ofSeconds(8);
 
     private final Simulation simulation = new Simulation(1, List.of());
-    private VirtualNetwork network;
-    private SimulatedRegistrar registrar;
-    private VoterProgress progress;
-    private DiskReplacements disks;
 
     @Test
     void aNewcomerCountsAtItsSeatingAndKnowsWhenItHasLostItsDiskBeforeItsFirstBlock() {
-        start(3);
+        VirtualNetwork network = start(3);
 
-        disks.replaceNewcomer(network.add("newcomer"));
+        replacements(network).replaceNewcomer(network.add("newcomer"));
 
         assertThat(network.nodes()).hasSize(4).allMatch(node -> node.status().counts());
     }
 
     @Test
     void paymentsSurviveDisksThatAreReplacedAsFastAsReadinessAllows() {
-        start(4);
+        VirtualNetwork network = start(4);
 
-        disks.replaceInTurn();
+        replacements(network).replaceInTurn();
 
         assertThat(network.highest().disk().membership().number()).as("one closing block for each").isEqualTo(3);
     }
 
     @Test
     void aDepartureWaitsUntilVotersWithEmptyDisksCountAgain() {
-        start(6);
+        VirtualNetwork network = start(6);
 
-        disks.departBesideLostDisks();
+        replacements(network).departBesideLostDisks();
 
         assertThat(network.members().size()).isEqualTo(5);
     }
 
     @Test
     void aVoterThatMissedBlocksWhileConnectedSyncsAtOnce() {
-        start(4);
+        VirtualNetwork network = start(4);
 
         new LaggingVoter(simulation, network).requireSync(network.node(3));
 
@@ -69,8 +65,8 @@ class ReplacedDisksTest {
 
     @Test
     void aMuteVoterLetsNoOtherStopAndStaysWhileBlocksNeedIt() {
-        start(4);
-        VirtualNode mute = replaceDisk(0);
+        VirtualNetwork network = start(4);
+        VirtualNode mute = replaceDisk(network, 0);
         network.await(INTERVAL.multipliedBy(3), () -> mute.status().signsBlocks(), "it signs blocks");
 
         network.node(1).requestShutdown(_ -> {});
@@ -88,7 +84,7 @@ class ReplacedDisksTest {
 
     @Test
     void aFounderThatStartsLateCountsAtOnceOnlyWithTheMarkOfItsFirstStart() {
-        create(7);
+        VirtualNetwork network = create(7);
         network.node(6).runByHand();
         network.nodes().subList(0, 5).forEach(network::start);
         network.await(INTERVAL.multipliedBy(3), () -> network.height() >= 2, "two blocks");
@@ -103,7 +99,7 @@ class ReplacedDisksTest {
 
     @Test
     void foundersWithoutMarksBeginAChainTogether() {
-        create(4);
+        VirtualNetwork network = create(4);
         network.nodes().forEach(VirtualNode::runByHand);
         network.nodes().subList(0, 3).forEach(network::start);
 
@@ -114,7 +110,7 @@ class ReplacedDisksTest {
 
     @Test
     void unverifiedDisksHaltTheChainUntilTheOwnerVouchesForThem() {
-        start(4);
+        VirtualNetwork network = start(4);
         network.crashAll();
         network.nodes().forEach(VirtualNode::doubtDisk);
         network.startAll();
@@ -132,12 +128,12 @@ class ReplacedDisksTest {
 
         network.nodes().forEach(VirtualNode::vouchForDisk);
         network.awaitSchedule(SOON, "blocks resume");
-        progress.requireApprovals();
+        progress(network).requireApprovals();
     }
 
     @Test
     void oneUnverifiedDiskIsWaitedOutLikeALostOneAlsoAcrossARestart() {
-        start(4);
+        VirtualNetwork network = start(4);
         VirtualNode voter = network.node(0);
         voter.crash();
         voter.doubtDisk();
@@ -155,7 +151,7 @@ class ReplacedDisksTest {
     /** The voter, a liar and one that has missed the blocks would be a quorum, and could decide them again. */
     @Test
     void aVoterWithALostDiskIsNoWitnessOfTheHeadItself() {
-        start(4);
+        VirtualNetwork network = start(4);
         VirtualNode liar = network.node(1);
         VirtualDisk outdated = liar.disk().snapshot();
         network.node(2).crash();
@@ -165,7 +161,7 @@ class ReplacedDisksTest {
         liar.disk().putBack(outdated);
         network.start(liar);
         network.start(network.node(2));
-        VirtualNode voter = replaceDisk(0);
+        VirtualNode voter = replaceDisk(network, 0);
 
         network.run(INTERVAL);
         assertThat(voter.status().readiness().reason()).endsWith("waits for the heights of the other voters");
@@ -177,8 +173,8 @@ class ReplacedDisksTest {
 
     @Test
     void aClockThatWasWrongAtTheStartDoesNotMakeAVoterANewcomer() {
-        start(3);
-        VirtualNode newcomer = seat("newcomer");
+        VirtualNetwork network = start(3);
+        VirtualNode newcomer = seat(network, registrar(network), "newcomer");
         newcomer.crash();
         simulation.loseDisk(newcomer);
         newcomer.skewClock(Duration.ofDays(-30));
@@ -196,15 +192,16 @@ class ReplacedDisksTest {
     @Test
     @Tag("slow")
     void aQuorumOfALongGoneSetDoesNotMakeAVoterANewcomer() {
-        create(1);
+        VirtualNetwork network = create(1);
         VirtualNode founder = network.node(0);
         network.start(founder);
         network.time().sleep(INTERVAL.multipliedBy(1_000));
         network.awaitSchedule(INTERVAL, "the founder has decided many blocks");
-        List.of("second", "third", "fourth").forEach(this::seat);
+        SimulatedRegistrar registrar = registrar(network);
+        List.of("second", "third", "fourth").forEach(name -> seat(network, registrar, name));
         // Without its signature, the head is only a claim to a node that knows no other voter.
         founder.crash();
-        VirtualNode newest = seat("fifth");
+        VirtualNode newest = seat(network, registrar, "fifth");
         simulation.resetBlocks(founder);
         network.conditions().drop((_, to, message) -> to == founder && message instanceof CertifiedBlocks);
         network.start(founder);
@@ -218,7 +215,7 @@ class ReplacedDisksTest {
         assertThat(newest.disk().record()).isEmpty();
     }
 
-    private VirtualNode seat(String name) {
+    private static VirtualNode seat(VirtualNetwork network, SimulatedRegistrar registrar, String name) {
         VirtualNode node = network.add(name);
         network.start(node);
         registrar.join(node);
@@ -226,7 +223,7 @@ class ReplacedDisksTest {
         return node;
     }
 
-    private VirtualNode replaceDisk(int index) {
+    private VirtualNode replaceDisk(VirtualNetwork network, int index) {
         VirtualNode voter = network.node(index);
         voter.crash();
         simulation.loseDisk(voter);
@@ -234,22 +231,40 @@ class ReplacedDisksTest {
         return voter;
     }
 
-    private void start(int voters) {
-        create(voters);
+    private VirtualNetwork start(int voters) {
+        VirtualNetwork network = create(voters);
         network.startAll();
         network.awaitHeight(INTERVAL.multipliedBy(3), 2, "two blocks");
         network.run(Duration.ofSeconds(2));
+        return network;
     }
 
-    private void create(int voters) {
+    private VirtualNetwork create(int voters) {
         List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
         coins.addAll(FreshPayments.allocations());
-        network = simulation.network(voters, INTERVAL, AdmissionRule.FREE, coins);
-        Spender spender = new Spender(network, simulation.random(), false);
-        progress = new VoterProgress(simulation, network, new FreshPayments(network, spender));
-        registrar = new SimulatedRegistrar(network, simulation.random(), spender);
-        disks =
-                new DiskReplacements(
-                        simulation, network, simulation.random(), registrar, progress, network.node(0), Duration.ZERO);
+        return simulation.network(voters, INTERVAL, AdmissionRule.FREE, coins);
+    }
+
+    private DiskReplacements replacements(VirtualNetwork network) {
+        return new DiskReplacements(
+                simulation,
+                network,
+                simulation.random(),
+                registrar(network),
+                progress(network),
+                network.node(0),
+                Duration.ZERO);
+    }
+
+    private SimulatedRegistrar registrar(VirtualNetwork network) {
+        return new SimulatedRegistrar(network, simulation.random(), spender(network));
+    }
+
+    private VoterProgress progress(VirtualNetwork network) {
+        return new VoterProgress(simulation, network, new FreshPayments(network, spender(network)));
+    }
+
+    private Spender spender(VirtualNetwork network) {
+        return new Spender(network, simulation.random(), false);
     }
 }
