@@ -203,7 +203,7 @@ record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient clie
                 return client.resources(StoredNetwork.class)
                         .inNamespace(namespace)
                         .withName(name)
-                        .patch(PatchContext.of(PatchType.JSON), patch(known, edit.apply(known)).toString())
+                        .patch(asCommand(PatchType.JSON), patch(known, edit.apply(known)).toString())
                         .read()
                         .network();
             } catch (KubernetesClientException e) {
@@ -255,7 +255,11 @@ record ClusterNetwork(CliContext context, Cluster cluster, KubernetesClient clie
         client.resources(TimeNetwork.class)
                 .inNamespace(namespace)
                 .withName(name)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+                .patch(asCommand(PatchType.JSON_MERGE), patch.toString());
+    }
+
+    private static PatchContext asCommand(PatchType type) {
+        return new PatchContext.Builder().withPatchType(type).withFieldManager(FieldOwners.COMMANDS).build();
     }
 
     @Override

@@ -3,11 +3,11 @@ package io.timecoin.timenet.kubernetes;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
@@ -16,17 +16,18 @@ import io.timecoin.operator.rollout.forecast.ChangePlan;
 import io.timecoin.operator.rollout.forecast.Forecast;
 import io.timecoin.operator.rollout.forecast.StoredObservation;
 import io.timecoin.timenet.platform.ImageOverride;
+import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.PauseNotice;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -34,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The platform that runs networks in one namespace of a Kubernetes cluster. */
 public final class KubernetesPlatform implements Platform {
-    private static final String FIELD_MANAGER = "timenet";
-
     private final CliContext context;
     private final Cluster cluster;
     private final String namespace;
@@ -111,30 +110,31 @@ public final class KubernetesPlatform implements Platform {
     }
 
     @Override
-    public NetworkClient createOrUpdate(TimeNetwork applied, String source) {
+    public NetworkClient createOrUpdate(Manifest manifest) {
         start();
-        String name = applied.getMetadata().getName();
-        String image = wanted(resource(name), applied, source, _ -> {}).getSpec().image();
+        String name = manifest.name();
+        String image = wanted(resource(name), manifest, _ -> {}).getSpec().image();
         prepare(image);
         ensureNamespace();
         // Loading an image takes minutes, in which another command may upgrade or pause the network.
         Set<String> loaded = new HashSet<>(Set.of(image));
         List<String> notices = new ArrayList<>();
-        TimeNetwork wanted = wanted(resource(name), applied, source, notices::add);
+        TimeNetwork wanted = wanted(resource(name), manifest, notices::add);
         while (loaded.add(wanted.getSpec().image())) {
             named(name).require(ImageReference.parse(wanted.getSpec().image()));
             notices.clear();
-            wanted = wanted(resource(name), applied, source, notices::add);
+            wanted = wanted(resource(name), manifest, notices::add);
         }
         notices.forEach(context.terminal()::printErr);
-        apply(wanted, applied.getSpec().image());
+        request(manifest, wanted).send();
         return named(name);
     }
 
     /** Returns what to apply. The image gets the {@code --registry} prefix, unless its name already has a slash. */
-    private TimeNetwork wanted(
-            Optional<TimeNetwork> known, TimeNetwork applied, String source, Consumer<String> notices) {
-        TimeNetwork network = known.map(old -> change(old, applied, source, notices)).orElse(applied);
+    private TimeNetwork wanted(Optional<TimeNetwork> known, Manifest manifest, Consumer<String> notices) {
+        TimeNetwork network =
+                known.map(old -> change(old, manifest.network(), manifest.source(), notices))
+                        .orElse(manifest.network());
         String image = network.getSpec().image();
         return cluster.registry()
                 .filter(_ -> image.indexOf('/') < 0)
@@ -143,13 +143,11 @@ public final class KubernetesPlatform implements Platform {
     }
 
     @Override
-    public ProposedChange propose(TimeNetwork applied, String source) {
-        String name = applied.getMetadata().getName();
-        Optional<TimeNetwork> known = resource(name);
-        TimeNetwork toApply = wanted(known, applied, source, context.terminal()::printErr);
-        TimeNetwork wanted = known.map(stored -> withOthersEndorsements(stored, toApply)).orElse(toApply);
+    public ProposedChange propose(Manifest manifest) {
+        Optional<TimeNetwork> known = resource(manifest.name());
+        TimeNetwork wanted = result(manifest, wanted(known, manifest, context.terminal()::printErr));
         ChangePlan plan =
-                known.map(_ -> named(name).forecast(wanted))
+                known.map(_ -> named(manifest.name()).forecast(wanted))
                         .orElseGet(() -> {
                             Instant now = context.clock().instant();
                             return Forecast.of(
@@ -159,23 +157,40 @@ public final class KubernetesPlatform implements Platform {
                                     now,
                                     false);
                         });
-        return ProposedChange.of(known, wanted, plan);
+        return ProposedChange.of(known, wanted, plan).keeping(manifest.network(), wanted);
     }
 
-    /**
-     * Server-side apply keeps a field that the manifest omits if another manager, such as timenet endorse, has set it.
-     */
-    private static TimeNetwork withOthersEndorsements(TimeNetwork known, TimeNetwork applied) {
-        boolean isKept =
-                applied.getSpec().endorse().isEmpty()
-                        && known.getMetadata().getManagedFields().stream()
-                                .filter(entry ->
-                                        !FIELD_MANAGER.equals(entry.getManager()) && entry.getFieldsV1() != null)
-                                .anyMatch(entry ->
-                                        entry.getFieldsV1().getAdditionalProperties().get("f:spec")
-                                                        instanceof Map<?, ?> spec
-                                                && spec.containsKey("f:endorse"));
-        return isKept ? new ManifestLoader().withEndorsed(applied, known.getSpec().endorse()) : applied;
+    /** Returns the network that the cluster would store; if it cannot be asked, what the bundled CRD predicts. */
+    private TimeNetwork result(Manifest manifest, TimeNetwork predicted) {
+        ApplyRequest request = request(manifest, predicted);
+        try {
+            return request.dryRun();
+        } catch (KubernetesClientException e) {
+            context.terminal()
+                    .printErr(
+                            "this plan was computed locally, without the cluster's admission control, because "
+                                    + whyLocal(e).orElseThrow(() -> ClusterFailures.explain(e)));
+            return request.withKeptEndorsements(predicted);
+        }
+    }
+
+    private Optional<String> whyLocal(KubernetesClientException refusal) {
+        String message = String.valueOf(refusal.getMessage());
+        if (refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+            return Optional.of("the namespace or the CRD does not exist yet");
+        }
+        // Admission control refuses with 403 too, but names no verb.
+        if (refusal.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+                && message.matches("(?s).* cannot (patch|create) resource .*")) {
+            return Optional.of("a dry run needs the permission to create and patch TimeNetworks");
+        }
+        boolean lacksField = message.contains("field not declared in schema") || message.contains("unknown field");
+        return Optional.of("timenet up first updates the CRD, which lacks a field")
+                .filter(_ -> lacksField && cluster.mayInstall());
+    }
+
+    private ApplyRequest request(Manifest manifest, TimeNetwork wanted) {
+        return new ApplyRequest(named(manifest.name()).objects(), manifest, wanted.getSpec());
     }
 
     /** Whether images can be loaded from this machine, instead of being pulled. */
@@ -218,7 +233,7 @@ public final class KubernetesPlatform implements Platform {
 
     /** Creates a network and nothing else: its namespace, its image and an operator must be there. */
     public NetworkClient create(TimeNetwork network) {
-        apply(network, network.getSpec().image());
+        request(Manifest.of(network, "the new network"), network).send();
         return named(network.getMetadata().getName());
     }
 
@@ -280,7 +295,8 @@ public final class KubernetesPlatform implements Platform {
         Optional<String> kept = ImageOverride.of(before, known, named(name).status(), applied);
         kept.ifPresent(image -> notices.accept(ImageOverride.notice(name, image)));
         PauseNotice.of(known, applied).ifPresent(notices);
-        return kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+        TimeNetwork admitted = manifests.preserveClosed(known, applied);
+        return kept.map(image -> manifests.withImage(admitted, image)).orElse(admitted);
     }
 
     private void ensureNamespace() {
@@ -288,20 +304,6 @@ public final class KubernetesPlatform implements Platform {
             client().resource(new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
                     .create();
         }
-    }
-
-    private void apply(TimeNetwork wanted, String imageInFile) {
-        wanted.setMetadata(
-                wanted.getMetadata()
-                        .edit()
-                        .withNamespace(namespace)
-                        .addToAnnotations(Labels.APPLIED_IMAGE, imageInFile)
-                        .build());
-        // The response may still hold an unreadable field that another manager owns.
-        StoredNetwork stored =
-                client().getKubernetesSerialization()
-                        .convertValue(TimeNetworkCodec.toTree(wanted), StoredNetwork.class);
-        client().resource(stored).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.spec.Admission;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.Masternodes;
@@ -20,6 +19,7 @@ import io.timecoin.timenet.local.state.AdvertisedHost;
 import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.local.state.NetworkFiles;
 import io.timecoin.timenet.platform.ImageOverride;
+import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.PauseNotice;
@@ -55,9 +55,10 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
     }
 
     @Override
-    public NetworkClient createOrUpdate(TimeNetwork file, String source) throws IOException {
-        NetworkFolder folder = Networks.of(context).network(file.getMetadata().getName());
-        TimeNetwork applied = preserveRecovery(folder, file);
+    public NetworkClient createOrUpdate(Manifest manifest) throws IOException {
+        String source = manifest.source();
+        NetworkFolder folder = Networks.of(context).network(manifest.name());
+        TimeNetwork applied = preserveRecovery(folder, manifest.network());
         requireSupported(applied, source);
         boolean changed;
         boolean wasUp;
@@ -108,9 +109,9 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
     }
 
     @Override
-    public ProposedChange propose(TimeNetwork file, String source) {
-        NetworkFolder folder = Networks.of(context).network(file.getMetadata().getName());
-        TimeNetwork applied = preserveRecovery(folder, file);
+    public ProposedChange propose(Manifest manifest) {
+        NetworkFolder folder = Networks.of(context).network(manifest.name());
+        TimeNetwork applied = preserveRecovery(folder, manifest.network());
         ManifestLoader manifests = new ManifestLoader();
         Optional<TimeNetwork> old = folder.desired();
         List<String> reasons = new ArrayList<>(unsupportedSettings(applied));
@@ -123,12 +124,13 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
                 new ImageSource(context).unavailability(ImageReference.parse(wanted.getSpec().image()));
         if (!reasons.isEmpty()) {
             noImage.ifPresent(why -> reasons.addAll(why.reasons()));
-            throw CommandException.refused(source, reasons);
+            throw CommandException.refused(manifest.source(), reasons);
         }
         if (noImage.isPresent()) {
             throw noImage.get();
         }
-        return ProposedChange.of(old, wanted, new LocalNetwork(context, folder).forecast(wanted));
+        return ProposedChange.of(old, wanted, new LocalNetwork(context, folder).forecast(wanted))
+                .keeping(manifest.network(), wanted);
     }
 
     /** Refuses a manifest that has {@link #unsupportedSettings}. */
@@ -228,10 +230,7 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
         Optional<String> kept = ImageOverride.of(before, known, folder.status(), applied);
         kept.ifPresent(image -> context.terminal().printErr(ImageOverride.notice(folder.name(), image)));
         PauseNotice.of(known, applied).ifPresent(context.terminal()::printErr);
-        boolean staysClosed =
-                applied.getSpec().chain().admission() == null
-                        && known.getSpec().chain().admission() == Admission.CLOSED;
-        TimeNetwork admitted = staysClosed ? manifests.withAdmission(applied, Admission.CLOSED) : applied;
+        TimeNetwork admitted = manifests.preserveClosed(known, applied);
         TimeNetwork withImage = kept.map(image -> manifests.withImage(admitted, image)).orElse(admitted);
         TimeNetwork wanted =
                 pendingAbort(known, folder.status())

@@ -46,8 +46,13 @@ public final class ManifestLoader {
      * @throws CommandException listing every problem with its field path
      */
     public TimeNetwork read(Path file, Consumer<String> notices) {
+        return load(file, notices).network();
+    }
+
+    /** Like {@link #read(Path, Consumer)}, but also keeps the spec as it was written. */
+    public Manifest load(Path file, Consumer<String> notices) {
         try (InputStream in = Files.newInputStream(file)) {
-            return read(in, file.toString(), notices);
+            return load(in, file.toString(), notices);
         } catch (NoSuchFileException e) {
             throw CommandException.badInput("there is no file " + file);
         } catch (AccessDeniedException e) {
@@ -58,11 +63,11 @@ public final class ManifestLoader {
     }
 
     /**
-     * Like {@link #read(Path, Consumer)}, for a stream, which stays open.
+     * Like {@link #load(Path, Consumer)}, for a stream, which stays open.
      *
      * @param source names the stream in messages
      */
-    public TimeNetwork read(InputStream in, String source, Consumer<String> notices) {
+    public Manifest load(InputStream in, String source, Consumer<String> notices) {
         ManifestObjects objects =
                 CommandException.validate(source + ": ", () -> ManifestObjects.parse(text(in, source), source));
         JsonNode tree = objects.network();
@@ -81,7 +86,7 @@ public final class ManifestLoader {
                             .formatted(interval, interval.duration().toSeconds()));
         }
         objects.noticeOfOthers().ifPresent(notices);
-        return network;
+        return new Manifest(network, tree.withObject("/spec"), source);
     }
 
     /** The CRD admits one spelling only, because it compares the text to keep the field immutable. */
@@ -129,6 +134,14 @@ public final class ManifestLoader {
     /** Returns a copy with another {@code spec.endorse}. */
     public TimeNetwork withEndorsed(TimeNetwork network, List<String> nodeIds) {
         return withSpec(network, "spec.endorse", spec -> nodeIds.forEach(spec.putArray("endorse")::add));
+    }
+
+    /** Keeps a network {@code Closed} if the manifest names no admission. */
+    public TimeNetwork preserveClosed(TimeNetwork running, TimeNetwork applied) {
+        boolean staysClosed =
+                applied.getSpec().chain().admission() == null
+                        && running.getSpec().chain().admission() == Admission.CLOSED;
+        return staysClosed ? withAdmission(applied, Admission.CLOSED) : applied;
     }
 
     /** Returns a copy with {@code spec.chain.admission} set. */

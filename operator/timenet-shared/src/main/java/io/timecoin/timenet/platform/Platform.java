@@ -2,7 +2,6 @@ package io.timecoin.timenet.platform;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.NetworkSelector;
-import io.timecoin.crds.v1alpha1.TimeNetwork;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -26,18 +25,16 @@ public interface Platform extends AutoCloseable {
     /**
      * Creates or updates a network from a manifest, without waiting for it to become ready.
      *
-     * @param applied the validated manifest, with the network's final name
-     * @param source the manifest's origin, for messages
      * @throws CommandException if the manifest is rejected; the network is then unchanged
      */
-    NetworkClient createOrUpdate(TimeNetwork applied, String source) throws IOException;
+    NetworkClient createOrUpdate(Manifest manifest) throws IOException;
 
     /**
      * Returns what {@link #createOrUpdate} would do with this manifest, without changing anything.
      *
      * @throws CommandException listing every reason if the manifest would be rejected
      */
-    ProposedChange propose(TimeNetwork applied, String source);
+    ProposedChange propose(Manifest manifest);
 
     /**
      * Resumes an existing network with its stored spec, without waiting for it to become ready.

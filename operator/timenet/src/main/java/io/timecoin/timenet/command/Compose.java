@@ -52,7 +52,7 @@ final class Compose implements Callable<Integer> {
     public Integer call() throws IOException {
         context.terminal().onInterrupt(Interrupts.UNCHANGED);
         Optional<PortBlock> ports = portBase == 0 ? Optional.empty() : Optional.of(new PortBlock(portBase));
-        TimeNetwork wanted = file.read(context, network.name());
+        TimeNetwork wanted = file.read(context, network.name()).network();
         String project = ComposeProject.render(wanted, file.source(context), ports, context.clock().instant());
         if (Files.exists(output)) {
             throw CommandException.badInput(

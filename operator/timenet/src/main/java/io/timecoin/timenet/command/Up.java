@@ -8,7 +8,6 @@ import io.timecoin.cli.PrintedCommand;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
-import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.rollout.network.CatchUp;
 import io.timecoin.timenet.command.option.DryRun;
 import io.timecoin.timenet.command.option.ManifestArgument;
@@ -22,6 +21,7 @@ import io.timecoin.timenet.command.watch.ResultPrinter;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.StatusLines;
+import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
@@ -134,9 +134,9 @@ final class Up implements Callable<Integer> {
                                     .formatted(running.name()));
             return awaitNetwork(running, WaitCondition.running(running.status()), start, limit);
         }
-        TimeNetwork wanted = target.takeManifest(file);
-        target.announce(wanted.getMetadata().getName());
-        NetworkClient running = target.platform().createOrUpdate(wanted, file.source(context));
+        Manifest manifest = target.takeManifest(file);
+        target.announce(manifest.name());
+        NetworkClient running = target.platform().createOrUpdate(manifest);
         return awaitNetwork(running, WaitCondition.spec(running.desired().getSpec()), start, limit);
     }
 

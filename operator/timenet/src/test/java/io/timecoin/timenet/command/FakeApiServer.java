@@ -183,8 +183,9 @@ final class FakeApiServer implements AutoCloseable {
                 } catch (JsonPatchException doesNotApply) {
                     yield Reply.failure(422);
                 }
+                boolean isDryRun = String.valueOf(exchange.getRequestURI().getQuery()).contains("dryRun=All");
                 yield patched.at("/metadata/resourceVersion").asText(current).equals(current)
-                        ? new Reply(200, put(key, patched))
+                        ? new Reply(200, isDryRun ? patched : put(key, patched))
                         : Reply.failure(409);
             }
         };

@@ -150,8 +150,12 @@ final class Places implements AutoCloseable {
         String name = nameOf(network);
         ManifestLoader manifests = new ManifestLoader();
         TimeNetwork stable =
-                manifests.read(
-                        new ByteArrayInputStream(manifest("name: " + name, STABLE).getBytes(UTF_8)), name, _ -> {});
+                manifests
+                        .load(
+                                new ByteArrayInputStream(manifest("name: " + name, STABLE).getBytes(UTF_8)),
+                                name,
+                                _ -> {})
+                        .network();
         TimeNetwork wanted = manifests.withPaused(manifests.withImage(stable, CANARY), paused);
         TimeNetworkStatus status =
                 TimeNetworkStatus.builder()
@@ -225,7 +229,9 @@ final class Places implements AutoCloseable {
     Run run(List<String> words) {
         written.reset();
         Map<String, String> before = state();
-        int code = Timenet.run(context, words.stream().map(word -> word.replace("~", home.toString())).toArray(String[]::new));
+        int code =
+                Timenet.run(
+                        context, words.stream().map(word -> word.replace("~", home.toString())).toArray(String[]::new));
         Map<String, String> after = state();
         Set<String> changed = new TreeSet<>(before.keySet());
         changed.addAll(after.keySet());

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.operator.controller.TestClients;
+import io.timecoin.operator.platform.kubernetes.ApiServerPrograms;
+import io.timecoin.operator.platform.kubernetes.ControlPlane;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

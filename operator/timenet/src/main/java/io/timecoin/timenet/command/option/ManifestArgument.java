@@ -6,6 +6,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.ManifestLoader;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -56,24 +57,24 @@ public final class ManifestArgument {
      *
      * @param name overrides the network name in the manifest
      */
-    public TimeNetwork read(CliContext context, Optional<String> name) {
+    public Manifest read(CliContext context, Optional<String> name) {
         Terminal terminal = context.terminal();
         Path path = path(context);
-        TimeNetwork applied =
+        Manifest manifest =
                 path.equals(STANDARD_INPUT)
-                        ? new ManifestLoader().read(terminal.in(), source(context), terminal::printErr)
-                        : new ManifestLoader().read(path, terminal::printErr);
-        name.ifPresent(applied.getMetadata()::setName);
-        return withSizeConfirmed(applied);
+                        ? new ManifestLoader().load(terminal.in(), source(context), terminal::printErr)
+                        : new ManifestLoader().load(path, terminal::printErr);
+        name.ifPresent(manifest.network().getMetadata()::setName);
+        confirmSize(manifest.network());
+        return manifest;
     }
 
     /**
      * Confirms the size: only a patch, not a whole manifest, can drop pools unnoticed (join.md, Confirm a large
      * removal).
      */
-    private static TimeNetwork withSizeConfirmed(TimeNetwork network) {
+    private static void confirmSize(TimeNetwork network) {
         String size = Integer.toString(Masternodes.of(network.getSpec()).size());
         network.setMetadata(network.getMetadata().edit().addToAnnotations(ReconcileInput.CONFIRMED_SIZE, size).build());
-        return network;
     }
 }

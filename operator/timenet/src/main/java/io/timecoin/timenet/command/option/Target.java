@@ -6,9 +6,9 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.NetworkSelector;
-import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.output.NetworkHints;
+import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.state.Networks;
@@ -89,15 +89,15 @@ public final class Target implements AutoCloseable {
      * Reads a manifest, and selects the network and the namespace that it names. Call this before any other use of the
      * platform, unless no file is given: the example names neither, and takes the selected ones.
      */
-    public TimeNetwork takeManifest(ManifestArgument file) {
+    public Manifest takeManifest(ManifestArgument file) {
         on.check();
         if (!file.isGiven()) {
             platform().requireNothingRetained(name);
         }
-        TimeNetwork manifest = file.read(context, name.filter(_ -> !file.isGiven()));
-        String source = file.source(context);
-        name = agreedWith(source, "metadata.name", manifest.getMetadata().getName(), "-n", name);
-        Optional.ofNullable(manifest.getMetadata().getNamespace())
+        Manifest manifest = file.read(context, name.filter(_ -> !file.isGiven()));
+        String source = manifest.source();
+        name = agreedWith(source, "metadata.name", manifest.name(), "-n", name);
+        Optional.ofNullable(manifest.network().getMetadata().getNamespace())
                 .filter(inFile -> !inFile.isEmpty())
                 .ifPresent(inFile -> takeNamespace(source, inFile));
         return manifest;

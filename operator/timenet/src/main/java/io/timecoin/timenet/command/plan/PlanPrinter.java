@@ -8,6 +8,7 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.Target;
+import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.util.Optional;
@@ -42,9 +43,9 @@ public record PlanPrinter(CliContext context, Format format) {
     public static ProposedChange propose(CliContext context, Target target, ManifestArgument file) {
         Optional<NetworkClient> known = file.isGiven() ? Optional.empty() : target.platform().find(target.name());
         if (known.isEmpty()) {
-            TimeNetwork manifest = target.takeManifest(file);
+            Manifest manifest = target.takeManifest(file);
             target.platform().find(target.name()).ifPresent(network -> network.noteIfStale(context.terminal()));
-            return target.platform().propose(manifest, file.source(context));
+            return target.platform().propose(manifest);
         }
         known.get().noteIfStale(context.terminal());
         TimeNetwork desired = known.get().desired();
@@ -62,8 +63,8 @@ public record PlanPrinter(CliContext context, Format format) {
             case TEXT ->
                     report.lines(command).stream()
                             .map(context.terminal()::withHints)
-.map(line -> report.refused().isEmpty() ? line : context.terminal().withoutSecrets(line))
-.forEach(context.terminal()::print);
+                            .map(line -> report.refused().isEmpty() ? line : context.terminal().withoutSecrets(line))
+                            .forEach(context.terminal()::print);
             case JSON -> context.terminal().print(StateFiles.toJson(report));
         }
     }

@@ -22,6 +22,7 @@ import java.util.List;
  * @param held what must be done first
  * @param permanent effects that cannot be rolled back
  * @param scalesFirst whether the scaling steps come before the waves
+ * @param kept the spec fields that keep what a command has set, although the manifest lacks it
  */
 public record PlanReport(
         String network,
@@ -43,7 +44,8 @@ public record PlanReport(
         List<String> held,
         List<String> permanent,
         List<String> stopped,
-        boolean scalesFirst) {
+        boolean scalesFirst,
+        List<String> kept) {
 
     /**
      * Masternodes that restart together.
@@ -64,7 +66,7 @@ public record PlanReport(
     public static PlanReport refused(List<String> reasons) {
         return new PlanReport(
                 "", false, reasons, false, List.of(), "", "", "", List.of(), List.of(), List.of(), List.of(), List.of(),
-                List.of(), "", "", List.of(), List.of(), List.of(), false);
+                List.of(), "", "", List.of(), List.of(), List.of(), false, List.of());
     }
 
     public static PlanReport of(ProposedChange change) {
@@ -96,7 +98,8 @@ public record PlanReport(
                 plan.held(),
                 plan.permanent(),
                 plan.stopped(),
-                plan.scalesFirst());
+                plan.scalesFirst(),
+                change.kept());
     }
 
     /** Rounds to seconds, and from two minutes on to minutes. */
@@ -112,12 +115,15 @@ public record PlanReport(
             refused.forEach(reason -> lines.add("  " + reason));
             return List.copyOf(lines);
         }
-        if (!changes) {
-            return List.of("network " + network + " is up to date: nothing to do");
-        }
         List<String> lines = new ArrayList<>();
+        if (!changes) {
+            lines.add("network " + network + " is up to date: nothing to do");
+            kept.forEach(field -> add(lines, "keep", field));
+            return List.copyOf(lines);
+        }
         lines.add("network " + network + (isNew ? " is new and runs " + image : " would change"));
         fields.forEach(field -> add(lines, "change", field));
+        kept.forEach(field -> add(lines, "keep", field));
         names(lines, "create", made);
         names(lines, "start", started);
         names(lines, "restart", restarted);

@@ -1,4 +1,4 @@
-package io.timecoin.operator.controller.cluster;
+package io.timecoin.operator.platform.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,9 +21,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** The processes of etcd and kube-apiserver on loopback, with one admin. They end with this JVM at the latest. */
-final class ControlPlane implements AutoCloseable {
+public final class ControlPlane implements AutoCloseable {
     /** Startup takes seconds, or minutes on a heavily loaded machine. */
-    static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(4);
+    public static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(4);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
@@ -38,7 +38,7 @@ final class ControlPlane implements AutoCloseable {
      *
      * @param programs the directory with etcd, kube-apiserver and kubectl
      */
-    ControlPlane(Path programs) throws IOException {
+    public ControlPlane(Path programs) throws IOException {
         this.programs = programs;
         folder = Files.createTempDirectory("api-server");
         Runtime.getRuntime().addShutdownHook(new Thread(this::kill));
@@ -145,12 +145,12 @@ final class ControlPlane implements AutoCloseable {
     }
 
     /** The API server's port. */
-    int port() {
+    public int port() {
         return port;
     }
 
     /** The admin's kubeconfig, as YAML. */
-    String kubeconfig() {
+    public String kubeconfig() {
         return """
         apiVersion: v1
         kind: Config
@@ -163,12 +163,12 @@ final class ControlPlane implements AutoCloseable {
     }
 
     /** A directory for temporary files, which is deleted on close. */
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 
     /** Runs kubectl as the admin; returns what it printed. */
-    String kubectl(String... arguments) {
+    public String kubectl(String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(programs.resolve("kubectl").toString());
         command.add("--kubeconfig=" + folder.resolve("kubeconfig"));

@@ -1,4 +1,4 @@
-package io.timecoin.operator.controller.cluster;
+package io.timecoin.operator.platform.kubernetes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,10 +12,10 @@ import java.util.Optional;
  *
  * @param missing why there is no directory; empty if there is one
  */
-record ApiServerPrograms(Optional<Path> folder, String missing) {
+public record ApiServerPrograms(Optional<Path> folder, String missing) {
     private static final Path COMPILE = Path.of("../../e2e/cluster/assets");
 
-    static ApiServerPrograms find() {
+    public static ApiServerPrograms find() {
         return Optional.ofNullable(System.getenv("KUBEBUILDER_ASSETS"))
                 .map(Path::of)
                 .map(given -> new ApiServerPrograms(Optional.of(given), ""))

@@ -1,4 +1,4 @@
-package io.timecoin.operator.controller.cluster;
+package io.timecoin.operator.platform.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
