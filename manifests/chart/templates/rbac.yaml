@@ -2,6 +2,13 @@
 {{- if and .Values.watchNamespaces (include "time-operator.isForeign" (list . (lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "time-operator"))) }}
 {{- fail "another operator watches all namespaces (ClusterRoleBinding time-operator); give it watchNamespaces first" }}
 {{- end }}
+{{- if not .Values.watchNamespaces }}
+{{- range (lookup "rbac.authorization.k8s.io/v1" "RoleBinding" "" "").items }}
+{{- if and (has .metadata.name (list "time-operator-watch" "time-operator")) (include "time-operator.isForeign" (list $ .)) }}
+{{- fail (printf "another operator watches the namespace %s (RoleBinding %s), so this release needs watchNamespaces; helm upgrade with --set or --values forgets the earlier values without --reuse-values" .metadata.namespace .metadata.name) }}
+{{- end }}
+{{- end }}
+{{- end }}
 # The same objects as manifests/operator/rbac.yaml; OperatorFilesTest compares them.
 apiVersion: v1
 kind: ServiceAccount

@@ -44,8 +44,10 @@ public final class Kubeconfig {
 
     private final KubeContext context;
     private final ApiRoute route;
+    private final List<Path> files;
 
-    Kubeconfig(KubeContext context, ApiRoute route) {
+    Kubeconfig(KubeContext context, ApiRoute route, List<Path> files) {
+        this.files = List.copyOf(files);
         this.context = context;
         this.route = route;
     }
@@ -114,7 +116,6 @@ public final class Kubeconfig {
         builder.addOrReplaceInterceptor(ImpersonatorInterceptor.NAME, new Impersonation(context.user()));
         boolean hasOwnLogin =
                 config.getOauthToken() != null || config.getPassword() != null || config.getAuthProvider() != null;
-        // An OIDC provider is asked through a client of its own, which must not close this one's route.
         Interceptor own =
                 hasOwnLogin ? new TokenRefreshInterceptor(config, new JdkHttpClientFactory(), Instant.now()) : null;
         builder.addOrReplaceInterceptor(TokenRefreshInterceptor.NAME, login.isPresent() ? login.get() : own);
@@ -129,7 +130,14 @@ public final class Kubeconfig {
                                         Optional.of(readToken(file)),
                                         Optional.empty(),
                                         cli.clock().instant().plus(TOKEN_FILE_INTERVAL)))
-                .or(() -> plugin().map(plugin -> () -> plugin.run(cli.terminal())));
+                .or(() -> plugin().map(plugin -> () -> plugin.run(cli.terminal())))
+                .or(() -> oidc("kubectl"));
+    }
+
+    Optional<Supplier<Credential>> oidc(String kubectl) {
+        return OidcLogin.of(context, files, kubectl)
+                .map(login ->
+                        () -> new Credential(Optional.of(checked(login.nextToken())), Optional.empty(), Instant.MAX));
     }
 
     /** The file takes precedence, and {@code token} stands in while it cannot be read. */

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import io.timecoin.cli.CommandException;
+import io.timecoin.node.text.TextDecoder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * KUBERNETES_…} variables that kubectl does not know.
  */
 public final class Kubeconfigs {
+    /** A line of YAML without content: a comment, a document's marker, or an empty document. */
+    private static final Pattern EMPTY_LINE = Pattern.compile("\\s*(---|\\.\\.\\.)?\\s*(null|~|\\{\\s*})?\\s*(#.*)?");
+
     private record Entry<T>(T value, Path file) {}
 
     private final List<Entry<Config>> parsed;
@@ -66,7 +72,7 @@ public final class Kubeconfigs {
     public static Kubeconfig load(List<Path> files, Optional<String> context, Map<String, String> environment) {
         KubeContext selected =
                 new Kubeconfigs(files.stream().map(file -> new Entry<>(parse(file), file)).toList()).select(context);
-        return new Kubeconfig(selected, ApiRoute.of(selected, environment));
+        return new Kubeconfig(selected, ApiRoute.of(selected, environment), files);
     }
 
     private KubeContext select(Optional<String> wanted) {
@@ -115,23 +121,28 @@ public final class Kubeconfigs {
     }
 
     /** Unlike the parser's error, the message quotes no line, which may hold a secret. */
-    private static Config parse(Path file) {
+    static Config parse(Path file) {
         if (Files.notExists(file)) {
             throw CommandException.notFound("there is no kubeconfig " + file);
         }
         if (!Files.isReadable(file)) {
             throw CommandException.badInput("no permission to read the kubeconfig " + file);
         }
-        if (Files.isRegularFile(file) && file.toFile().length() == 0) {
-            return new Config();
-        }
         try {
-            return KubeConfigUtils.parseConfig(file.toFile());
-        } catch (RuntimeException e) {
+            return isBlank(file) ? new Config() : KubeConfigUtils.parseConfig(file.toFile());
+        } catch (IOException | RuntimeException e) {
             // The client passes on the unchecked exceptions of two parsers.
             throw CommandException.badInput(
                     "kubeconfig %s cannot be parsed; kubectl config view says what is wrong with it".formatted(file));
         }
+    }
+
+    /** Does not read a pipe, which can be read only once. */
+    private static boolean isBlank(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return Files.isSameFile(file, Path.of("/dev/null"));
+        }
+        return TextDecoder.decode(Files.readAllBytes(file)).lines().allMatch(EMPTY_LINE.asMatchPredicate());
     }
 
     /** Returns a list of a kubeconfig, in which kubectl writes an empty one as {@code null}. */

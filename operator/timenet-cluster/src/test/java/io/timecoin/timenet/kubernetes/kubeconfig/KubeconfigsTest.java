@@ -178,4 +178,70 @@ class KubeconfigsTest {
         assertThat(new ProxyVariables(environment).proxyFor(server))
                 .isEqualTo(Optional.of(URI.create("http://proxy.example:3128")).filter(_ -> isUsed));
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "\n",
+                "# the contexts are in the next file\n",
+                "---\n",
+                "\ufeff\r\n",
+                "null\n",
+                "--- {} # none\n"
+            })
+    void aFileThatHoldsNothingIsSkipped(String nothing) throws IOException {
+        Files.writeString(file, KUBECONFIG.formatted("server: 'http://127.0.0.1:1'", "token: own"));
+        List<Path> files =
+                List.of(Path.of("/dev/null"), Files.writeString(file.resolveSibling("blank"), nothing), file);
+
+        assertThat(Kubeconfigs.load(files, Optional.empty(), Map.of()).contextName()).isEqualTo("work");
+    }
+
+    @Test
+    void anIdTokenIsUsedUntilItIsRefusedAndThenRenewedByKubectl() throws IOException {
+        Files.writeString(
+                file,
+                KUBECONFIG.formatted(
+                        "server: 'http://127.0.0.1:1'",
+                        "auth-provider: {name: oidc, config: {id-token: old, refresh-token: lasting}}"));
+        Path kubectl =
+                Files.writeString(
+                        file.resolveSibling("kubectl"),
+                        "#!/bin/sh\n[ \"$2\" = work ] && text=$(sed s/old/new/ \"$KUBECONFIG\") && echo \"$text\" >\"$KUBECONFIG\"\n");
+        assertThat(kubectl.toFile().setExecutable(true)).isTrue();
+        var login = Kubeconfigs.read(file).oidc(kubectl.toString()).orElseThrow();
+        var withoutKubectl = Kubeconfigs.read(file).oidc(file.resolveSibling("missing").toString()).orElseThrow();
+
+        assertThat(login.get().token()).contains("old");
+        assertThat(login.get().token()).contains("new");
+
+        assertThat(withoutKubectl.get().token()).contains("old");
+        assertThatThrownBy(withoutKubectl::get).hasMessageContaining("needs kubectl");
+    }
+
+    @Test
+    void theClientNeitherAsksAnOidcProviderNorWritesTheFile() throws IOException {
+        List<String> paths = new CopyOnWriteArrayList<>();
+        try (StubServer both =
+                new StubServer(exchange -> {
+                    paths.add(exchange.getRequestURI().getPath());
+                    StubServer.respond(exchange, 401, "{}");
+                })) {
+            String text =
+                    KUBECONFIG.formatted(
+                            "server: '" + both.uri() + "'",
+                            "auth-provider: {name: oidc, config: {id-token: old, refresh-token: lasting, client-id: c, idp-issuer-url: '%s'}}"
+                                    .formatted(both.uri()));
+            Kubeconfig loaded = Kubeconfigs.read(Files.writeString(file, text));
+            // Whether kubectl is installed or not, it can ask nobody.
+            Files.writeString(file, "not: [a kubeconfig");
+
+            try (KubernetesClient client = loaded.connect(CliContext.ofProcess())) {
+                assertThatThrownBy(() -> client.namespaces().list()).hasStackTraceContaining("no valid ID token");
+            }
+        }
+        assertThat(paths).isNotEmpty().allMatch(path -> path.endsWith("/namespaces"));
+        assertThat(file).hasContent("not: [a kubeconfig");
+    }
 }
