@@ -86,6 +86,31 @@ class ButtonsTest {
     }
 
     @Test
+    void aRollbackIsNotOfferedDuringOne() throws IOException {
+        String offer = offered(NetworkChange.ROLL_BACK).path("id").asText();
+        network.status = status(held(Instant.EPOCH).step(RolloutStep.ROLLING_BACK), "node:2", "node:1");
+
+        assertRefused(NetworkChange.ROLL_BACK, offer, "the rollback is in progress already");
+    }
+
+    @Test
+    void aPauseSaysThatARequestedRollbackContinues() throws IOException {
+        network.status = status(held(Instant.EPOCH).step(RolloutStep.ROLLING_BACK).abortedAt(Instant.EPOCH), "node:2");
+
+        assertThat(offered(NetworkChange.PAUSE).path("text").asText()).contains("the rollback continues");
+    }
+
+    @Test
+    void theReturnToAnEarlierImageIsARollbackButTheSameUpgradeAgainIsNot() throws IOException {
+        network.status = status(held(Instant.EPOCH), "node:4", "node:3");
+        assertThat(offered(NetworkChange.ROLL_BACK).path("text").asText())
+                .isEqualTo("abort this rollback, and stay with node:4");
+
+        network.status = status(held(Instant.EPOCH), "node:2", "node:3", "node:2");
+        assertThat(offered(NetworkChange.ROLL_BACK).path("text").asText()).isEqualTo("roll back to node:2");
+    }
+
+    @Test
     void thePageShowsAChangeAtOnce() throws IOException {
         String offer = offered(NetworkChange.PAUSE).path("id").asText();
         network.pausesOnRequest = true;

@@ -99,6 +99,20 @@ class ExplorerTest {
     }
 
     @Test
+    void anAddressShowsAPaymentThatIsInNoBlockYet() throws IOException {
+        network.unknownMethods.clear();
+        network.results.put("getbalance[\"%s\"]".formatted(ADDRESS), "1.5");
+        network.results.put("getaddresshistory[\"%s\",50]".formatted(ADDRESS), "[]");
+        network.results.put(
+                "getaddressmempool[[\"%s\"]]".formatted(ADDRESS),
+                "[{\"txid\": \"%s\", \"final\": true, \"senders\": [], \"received\": [{\"address\": \"%s\", \"vout\": 0, \"amount\": 1.5}]}]"
+                        .formatted(PAYMENT, ADDRESS));
+
+        assertThat(get("/addresses/" + ADDRESS).at("/unconfirmed/0").valueStream().map(JsonNode::asText))
+                .containsExactly(PAYMENT, "true", "1.5", "0");
+    }
+
+    @Test
     void pagesOfBlocksLeadToTheFirstAndBack() throws IOException {
         JsonNode first = get("/blocks");
         JsonNode second = get(first.path("older").asText());
@@ -303,7 +317,8 @@ class ExplorerTest {
     @ParameterizedTest
     @CsvSource({
         "/blocks/99, not found",
-        "/transactions/xyz, \"xyz\" is not a hash",
+        "/transactions/xyz, there is no such transaction: \"xyz\" is not a hash",
+        "/blocks/abc, there is no such block",
         "/addresses/genesis, \"genesis\" is not an address",
         "/masternodes/x, not found",
         "/else, there is no page else",

@@ -111,6 +111,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
             servers.put(name, server);
         }
         results.put("getblockchaininfo[]", "{}");
+        unknownMethods.add("getaddressmempool");
         servers.values().forEach(HttpServer::start);
     }
 

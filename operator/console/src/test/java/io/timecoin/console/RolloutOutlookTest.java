@@ -71,6 +71,17 @@ class RolloutOutlookTest {
     }
 
     @Test
+    void aMasternodeThatIsStoppedAtTheFinalGateIsTheCauseWhicheverGateNoticesIt() throws IOException {
+        rollout.step(RolloutStep.FINAL_GATE).awaitedMasternodes(List.of("gold-00"));
+        network.stopped.add("gold-03");
+
+        JsonNode verdict = page(Phase.ROLLING_OUT, "InProgress", "gold-03").path("verdict");
+
+        assertThat(verdict.path("sentence").asText()).endsWith("blocked, because gold-03 is stopped.");
+        assertThat(verdict.path("blocked").asText()).isEqualTo("the final gate needs gold-03");
+    }
+
+    @Test
     void theWavesAreCountedAsTheyAreListed() throws IOException {
         rollout.upgrading(List.of("gold-01"));
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SearchTest {
     private static final String BLOCK = "12345678" + "aa".repeat(28);
     private static final String PAYMENT = "bb".repeat(32);
+    private static final String GUEST_KEY = "dd".repeat(32);
     private static final String ADDRESS = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
 
     @AutoClose private final FakeNetwork network = new FakeNetwork(3);
@@ -31,6 +32,10 @@ class SearchTest {
         network.results.put("getblockcount[]", "200000");
         network.results.put("masternodelist[]", "{\"masternodes\": [{\"address\": \"Guest\"}]}");
         network.results.put("gettransaction[\"%s\"]".formatted(PAYMENT), "{}");
+        network.results.put(
+                "getmasternode[\"%s\"]".formatted(GUEST_KEY),
+                "{\"public_key\": \"%s\", \"name\": \"Guest\", \"tier\": \"Free\", \"reward_address\": \"%s\"}"
+                        .formatted(GUEST_KEY, ADDRESS));
         completes("12345678", quoted(BLOCK), "");
         completes("123456", quoted(BLOCK), "");
         completes("bbbbbbb", "", quoted(PAYMENT));
@@ -56,10 +61,10 @@ class SearchTest {
         return Stream.of(
                         ways("blocks/17", "17", "#17", "17\u00a0"),
                         ways("blocks/1234", "1,234", "1\u202f234"),
-                        ways("blocks/" + BLOCK, "12345678", "0x12345678", "12345678…"),
-                        ways("masternodes/gold-01", "gold-01", "Gold-01", "\u201cGOLD-01\u201d"),
+                        ways("blocks/" + BLOCK, "12345678", "0x12345678", "12345678…", "17:2:12345678"),
+                        ways("masternodes/gold-01", "gold-01", "fake-gold-01-0", "Gold-01", "\u201cGOLD-01\u201d"),
                         ways("masternodes/gold-02", nodeId()),
-                        ways("masternodes/Guest", "guest", "gue"),
+                        ways("masternodes/Guest", "guest", "gue", GUEST_KEY),
                         ways(
                                 "addresses/" + ADDRESS,
                                 ADDRESS,
@@ -70,7 +75,9 @@ class SearchTest {
                                 "transactions/" + PAYMENT,
                                 "  " + PAYMENT + " ",
                                 PAYMENT.toUpperCase(Locale.ROOT),
-                                "BBBBBBB..."))
+                                "BBBBBBB...",
+                                PAYMENT + ":1",
+                                "bbbbbbb, output 0"))
                 .flatMap(ways -> ways);
     }
 

@@ -7,6 +7,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,6 +37,9 @@ public record Offer(boolean isPossible, String text, String id) {
     private static Offer pause(TimeNetwork network, HealthSummary health) {
         if (network.getSpec().rollout().paused()) {
             return impossible("rollouts are paused already");
+        }
+        if (health.rolloutProgress().filter(RolloutProgress::ignoresPause).isPresent()) {
+            return possible(network, "pause later rollouts; the rollback continues", "pause");
         }
         return isChanging(health)
                 ? possible(network, "pause rollouts", "pause")
@@ -72,6 +76,14 @@ public record Offer(boolean isPossible, String text, String id) {
     }
 
     private static Offer rollBack(TimeNetwork network, HealthSummary health) {
+        Optional<RolloutProgress> progress = health.rolloutProgress();
+        // An abort would replace the failure in the status. It helps only a rollback that a pause holds.
+        if (progress.filter(RolloutProgress::isRollback)
+                .filter(now -> now.ignoresPause() || !network.getSpec().rollout().paused())
+                .isPresent()) {
+            return impossible("the rollback is in progress already");
+        }
+        boolean isReturning = progress.filter(RolloutProgress::returnsToEarlierImage).isPresent();
         return switch (RollbackDecision.of(network.getSpec(), health.status())) {
             case RollbackDecision.Refused refused -> impossible(refused.reason());
             case RollbackDecision.Accepted rollback
@@ -80,7 +92,9 @@ public record Offer(boolean isPossible, String text, String id) {
             case RollbackDecision.Accepted rollback ->
                     possible(
                             network,
-                            rollback.describe(),
+                            isReturning
+                                    ? "abort this rollback, and stay with " + rollback.image()
+                                    : rollback.describe(),
                             rollback.describe() + rollback.abort().map(value -> " and abort " + value).orElse(""));
         };
     }

@@ -3,6 +3,7 @@ package io.timecoin.console.page;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.status.ConditionReason;
@@ -23,11 +24,30 @@ record Blockage(RolloutProgress progress, List<String> stopped) {
     static Optional<Blockage> of(HealthSummary health, List<String> stopped) {
         return health.rolloutProgress()
                 .filter(_ -> health.phase() == Phase.ROLLING_OUT || health.phase() == Phase.ROLLING_BACK)
-                .filter(progress -> isReported(health) || awaitsOutage(health, progress, stopped))
-                .map(progress ->
-                        new Blockage(
-                                progress,
-                                progress.rollout().awaitedMasternodes().stream().filter(stopped::contains).toList()));
+                .map(progress -> new Blockage(progress, awaited(progress.rollout(), stopped)))
+                .filter(found ->
+                        isReported(health)
+                                || found.isStoppedAtFinalGate()
+                                || awaitsOutage(health, found.progress(), stopped));
+    }
+
+    /**
+     * The final gate needs every masternode that ran when the rollout began, whichever gate notices its absence first.
+     */
+    private static List<String> awaited(RolloutStatus rollout, List<String> stopped) {
+        return stopped.stream()
+                .filter(name ->
+                        rollout.awaitedMasternodes().contains(name)
+                                || (isAtFinalGate(rollout) && !rollout.excused().contains(name)))
+                .toList();
+    }
+
+    private static boolean isAtFinalGate(RolloutStatus rollout) {
+        return rollout.step() == RolloutStep.FINAL_GATE || rollout.step() == RolloutStep.FINAL_GATE_OF_ROLLBACK;
+    }
+
+    private boolean isStoppedAtFinalGate() {
+        return isAtFinalGate(progress.rollout()) && !stopped.isEmpty();
     }
 
     private static boolean isReported(HealthSummary health) {
@@ -56,7 +76,9 @@ record Blockage(RolloutProgress progress, List<String> stopped) {
 
     /** What the rollout waits for, in the operator's words. */
     String cause() {
-        return Objects.requireNonNullElse(progress.rollout().waitingFor(), "see the conditions");
+        return isStoppedAtFinalGate()
+                ? "the final gate needs " + MessageText.abbreviate(stopped)
+                : Objects.requireNonNullElse(progress.rollout().waitingFor(), "see the conditions");
     }
 
     /** Whether a condition only repeats the cause. That of a rollback also names the failure. */

@@ -80,7 +80,11 @@ record Diagnosis(String sentence, String advice) {
                                             "The rollout was aborted: %s is returning to its stable revision, and remains available."
                                                     .formatted(network),
                                             "");
-                            case UPGRADING, ROLLING_BACK -> byPhase;
+                            case UPGRADING ->
+                                    progress.returnsToEarlierImage()
+                                            ? new Diagnosis(network + change(Phase.ROLLING_BACK), "")
+                                            : byPhase;
+                            case ROLLING_BACK -> byPhase;
                         })
                 .orElse(byPhase);
     }

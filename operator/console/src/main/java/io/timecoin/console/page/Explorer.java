@@ -11,6 +11,7 @@ import io.timecoin.api.Results.BlockSummary;
 import io.timecoin.api.Results.HistoryEntry;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletCalls;
 import io.timecoin.console.http.HttpReply;
 import io.timecoin.console.http.PageRequest;
 import io.timecoin.console.network.NetworkSnapshot;
@@ -79,7 +80,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
     /** Shows a block, its signers, and a page of its transactions. */
     HttpReply block(PageRequest request) throws RpcException, InterruptedException {
         String id = request.part(1);
-        Call<BlockSummary> call = isHeight(id) ? Calls.block(number(id)) : Calls.block(hash(id));
+        Call<BlockSummary> call = isHeight(id) ? Calls.block(number(id)) : Calls.block(hash(id, "block"));
         ObjectNode block = (ObjectNode) node.call(call.asJson());
         long height = block.path("height").asLong();
         JsonNode all = block.remove("tx");
@@ -115,7 +116,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
     }
 
     HttpReply transaction(String id) throws RpcException, InterruptedException {
-        Hash txid = hash(id);
+        Hash txid = hash(id, "transaction");
         ObjectNode transaction = (ObjectNode) node.call(Calls.transaction(txid).asJson());
         Transaction decoded = Bincode.decodeTransaction(Bytes.fromHex(transaction.remove("hex").asText()));
         fees.of(decoded, node).ifPresent(units -> transaction.put("fee", Amounts.text(units)));
@@ -150,6 +151,10 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         List<HistoryEntry> history = node.call(history(address, request.value("before").orElse("")));
         ObjectNode json = JSON.objectNode().put("address", address.toString());
         addBalance(json, address);
+        ArrayNode unconfirmed = json.putArray("unconfirmed");
+        if (request.value("before").isEmpty()) {
+            addUnconfirmed(unconfirmed, address, history);
+        }
         ArrayNode entries = json.putArray("history");
         for (HistoryEntry entry : history) {
             ObjectNode row = entries.addObject().put("txid", entry.txid().toHex()).put("height", entry.height());
@@ -161,6 +166,25 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
             json.put("older", "/addresses/%s?before=%s".formatted(address, last));
         }
         return HttpReply.of(json);
+    }
+
+    /** Adds the newest payments to the address that are in no block yet. An older node does not list them. */
+    private void addUnconfirmed(ArrayNode rows, Address address, List<HistoryEntry> confirmed)
+            throws RpcException, InterruptedException {
+        node.callIfSupported(WalletCalls.mempool(List.of(address))).orElse(List.of()).reversed().stream()
+                .filter(payment -> confirmed.stream().noneMatch(entry -> entry.txid().equals(payment.txid())))
+                .limit(TRANSACTIONS)
+                .forEach(payment ->
+                        rows.addObject()
+                                .put("txid", payment.txid().toHex())
+                                .put("final", payment.isFinal())
+                                .put(
+                                        "received",
+                                        Amounts.text(
+                                                payment.received().stream()
+                                                        .mapToLong(WalletCalls.Received::units)
+                                                        .sum()))
+                                .put("spent", payment.senders().contains(address) ? null : "0"));
     }
 
     /**
@@ -182,7 +206,8 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         if (isHeight(before)) {
             return Calls.historyBelow(address, TRANSACTIONS, number(before));
         }
-        return Calls.history(address, TRANSACTIONS, before.isEmpty() ? Optional.empty() : Optional.of(hash(before)));
+        return Calls.history(
+                address, TRANSACTIONS, before.isEmpty() ? Optional.empty() : Optional.of(hash(before, "transaction")));
     }
 
     /** Shows a masternode's registration and its own status. */
@@ -208,8 +233,14 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         return HttpReply.of(json);
     }
 
-    private static Hash hash(String text) throws RpcException {
-        return parse(text.toLowerCase(Locale.ROOT), Hash::fromHex, "a hash");
+    private static Hash hash(String text, String kind) throws RpcException {
+        if (!text.matches("\\p{XDigit}{64}")) {
+            throw new RpcException(
+                    INVALID_PARAMETER,
+                    RpcException.NOT_FOUND,
+                    "there is no such %s: \"%s\" is not a hash of 64 hex digits".formatted(kind, text));
+        }
+        return Hash.fromHex(text.toLowerCase(Locale.ROOT));
     }
 
     private static <T> T parse(String text, Function<String, T> parser, String what) throws RpcException {

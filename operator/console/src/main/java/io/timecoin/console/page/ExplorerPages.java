@@ -6,6 +6,7 @@ import io.timecoin.api.RpcException;
 import io.timecoin.console.http.HttpReply;
 import io.timecoin.console.http.PageRequest;
 import io.timecoin.console.network.NetworkSnapshot;
+import java.util.List;
 import java.util.Optional;
 
 /** Routes the explorer's requests to a node that has the history, and says so if none has all of it. */
@@ -33,7 +34,13 @@ final class ExplorerPages {
             return HttpReply.error(BAD_GATEWAY, e.getMessage());
         }
         if (source.isEmpty()) {
-            return HttpReply.error(BAD_GATEWAY, "no masternode answers, so chain data is unavailable");
+            List<String> states =
+                    snapshot.nodes().stream().map(node -> snapshot.switchedOff(node).orElse("")).distinct().toList();
+            String cause =
+                    states.isEmpty() || states.contains("")
+                            ? "no masternode answers"
+                            : "every masternode is " + String.join(" or ", states);
+            return HttpReply.error(BAD_GATEWAY, cause + ", so chain data is unavailable");
         }
         HttpReply reply = route(request, snapshot, source.get());
         long from = source.get().historyFrom();

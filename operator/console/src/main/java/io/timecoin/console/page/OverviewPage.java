@@ -54,6 +54,8 @@ final class OverviewPage {
         return snapshot.nodes().stream()
                 .flatMap(node -> node.status().stream())
                 .filter(status -> status.payments().approves())
+                // The approvals of a masternode without peers, such as one on another network, reach nobody.
+                .filter(status -> !status.peers().isEmpty() || snapshot.nodes().size() == 1)
                 .count();
     }
 

@@ -37,6 +37,7 @@ final class RolloutPage {
         health.rolloutProgress()
                 .ifPresent(progress ->
                         json.put("stage", stage(progress))
+                                .put("returnsToEarlierImage", progress.returnsToEarlierImage())
                                 .put("waveIsRecent", progress.isWaveRecent())
                                 .put("awaitsFirstBlock", FirstBlock.isAwaited(progress.rollout())));
         addOffers(json.putObject("offers"), snapshot.network());

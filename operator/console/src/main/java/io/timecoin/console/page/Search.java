@@ -7,9 +7,12 @@ import io.timecoin.api.Calls;
 import io.timecoin.api.Results.HashMatches;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletCalls;
 import io.timecoin.console.http.HttpReply;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.operator.platform.kubernetes.Names;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the page for what a user has typed or pasted: a height, hash, address, payment link or masternode. */
@@ -29,6 +33,10 @@ record Search(NetworkSnapshot snapshot, RpcClient node) {
 
     /** The scheme and the parameters of a payment link, and the marks before a height or a hash. */
     private static final Pattern AFFIXES = Pattern.compile("(?i)^(time:(//)?|#|0x)|\\?.*");
+
+    /** A hash within a deposit's cursor, {@code HEIGHT:POSITION:HASH}, or within a coin, {@code TXID:VOUT}. */
+    private static final Pattern COMPOSITE =
+            Pattern.compile("(?:[0-9]+:[0-9]+:)?([0-9a-f]{6,64})(?:(?::|,output)[0-9]+)?");
 
     private static final Pattern ADDRESS = Pattern.compile("TIME[0-9A-Za-z]{20,}");
     private static final Pattern HEIGHT = Pattern.compile("[0-9]{1,15}|[0-9]{1,3}(,[0-9]{3}){1,4}");
@@ -52,7 +60,7 @@ record Search(NetworkSnapshot snapshot, RpcClient node) {
         if (ADDRESS.matcher(text).matches()) {
             return new HttpReply.Redirect(new Match("addresses", text).path());
         }
-        String wanted = text.toLowerCase(Locale.ROOT);
+        String wanted = withoutPosition(text.toLowerCase(Locale.ROOT));
         List<Match> matches = new ArrayList<>(masternodes(wanted));
         Optional<List<Match>> hashes = hashes(wanted);
         hashes.ifPresent(matches::addAll);
@@ -63,6 +71,11 @@ record Search(NetworkSnapshot snapshot, RpcClient node) {
                 matches.addFirst(new Match("blocks", Long.toString(height)));
             }
         }
+        if (matches.isEmpty() && HASH.matcher(wanted).matches()) {
+            // A public key, or the node ID of a standby.
+            node.find(WalletCalls.masternode(PublicKey.fromHex(wanted)))
+                    .ifPresent(found -> matches.add(new Match("masternodes", found.name())));
+        }
         return switch (matches.size()) {
             case 0 -> notFound(typed, hashes.isPresent());
             case 1 -> new HttpReply.Redirect(matches.getFirst().path());
@@ -70,11 +83,16 @@ record Search(NetworkSnapshot snapshot, RpcClient node) {
         };
     }
 
+    private static String withoutPosition(String text) {
+        Matcher composite = COMPOSITE.matcher(text);
+        return composite.matches() ? composite.group(1) : text;
+    }
+
     private static String bare(String text) {
         return DECORATION.matcher(text).replaceAll("");
     }
 
-    /** Returns the masternode of this name, or else those whose name or node ID begins so. */
+    /** Returns the masternode of this name or Pod, or else those whose name or node ID begins so. */
     private List<Match> masternodes(String wanted) throws RpcException, InterruptedException {
         if (wanted.isEmpty()) {
             return List.of();
@@ -82,7 +100,12 @@ record Search(NetworkSnapshot snapshot, RpcClient node) {
         SortedSet<String> names = new TreeSet<>();
         snapshot.nodes().forEach(own -> names.add(own.name()));
         node.call(Calls.masternodes()).forEach(registered -> names.add(registered.path("address").asText()));
-        List<String> found = names.stream().filter(name -> bare(name).equalsIgnoreCase(wanted)).toList();
+        List<String> found =
+                names.stream()
+                        .filter(name ->
+                                bare(name).equalsIgnoreCase(wanted)
+                                        || new Names(snapshot.name()).pod(name).equals(wanted))
+                        .toList();
         if (found.isEmpty()) {
             names.removeIf(name -> !bare(name).toLowerCase(Locale.ROOT).startsWith(wanted));
             names.addAll(withNodeId(wanted));

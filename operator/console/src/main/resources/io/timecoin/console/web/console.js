@@ -71,7 +71,8 @@ function start() {
     },
     failed(problem) {
       link.textContent = `${problem}${shown ? ", so this page is out of date" : ""}. Retrying.`;
-      redraw();
+      if (shown) redraw();
+      else put(html`<h1>Nothing to show</h1><p id="problem">${prose(problem)}.</p>`);
     },
   });
   addEventListener("resize", draw);

@@ -6,15 +6,17 @@ import {isFromConsole} from "./polling.js";
 /** On a cluster, the console itself waits 20 seconds for the operator. */
 const TIMEOUT_MILLIS = 45000;
 
-/** A success is shown this long. Later it would read as a comment on whatever has happened since. */
+/** A success or a refusal is shown this long. Later it would read as a comment on whatever has happened since. */
 const RESULT_MILLIS = 30000;
 
 const BUTTONS = {
-  "pause": {label: "Pause", result: () => "Rollouts were paused"},
+  "pause": {label: "Pause", result: offer => offer.text.includes("continues") ? "The rollback continues. Later rollouts were paused" : "Rollouts were paused"},
   "resume": {label: "Resume", result: () => "Rollouts were resumed"},
   "promote": {label: "Promote", asks: true, result: () => "The rollout was promoted"},
   "roll-back": {label: "Roll back", asks: true, result: offer => `The operator accepted the request to ${offer.text}`},
 };
+
+const REFUSED = "Nothing was changed";
 
 /** The last request: its change, its offer, and a state of sending, stored, done or failed. */
 let request = null;
@@ -25,7 +27,7 @@ async function send(change, offer, key) {
     const response = await fetch(href(`/rollout/${change}?offer=${offer.id}`),
       {method: "POST", headers: {"X-Console-Key": key}, signal: AbortSignal.timeout(TIMEOUT_MILLIS)});
     if (!isFromConsole(response)) return `A proxy in front of the console answered with HTTP ${response.status}. Check its log, and this page.`;
-    return response.ok ? "" : `Nothing was changed: ${(await response.json()).error}.`;
+    return response.ok ? "" : `${REFUSED}: ${(await response.json()).error}.`;
   } catch {
     return "The console did not answer, but the request may have reached it. Check this page before you ask again.";
   }
@@ -36,7 +38,7 @@ async function press(change, offer, {key, redraw, refresh}) {
   request = {change, offer, state: "sending"};
   redraw();
   const failure = await send(change, offer, key);
-  request = {change, offer, state: failure ? "failed" : "stored", failure};
+  request = {change, offer, state: failure ? "failed" : "stored", failure, at: Date.now()};
   redraw();
   refresh();
 }
@@ -46,7 +48,9 @@ function settle(page) {
   if (request?.state === "stored" && page.statusIsCurrent && page.offers[request.change].id !== request.offer.id) {
     request = {...request, state: "done", at: Date.now()};
   }
-  if (request?.state === "done" && Date.now() - request.at > RESULT_MILLIS) request = null;
+  // A request whose outcome is unknown stays on the page.
+  const isOver = request?.state === "done" || request?.failure?.startsWith(REFUSED);
+  if (isOver && Date.now() - request.at > RESULT_MILLIS) request = null;
 }
 
 const OUTCOMES = {

@@ -110,7 +110,10 @@ export const address = {
     ${missingHistory(page)}
     <div class="wide"><table>
       <thead><tr><th scope="col">Transaction</th><th scope="col">Block</th><th scope="col" class="number">In</th><th scope="col" class="number">Out</th></tr></thead>
-      <tbody>${repeat(page.history, one => one.txid, one => html`<tr><th scope="row">${hashLink("transactions", one.txid)}</th><td>${blockLink(one.height)}</td>
+      <tbody>${repeat(page.unconfirmed, one => one.txid, one => html`<tr><th scope="row">${hashLink("transactions", one.txid)}</th>
+        <td>${one.final ? "final, in no block yet" : "not final yet"}</td>
+        <td class="number">${moved(one.received)}</td><td class="number">${moved(one.spent)}</td></tr>`)}
+      ${repeat(page.history, one => one.txid, one => html`<tr><th scope="row">${hashLink("transactions", one.txid)}</th><td>${blockLink(one.height)}</td>
         <td class="number">${moved(one.received)}</td><td class="number">${moved(one.spent)}</td></tr>`)}</tbody>
     </table></div>
     ${page.history.length === 0 ? html`<p>This address has no confirmed transactions${page.historyFrom ? ` since block ${page.historyFrom}` : ""}.</p>` : ""}

@@ -9,14 +9,15 @@ export const title = "Rollout";
 
 /** A pause that holds no rollout is not in the banner. */
 const idlePause = page => page.spec.rollout?.paused && !page.paused
-  ? html`<p class="notice">Rollouts are paused: the next change waits for ${resumeCommand(page)}.</p>` : "";
+  ? html`<p class="notice">Rollouts are paused: ${page.stage === "aborting" ? "the rollback continues, but " : ""}the next change waits for ${resumeCommand(page)}.</p>` : "";
 
 /** The names of the stages of a rollout in progress. One that has ended shows the step of its status. */
 const STAGES = {preflight: "Preflight", upgrading: "Upgrading", held: "Held", aborting: "Aborting", "rolling back": "Rolling back"};
 
-function step({status: {rollout}, stage, paused, verdict}) {
+function step({status: {rollout}, stage, paused, verdict, returnsToEarlierImage}) {
   if (verdict.blocked) return "Blocked";
   if (paused && stage) return "Paused";
+  if (stage === "upgrading" && returnsToEarlierImage) return STAGES["rolling back"];
   return STAGES[stage] ?? (rollout.abortedAt && rollout.step === "RolledBack" ? "Aborted" : words(rollout.step));
 }
 

@@ -5,6 +5,8 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
+import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Preflight;
@@ -12,6 +14,7 @@ import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -75,6 +78,25 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
     /** Whether it returns to the stable revision, on request or after a failure. */
     public boolean isRollback() {
         return stage == Stage.ABORTING || stage == Stage.ROLLING_BACK;
+    }
+
+    /** Whether its waves continue during a pause, as those of a rollback on request do. */
+    public boolean ignoresPause() {
+        return stage == Stage.ABORTING && RolloutPhase.restartPreflight(rollout).isEmpty();
+    }
+
+    /** Whether it rolls out an image that ran before the current one first did, as a rollback after an upgrade does. */
+    public boolean returnsToEarlierImage() {
+        List<String> oldestFirst =
+                status.history().reversed().stream()
+                        .filter(past -> past.outcome() == RolloutOutcome.COMPLETE)
+                        .map(RolloutRecord::image)
+                        .toList();
+        int target = oldestFirst.indexOf(rollout.image());
+        return !isRollback()
+                && target >= 0
+                && status.stable() != null
+                && target < oldestFirst.indexOf(status.stable().image());
     }
 
     /** Describes the wave and what it waits for; empty if {@code RolloutComplete} reports a problem instead. */

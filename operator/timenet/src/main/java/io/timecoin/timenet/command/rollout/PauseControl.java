@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.StatusLines;
@@ -27,11 +28,12 @@ record PauseControl(Terminal terminal, NetworkClient network, WaitLimit limit) {
 
     void pause() throws IOException {
         boolean changed = set(true);
+        Optional<HealthSummary> health = currentStatus().map(HealthSummary::new);
         String where =
-                currentStatus()
-                        .map(HealthSummary::new)
-                        .flatMap(HealthSummary::activeRollout)
-                        .map(PauseControl::describe)
+                health.flatMap(HealthSummary::rolloutProgress)
+                        .filter(RolloutProgress::ignoresPause)
+                        .map(_ -> ", but the rollback that was requested continues")
+                        .or(() -> health.flatMap(HealthSummary::activeRollout).map(PauseControl::describe))
                         .orElse("");
         terminal.printText(
                 "rollouts of %s are %spaused%s; timenet resume ends the pause"
