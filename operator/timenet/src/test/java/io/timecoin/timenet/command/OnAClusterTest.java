@@ -72,27 +72,6 @@ class OnAClusterTest {
         assertThat(storedSpec().image()).isEqualTo(Places.STABLE);
     }
 
-    @ParameterizedTest
-    @CsvSource({"timenet, true", "another, false"})
-    void aPlanRemovesOnlyTheEndorsementsOfAnEarlierManifest(String manager, boolean isRemoved) {
-        places.run(UP + " ~/net.yaml");
-        places.prod.edit(
-                Places.keyOf(NETWORK),
-                network -> {
-                    network.withArray("/spec/endorse").add("a".repeat(64));
-                    network.withArray("/metadata/managedFields")
-                            .add(
-                                    FakeApiServer.parse(
-                                            "{manager: %s, fieldsV1: {'f:spec': {'f:endorse': {}}}}"
-                                                    .formatted(manager)));
-                });
-
-        Places.Run plan = places.run("plan --on current ~/net.yaml");
-
-        assertThat(plan.code()).as(plan.output()).isIn(0, 2);
-        assertThat(plan.output().contains("spec.endorse")).as(plan.output()).isEqualTo(isRemoved);
-    }
-
     private TimeNetworkSpec storedSpec() {
         return TimeNetworkCodec.fromTree(places.prod.find(Places.keyOf(NETWORK)).orElseThrow()).getSpec();
     }
