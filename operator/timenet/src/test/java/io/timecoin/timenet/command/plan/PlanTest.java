@@ -206,7 +206,7 @@ class PlanTest {
         new DesiredState(context, network).store(endorsing);
 
         run("plan", file(YAML));
-        assertThat(output()).doesNotContain("spec.endorse");
+        assertThat(output()).contains("keep      spec.endorse").doesNotContain("change    spec.endorse");
 
         network.setApplied(endorsing);
         run("plan", file(YAML));
