@@ -54,10 +54,13 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     /**
-     * A claim that was restored with its mark has another UID. Once its masternode is ready, that no longer matters.
+     * A claim that was restored with its mark has another UID, which becomes the mark once its masternode is ready. The
+     * StatefulSet gets it first, and the claim only when the informer shows that, so they never seem to disagree.
      */
     private void acceptCopy(StatefulSet set, PersistentVolumeClaim claim) {
-        if (isSuccessor(masternode(set), claim) && isReady(masternode(set))) {
+        if (!isSuccessor(masternode(set), claim) && !idOf(claim).equals(uid(claim))) {
+            applier.annotateUnconditionally(claim, Labels.VOLUME, uid(claim));
+        } else if (isSuccessor(masternode(set), claim) && isReady(masternode(set))) {
             applier.annotateUnconditionally(set, Labels.VOLUME, uid(claim));
         }
     }

@@ -151,6 +151,11 @@ class VolumeLossTest {
         set.getMetadata().getAnnotations().put(Labels.VOLUME, "copy");
         assertThat(volumes().isSuccessor("gold-0", copy)).isFalse();
         assertThat(volumes().find()).isEmpty();
+
+        volumes().markVolumes();
+        assertThat(api.writes("").getLast())
+                .as("so that its own copy matches too")
+                .contains("data-testnet-gold-0-0", "copy");
     }
 
     private String advice() {

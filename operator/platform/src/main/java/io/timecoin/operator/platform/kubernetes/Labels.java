@@ -3,6 +3,7 @@ package io.timecoin.operator.platform.kubernetes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.operator.rollout.reconcile.RemedyText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -88,7 +89,7 @@ public final class Labels {
      * Annotation of a TimeNetwork: the UIDs of the claims whose data the owner vouches for, separated by spaces or
      * commas. A restored copy of the annotation vouches for nothing, because restored claims have other UIDs.
      */
-    public static final String DISKS_CURRENT = "time-coin.io/disks-current";
+    public static final String DISKS_CURRENT = RemedyText.DISKS_CURRENT;
 
     /** Annotation of a claim: when the operator last expanded it towards {@code storage.maxSize}. */
     public static final String GROWN_AT = "time-coin.io/grown-at";

@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.status.HibernationStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.ChainTracker;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.Remedy;
 import io.timecoin.operator.rollout.network.Roster;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,8 +66,8 @@ public final class Hibernation {
     }
 
     /**
-     * Whether the resume is over: all masternodes are live and the chain has caught up, or the progress deadline has
-     * expired. The normal health checks apply from then on.
+     * Whether the resume is over: all masternodes are live and the chain has caught up, all answer and need their
+     * owner's help, or the progress deadline has expired. The normal health checks apply from then on.
      */
     private static boolean hasResumed(
             TimeNetworkSpec spec, Network network, ChainTracker chain, Instant since, Instant now) {
@@ -74,7 +75,10 @@ public final class Hibernation {
         Instant advanced = chain.status().advancedAt();
         Instant from = runs || advanced == null || advanced.isBefore(since) ? since : advanced;
         boolean isOver = now.isAfter(from.plus(spec.rollout().progressDeadline().duration()));
-        return isOver || (runs && !network.has(one -> !one.hibernated() && !network.isLive(one)));
+        boolean needsHelp =
+                !network.has(one -> !one.hibernated() && one.status().isEmpty())
+                        && !(network.counting().remedy() instanceof Remedy.None);
+        return isOver || needsHelp || (runs && !network.has(one -> !one.hibernated() && !network.isLive(one)));
     }
 
     private static boolean hasCaughtUp(TimeNetworkSpec spec, Network network, Instant now) {

@@ -24,7 +24,7 @@ public final class RemedyText {
             case Remedy.Recover recovery ->
                     "; " + advice(network, recovery) + ", see docs/disaster-recovery.md#a-lost-quorum";
             case Remedy.Vouch(List<String> unverified, Remedy.Recover otherwise) ->
-                    "; if the disks of %s hold all that they have signed, vouch for them with the annotation %s; if they are older copies, %srewind the chain, see docs/disaster-recovery.md#replaced-volumes"
+                    "; if the disks of %s hold all that they have signed, vouch for them with kubectl annotate and the UIDs of their claims in %s; if they are older copies, %srewind the chain, see docs/disaster-recovery.md#replaced-volumes"
                             .formatted(
                                     MessageText.abbreviate(unverified),
                                     DISKS_CURRENT,

@@ -68,6 +68,21 @@ class LostDiskTest {
     }
 
     @Test
+    void aNetworkThatWakesWithoutAQuorumOfDisksNamesTheRemedyBeforeItsDeadline() {
+        ObservedRollout rollout = running(4);
+        rollout.scenario.edit(tree -> tree.put("hibernated", true));
+        rollout.run(SOON);
+        rollout.scenario.edit(tree -> tree.put("hibernated", false));
+        rollout.run(Duration.ofSeconds(1));
+        rollout.network.loseDisk("gold-2");
+        rollout.network.loseDisk("gold-3");
+
+        rollout.run(Duration.ofMinutes(2));
+
+        assertThat(condition(rollout, ConditionType.DEGRADED).getMessage()).contains("timenet recover");
+    }
+
+    @Test
     void sevenVotersTolerateAnotherLossBesideIt() {
         ObservedRollout rollout = mute(running(7), "gold-3");
 
