@@ -17,6 +17,7 @@ import io.timecoin.wallet.Payment;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Spending;
 import io.timecoin.wallet.WalletException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -26,6 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Pays through one URL and never retries, so that every failed call is seen. Its payments alternate between a
@@ -47,6 +50,7 @@ final class PayingClient implements AutoCloseable {
     private final List<Hash> accepted = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicLong longestGapNanos = new AtomicLong();
 
     PayingClient(NodeAccess node, OwnedKey key) throws RpcException, InterruptedException {
         this.node = node;
@@ -84,6 +88,43 @@ final class PayingClient implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Starts to measure how long the oldest payment that is not final holds up the others. */
+    void timeFinality() {
+        AtomicInteger finalized = new AtomicInteger();
+        AtomicLong lastProgress = new AtomicLong(System.nanoTime());
+        var _ =
+                timer.scheduleWithFixedDelay(
+                        () -> {
+                            longestGapNanos.accumulateAndGet(System.nanoTime() - lastProgress.get(), Math::max);
+                            while (finalized.get() < accepted.size() && isFinal(accepted.get(finalized.get()))) {
+                                finalized.incrementAndGet();
+                                lastProgress.set(System.nanoTime());
+                            }
+                        },
+                        0,
+                        INTERVAL_MILLIS,
+                        TimeUnit.MILLISECONDS);
+    }
+
+    /** The longest time without a further final payment since {@link #timeFinality}, to within two payments. */
+    Duration longestGap() {
+        return Duration.ofNanos(longestGapNanos.get());
+    }
+
+    private boolean isFinal(Hash txid) {
+        try {
+            return keptAlive
+                    .find(Calls.transaction(txid))
+                    .filter(known -> known.state() != KnownTransaction.State.PENDING)
+                    .isPresent();
+        } catch (RpcException | RuntimeException e) {
+            failures.add(Instant.now() + " " + e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
     }
 
     void awaitMorePayments(int count) {

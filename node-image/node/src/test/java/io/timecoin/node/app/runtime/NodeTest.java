@@ -3,14 +3,20 @@ package io.timecoin.node.app.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.api.NodeAccess;
 import io.timecoin.api.file.UnusedKeyMark;
 import io.timecoin.node.app.Main;
 import io.timecoin.node.app.command.NodeExitCode;
 import io.timecoin.node.app.config.NodeSetup;
+import io.timecoin.node.settings.VolumeNotice;
 import io.timecoin.node.store.ChainStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +117,65 @@ class NodeTest {
         try (ChainStore store = openStore(node)) {
             assertThat(store.load().head()).isEmpty();
             assertThat(store.load().consensusRecord()).isPresent();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aLateFounderCountsAtOnceOnItsFirstDiskAndNotOnTheNext() throws Exception {
+        nodes = TestNode.network(directory, 3);
+        TestNode late = nodes.getLast();
+        nodes.get(0).start();
+        nodes.get(1).start();
+        TestNode.connect(nodes);
+        nodes.getFirst().awaitHeight(1);
+        // The chain now waits for the third voter, so no block could end an abstention.
+        nodes.get(1).stop();
+
+        late.start();
+        TestNode.connect(nodes);
+        late.awaitHeight(nodes.getFirst().height() + 2);
+        assertThat(late.status().at("/readiness/abstention").isNull()).isTrue();
+
+        late.stop();
+        late.start(Map.of("dataDir", directory.resolve("new disk").toString()));
+        nodes.get(1).start();
+        TestNode.connect(nodes);
+        late.await("an abstention", () -> late.status().at("/readiness/abstention/cause").asText().equals("LostDisk"));
+    }
+
+    @Test
+    void aVoterSignsOnceItsPlatformHasNamedTheVolumeThatItsDataNames() throws Exception {
+        nodes = TestNode.network(directory, 1);
+        TestNode node = nodes.getFirst();
+        node.start();
+        assertThat(nameVolume(node, "a", "known")).contains("true");
+        node.awaitHeight(1);
+        node.stop();
+        Files.createFile(directory.resolve(VolumeNotice.MARKER_FILE));
+
+        node.start();
+        assertThat(nameVolume(node, "b", "known")).contains("false");
+        node.await(
+                "an abstention",
+                () -> node.status().at("/readiness/abstention/cause").asText().equals("UnverifiedDisk"));
+
+        assertThat(nameVolume(node, "b", "vouched")).contains("true");
+        node.awaitHeight(node.height() + 1);
+    }
+
+    private static String nameVolume(TestNode node, String id, String origin) throws Exception {
+        NodeAccess access = node.access();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(
+                            HttpRequest.newBuilder(access.resolve("/volume"))
+                                    .header("Authorization", access.authorization().orElseThrow())
+                                    .POST(
+                                            HttpRequest.BodyPublishers.ofString(
+                                                    "{\"id\": \"%s\", \"origin\": \"%s\"}".formatted(id, origin)))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .body();
         }
     }
 
