@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.Safeguard;
+
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -63,7 +65,7 @@ final class GateChecks {
                 context.target(),
                 checked,
                 Set.of(),
-                context.current().strategy() == RolloutStrategy.ALL_AT_ONCE || isFinalGate,
+                !context.keeps(Safeguard.WAVES) || isFinalGate,
                 isFinalGate,
                 demands(context, signers),
                 Optional.ofNullable(context.current().baseline()),
@@ -72,7 +74,7 @@ final class GateChecks {
 
     private static GateDemands demands(ReconcileContext context, Set<String> signers) {
         Map<String, Long> seenAt = context.input().processes().seenAt();
-        if (context.isUndoing()) {
+        if (!context.keeps(Safeguard.TRIALS)) {
             return GateDemands.none(seenAt);
         }
         ProofStatus proof = context.proof();

@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.Safeguard;
+
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.operator.rollout.gates.GateName;
@@ -33,7 +35,7 @@ final class HaltedUpgrade {
     static PartialDecision evaluate(ReconcileContext context) {
         if (context.stable().isEmpty()
                 || context.isRollback()
-                || context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
+                || context.current().strategy() == null || context.keeps(Safeguard.WAVES)
                 || !runsEverywhere(context)) {
             return PartialDecision.of(context);
         }

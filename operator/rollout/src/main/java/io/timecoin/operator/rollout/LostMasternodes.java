@@ -1,5 +1,8 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.Safeguard;
+import io.timecoin.operator.rollout.reconcile.NodeState;
+
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.ContainerState;
@@ -26,7 +29,7 @@ final class LostMasternodes {
     static PartialDecision update(ReconcileContext context) {
         RolloutStatus rollout = context.current();
         if (context.stable().isEmpty()
-                || (!context.isRollback() && rollout.strategy() == RolloutStrategy.ALL_AT_ONCE)) {
+                || (!context.isRollback() && rollout.strategy() != null && !context.keeps(Safeguard.WAVES))) {
             return PartialDecision.of(context);
         }
         List<Masternode> lost = context.network().masternodes(one -> context.standing(one).isAway());
@@ -76,7 +79,7 @@ final class LostMasternodes {
     private static boolean isBrokenOnStable(ReconcileContext context, Masternode masternode) {
         return context.standing(masternode).wasDownOnStable()
                 && isOnStable(context, masternode)
-                && Outages.isBroken(context, masternode);
+                && context.state(masternode) == NodeState.BROKEN;
     }
 
     /** Returns the masternodes that are down on the stable revision, and neither excused nor restarted by the wave. */

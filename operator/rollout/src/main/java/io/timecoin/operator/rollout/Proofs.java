@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.Safeguard;
+
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.operator.rollout.gates.GateContext;
@@ -27,7 +29,7 @@ final class Proofs {
 
     /** Records what has happened outside the waves, and ends the excuse of a masternode that is up on the change. */
     static PartialDecision update(ReconcileContext context) {
-        if (context.isUndoing()) {
+        if (!context.keeps(Safeguard.TRIALS)) {
             return PartialDecision.of(context);
         }
         Network network = context.network();
@@ -82,7 +84,7 @@ final class Proofs {
      * by now needs no excuse.
      */
     static PartialDecision beforeAssigning(ReconcileContext context, List<String> names) {
-        if (context.isUndoing()) {
+        if (!context.keeps(Safeguard.TRIALS)) {
             return PartialDecision.of(context);
         }
         Network network = context.network();

@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.Safeguard;
+
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Builds;
@@ -50,7 +52,7 @@ final class RevisionFaults {
     private static Optional<Obstacle> lostQuorum(ReconcileContext context) {
         boolean isLost =
                 !context.network().lacksExternalVoters()
-                        && context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
+                        && context.keeps(Safeguard.WAVES)
                         && context.input().chain().hasLackedQuorumFor(QUORUM_LOST_LIMIT, context.now());
         return isLost ? Optional.of(QuorumBudget.obstacle(context.network())) : Optional.empty();
     }

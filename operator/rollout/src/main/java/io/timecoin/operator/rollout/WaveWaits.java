@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.reconcile.Safeguard;
+
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -70,7 +72,7 @@ final class WaveWaits {
      */
     private static PartialDecision forVoters(ReconcileContext context) {
         if (context.input().spec().rollout().strategy() == RolloutStrategy.ALL_AT_ONCE
-                && context.current().strategy() != RolloutStrategy.ALL_AT_ONCE) {
+                && context.keeps(Safeguard.WAVES)) {
             return WaveStarts.hurry(context);
         }
         Network network = context.network();
@@ -79,11 +81,11 @@ final class WaveWaits {
             return ProgressDeadline.suspendForAbstainers(context, healing);
         }
         Obstacle shortage = new Obstacle(QuorumBudget.describeShortage(network), QuorumBudget.votersNotLive(network));
-        if (network.live() > network.quorum().votes() && context.proven().hasDoubts() && !context.isUndoing()) {
+        if (network.live() > network.quorum().votes() && context.proven().hasDoubts() && context.keeps(Safeguard.TRIALS)) {
             return forProof(context);
         }
         List<String> newcomers = UnprovenVoters.of(context).doubtfulNewcomers();
-        if (network.live() > network.quorum().votes() && !newcomers.isEmpty() && !context.isUndoing()) {
+        if (network.live() > network.quorum().votes() && !newcomers.isEmpty() && context.keeps(Safeguard.TRIALS)) {
             String message =
                     "proof: a restart must leave a quorum that does not need %s, which is about to vote and is unproven"
                             .formatted(MessageText.abbreviate(newcomers));

@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout.forecast;
 
+import io.timecoin.operator.rollout.reconcile.Safeguard;
+
 import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
@@ -127,7 +129,7 @@ final class RolloutEstimate {
     private Course course(Instant headSlot) {
         boolean keepsQuorum = remaining.strategy() != RolloutStrategy.ALL_AT_ONCE;
         int waves = remaining.waves().size();
-        if (!keepsQuorum || waivesFirstBlock() || context.isUndoing()) {
+        if (!keepsQuorum || waivesFirstBlock() || !context.keeps(Safeguard.TRIALS)) {
             return new Course(Collections.nCopies(waves, false), false, keepsQuorum, soak, headSlot, lead);
         }
         Set<String> signed = new HashSet<>(signedSoFar());

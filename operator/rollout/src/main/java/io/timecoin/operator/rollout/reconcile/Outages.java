@@ -23,32 +23,37 @@ public final class Outages {
 
     private Outages() {}
 
-    /**
-     * Whether it is down on the stable revision only because its Pod or host is gone, or has just returned. One that
-     * {@code timenet stop} keeps down is not away, because its wave starts it.
-     */
-    public static boolean isAwayOnStable(ReconcileContext context, Masternode masternode) {
-        boolean isAway =
-                switch (masternode.container()) {
-                    case ContainerState.Running() -> hasJustLostHost(masternode) || isReturning(context, masternode);
-                    case ContainerState.Waiting waiting -> !waiting.hasCrashed() && !isBroken(context, masternode);
-                    case ContainerState.Stopped stopped -> !stopped.isByOwner();
-                    case ContainerState.Refused _ -> false;
-                };
-        return isAway
-                && context.network().isDown(masternode)
-                && context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
-    }
+    static NodeState stateOf(ReconcileContext context, Masternode masternode) {
+ if (isBroken(context, masternode)) { return NodeState.BROKEN; }
+ return switch (context.network().liveness(masternode)) {
+  case LIVE, ABSTAINING -> NodeState.WORKING;
+  case UNKNOWN -> NodeState.UNOBSERVED;
+  case RESTARTING, HIBERNATED -> NodeState.UNSETTLED;
+  case IMPAIRED, DOWN -> returnsByItself(masternode) ? NodeState.AWAY : NodeState.UNSETTLED;
+ };
+}
 
-    /** Kubernetes needs most of a minute to notice a dead host, and calls its Pods ready until then. */
+/** One that {@code timenet stop} keeps down does not, and its wave starts it. */
+private static boolean returnsByItself(Masternode masternode) {
+ return switch (masternode.container()) {
+  case ContainerState.Running() -> hasJustLostHost(masternode) || masternode.instance().filter(running -> running.restarts() == 0).isPresent();
+  case ContainerState.Waiting waiting -> !waiting.hasCrashed();
+  case ContainerState.Stopped stopped -> !stopped.isByOwner();
+  case ContainerState.Refused _ -> false;
+ };
+}
+
+/** Whether it is {@link NodeState#AWAY}, and has the stable revision. */
+public static boolean isAwayOnStable(ReconcileContext context, Masternode masternode) {
+ return context.state(masternode) == NodeState.AWAY && context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
+}
+
+/** Kubernetes needs most of a minute to notice a dead host, and calls its Pods ready until then. */
     private static boolean hasJustLostHost(Masternode masternode) {
         return masternode.ready() && masternode.health() instanceof Health.Unreachable;
     }
 
-    private static boolean isReturning(ReconcileContext context, Masternode masternode) {
-        return masternode.instance().filter(running -> running.restarts() == 0).isPresent()
-                && !isBroken(context, masternode);
-    }
+    
 
     /**
      * Whether its node has run for {@code progressDeadline}, which is the time that any node gets to sync, and is still
@@ -61,8 +66,7 @@ public final class Outages {
                 && isOlderThan(context, masternode, context.input().spec().rollout().progressDeadline().duration());
     }
 
-    /** Whether it crashes, hangs, has halted or never syncs, or its Pod cannot be scheduled or started. */
-    public static boolean isBroken(ReconcileContext context, Masternode masternode) {
+    private static boolean isBroken(ReconcileContext context, Masternode masternode) {
         return masternode.isInCrashLoop()
                 || masternode.cannotStart()
                 || masternode.status().flatMap(NodeStatus::halted).isPresent()

@@ -174,7 +174,7 @@ public final class ProvenVoters {
      * for no proof, and one that a restart on the stable revision cannot reach is judged by its conduct alone.
      */
     boolean isOnTrial(Masternode masternode) {
-        if (!context.standing(masternode).isOnTrial() || context.active().isEmpty() || context.isUndoing()) {
+        if (!context.standing(masternode).isOnTrial() || context.active().isEmpty() || !context.keeps(Safeguard.TRIALS)) {
             return false;
         }
         String target = context.target().id();

@@ -192,10 +192,22 @@ public final class ReconcileContext {
 
     /** Returns the limits on the wave size. */
     public WaveLimits limits() {
-        RolloutSpec spec = input.spec().rollout();
-        RolloutStrategy strategy = Optional.ofNullable(current().strategy()).orElse(spec.strategy());
-        return isUndoing() ? WaveLimits.ofRollback(strategy) : WaveLimits.of(spec, strategy);
-    }
+        return keeps(Safeguard.WAVE_LIMITS) ? WaveLimits.of(input.spec().rollout(), strategy()) : WaveLimits.ofRollback(strategy()); }
+
+private RolloutStrategy strategy() {
+ return active().map(RolloutStatus::strategy).orElse(input.spec().rollout().strategy());
+}
+
+/** Returns the policy of the rollout in progress. Without one, everything is protected. */
+public Policy policy() {
+ return active().map(rollout -> Policy.of(rollout, strategy())).orElse(Policy.GATED);
+}
+
+/** Whether the {@link #policy} keeps a safeguard. */
+public boolean keeps(Safeguard safeguard) { return policy().keeps(safeguard); }
+
+/** Classifies a masternode. */
+public NodeState state(Masternode masternode) { return Outages.stateOf(this, masternode); }
 
     /** Returns the phase of the rollout in progress, which must exist. */
     public RolloutPhase phase() {
@@ -212,10 +224,7 @@ public final class ReconcileContext {
         return active().flatMap(RolloutPhase::restartPreflight).isPresent();
     }
 
-    /** Whether the rollback in progress only undoes a change, and so restarts nothing that has not run before. */
-    public boolean isUndoing() {
-        return isRollback() && !isRestartOnStable();
-    }
+    
 
     /** Whether a masternode is to restart for a request that came after those that the last rollout covers. */
     public boolean hasNewRestartRequest() {

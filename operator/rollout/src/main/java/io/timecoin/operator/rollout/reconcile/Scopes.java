@@ -68,7 +68,7 @@ public final class Scopes {
                 names(
                         network.masternodes(
                                 one -> areBlocksRare && context.input().processes().longestGap(one.name()) > 1)),
-                network.isShared() && !context.isUndoing()
+                network.isShared() && context.keeps(Safeguard.WAVE_LIMITS)
                         ? network.quorum().shareOf(network.seatsHeld())
                         : Integer.MAX_VALUE,
                 JoinerRevisions.onChange(context).size(),

@@ -1,0 +1,47 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+
+/** How a reconcile treats the rollout in progress. This has the exemptions of rollout-reference.md. */
+public enum Policy {
+    /** A change, or a requested restart, spreads in gated waves. */
+    GATED,
+    /** All masternodes get a change at once: at the first start, on a halted chain, or because the spec says so. */
+    UNPROTECTED,
+    /** Masternodes return in waves to what they ran before. */
+    UNDOING,
+    /** They all return at once, because the chain has halted. */
+    UNDOING_AT_ONCE;
+
+    /**
+     * Derives the policy of a rollout in progress.
+     *
+     * @param strategy the strategy in use
+     */
+    static Policy of(RolloutStatus rollout, RolloutStrategy strategy) {
+        boolean isAtOnce = strategy == RolloutStrategy.ALL_AT_ONCE;
+        if (RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack && RolloutPhase.restartPreflight(rollout).isEmpty()) {
+            return isAtOnce ? UNDOING_AT_ONCE : UNDOING;
+        }
+        return isAtOnce ? UNPROTECTED : GATED;
+    }
+
+    /** Whether this policy keeps a safeguard. */
+    public boolean keeps(Safeguard safeguard) {
+        return switch (this) {
+            case GATED -> true;
+            case UNPROTECTED ->
+                    switch (safeguard) {
+                        case TRIALS, WAVE_LIMITS -> true;
+                        case WAVES, PROOF -> false;
+                    };
+            case UNDOING ->
+                    switch (safeguard) {
+                        case WAVES -> true;
+                        case TRIALS, PROOF, WAVE_LIMITS -> false;
+                    };
+            case UNDOING_AT_ONCE -> false;
+        };
+    }
+}

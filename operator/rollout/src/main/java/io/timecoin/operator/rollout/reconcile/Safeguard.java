@@ -1,0 +1,13 @@
+package io.timecoin.operator.rollout.reconcile;
+
+/** A protection of the network that a rollout has, unless its {@link Policy} waives it. */
+public enum Safeguard {
+    /** Masternodes restart in waves that keep a quorum live, and the loss of that quorum fails the rollout. */
+    WAVES,
+    /** A masternode that gets the change is on trial, and the gates ask more of it than the spec does. */
+    TRIALS,
+    /** No restart leaves the {@link ProvenVoters} short of a quorum. */
+    PROOF,
+    /** The spec's limits on a wave hold, and so does the owner's share of a shared chain's fault tolerance. */
+    WAVE_LIMITS
+}
