@@ -89,9 +89,9 @@ public record RolloutStatus(
                 @Nullable RolloutTimers timers,
         @JsonPropertyDescription(
                         "Internal; do not rely on it. The rebuilds for which the deadline waits, or has waited; one for each masternode.")
-                List<RebuildStatus> rebuilds) {
-
-    public RolloutStatus {
+                List<RebuildStatus> rebuilds,
+@JsonPropertyDescription("Internal; do not rely on it. True if a voter had failed on the stable revision when the rollout began.") @Nullable Boolean stableHadFailed) {
+public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
         requireNonNull(image, "status.rollout.image");
         requireNonNull(step, "status.rollout.step");
@@ -147,7 +147,7 @@ public record RolloutStatus(
                 .servesRestarts(servesRestarts)
                 .proof(proof)
                 .timers(timers)
-                .rebuilds(rebuilds);
+                .rebuilds(rebuilds).stableHadFailed(stableHadFailed);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -190,6 +190,7 @@ public record RolloutStatus(
         private @Nullable ProofStatus proof;
         private @Nullable RolloutTimers timers;
         private List<RebuildStatus> rebuilds = List.of();
+private @Nullable Boolean stableHadFailed;
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -198,7 +199,9 @@ public record RolloutStatus(
             this.startedAt = startedAt;
         }
 
-        public Builder from(@Nullable String from) {
+        public Builder stableHadFailed(@Nullable Boolean stableHadFailed) { this.stableHadFailed = stableHadFailed; return this; }
+
+public Builder from(@Nullable String from) {
             this.from = from;
             return this;
         }
@@ -411,8 +414,7 @@ public record RolloutStatus(
                     restartRequest,
                     servesRestarts,
                     proof,
-                    timers,
-                    rebuilds);
+                    timers, rebuilds, stableHadFailed);
         }
     }
 }

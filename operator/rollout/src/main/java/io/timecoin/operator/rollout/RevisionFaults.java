@@ -40,9 +40,9 @@ final class RevisionFaults {
         if (context.isRollback() || context.phase() instanceof RolloutPhase.BeforeWaves) {
             return step;
         }
-        return lostQuorum(context)
-                .or(() -> stoppedBlocks(context))
-                .or(() -> mixedBuilds(context).map(Obstacle::of))
+        Optional<PartialDecision> hurried = stoppedBlocks(context).flatMap(_ -> StableFaults.afterStoppedBlocks(context));
+if (hurried.isPresent()) { return hurried.get(); }
+return lostQuorum(context).filter(_ -> !StableFaults.explainLostQuorum(context)).or(() -> stoppedBlocks(context)).or(() -> mixedBuilds(context).map(Obstacle::of))
                 .or(() -> failedReplacement(context))
                 .map(fault -> step.to(new Move.Fail(fault)))
                 .orElse(step);

@@ -1,5 +1,8 @@
 package io.timecoin.operator.rollout;
 
+import java.util.Optional;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
+
 import io.timecoin.crds.v1alpha1.spec.FailureAction;
 import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -24,6 +27,7 @@ import java.util.List;
  *   <li>A failed rollback stops, and so does a first rollout, which has nothing to roll back to.
  *   <li>The rollout fails in place with {@code onFailure: Pause}, or if it timed out without a known fault. It is a
  *       fault if all that run the change are silent and not ready.
+ *   <li>There is no rollback to an image that lacks the rule set in force.
  *   <li>A rollout that fails before its waves ends at once, and restarts no live masternode.
  *   <li>Otherwise the upgraded masternodes roll back to the stable revision, all at once if the chain has halted.
  *   <li>A restart that is still requested then follows on the stable revision: {@link RestartRequests}.
@@ -79,7 +83,13 @@ final class RolloutFailureHandler {
                 canReturn
                         && !moved.isEmpty()
                         && moved.stream().allMatch(one -> Outages.isSilent(context.network(), one));
-        if ((onlyUnknown && !isSilenced) || ((staysInPlace || leavesAlone) && canReturn)) {
+        Optional<String> refusal = context.stable().filter(_ -> canReturn && !moved.isEmpty())
+  .flatMap(stable -> KnownRules.refusal(context.input().previous(), stable.image()));
+if (refusal.isPresent()) {
+ return PartialDecision.of(context, RolloutState::endFailed)
+   .emit(EventReason.ROLLBACK_FAILED, "there is no way back: " + refusal.get()).to(new Move.Wait());
+}
+if ((onlyUnknown && !isSilenced) || ((staysInPlace || leavesAlone) && canReturn)) {
             return PartialDecision.of(context, RolloutState::endFailedInPlace)
                     .emit(
                             EventReason.ROLLOUT_PAUSED,

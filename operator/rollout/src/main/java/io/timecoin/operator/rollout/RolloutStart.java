@@ -94,7 +94,8 @@ final class RolloutStart {
     private static PartialDecision begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {
         List<String> excused = context.network().names(one -> context.network().isDown(one) && mayBeExcused.test(one));
         List<String> restarting = LostMasternodes.restarting(context);
-        PartialDecision begun = PartialDecision.of(context, state -> state.begin(excused, restarting));
+        PartialDecision begun = PartialDecision.of(context, state -> state.begin(excused, restarting))
+ .thenChange(state -> StableFaults.exist(context) ? state.noteStableFailure() : state);
         return KnownRules.refusal(context.input().previous(), context.input().desired().image())
                 .or(() -> skippedRelease(context))
                 .map(refusal -> begun.to(new Move.Fail(refusal)))

@@ -92,7 +92,10 @@ public final class ProvenVoters {
                 .toList();
     }
 
-    /** Whether the proven voters are a quorum once this masternode has left. */
+    /** Whether this is a live voter that has stopped signing. */
+public boolean isSilent(Masternode masternode) { return own.get(masternode.name()) == Doubt.SILENT; }
+
+/** Whether the proven voters are a quorum once this masternode has left. */
     public boolean canSpare(Masternode leaver) {
         return !network.isVoter(leaver)
                 || count() - (contains(leaver) ? 1 : 0)
