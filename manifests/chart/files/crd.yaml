@@ -74,10 +74,11 @@ spec:
                     minimum: 1.0
                     type: integer
                   keyRecipients:
-                    description: Public keys of age, as age-keygen prints them. Each
-                      backup then carries the generated keys and the genesis, encrypted
-                      so that any one of the private keys opens them. A new Mainnet
-                      with generated keys needs one.
+                    description: X25519 public keys of age, as age-keygen prints them
+                      without options; post-quantum, plugin and SSH keys do not work.
+                      Each backup then carries the generated keys and the genesis,
+                      encrypted so that any one of the private keys opens them. A
+                      new Mainnet with generated keys needs one.
                     items:
                       maxLength: 62
                       pattern: ^age1[02-9ac-hj-np-z]{58}$
@@ -2575,9 +2576,9 @@ spec:
                 type: array
               conditions:
                 description: Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal,
-                  VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or
-                  Stalled while true; Seated and FaultTolerant on an open chain from
-                  rule set 3 on; Hibernated while spec.hibernate names masternodes;
+                  VersionsMatch, RolloutComplete, Scaled, Degraded, Settled; Reconciling
+                  or Stalled while true; Seated and FaultTolerant on an open chain
+                  from rule set 3 on; Hibernated while spec.hibernate names masternodes;
                   DiskSpaceAvailable once nodes report their disks; VolumesMatch and
                   MasternodesSpread on Kubernetes; BackedUp, KeysBackedUp and ConsoleAvailable
                   where the spec asks for them; ProtocolUpgradable, VariablesApplied,
@@ -3181,6 +3182,10 @@ spec:
                   servesRestarts:
                     description: Internal; do not rely on it. Marks an abort by an
                       operator that serves later restart requests.
+                    type: boolean
+                  stableHadFailed:
+                    description: Internal; do not rely on it. True if a voter had
+                      failed on the stable revision when the rollout began.
                     type: boolean
                   staleAbort:
                     description: Internal; do not rely on it. Value of the annotation

@@ -278,9 +278,9 @@ class RolloutIT {
         CommandResult waited = run("wait", "--timeout", "8m");
         assertThat(waited.exitCode()).as(waited.output()).isEqualTo(1);
         assertThat(waited.output()).contains(message);
-        TimeNetworkStatus after = network.status();
-        assertThat(network.isAboutSpec(after)).isTrue();
-        assertThat(requireNonNull(after.rollout()).step()).isEqualTo(RolloutStep.ROLLED_BACK);
+        // The verdict may come before the final gate of the rollback has passed.
+TimeNetworkStatus after = network.await("rolled back", status -> requireNonNull(status.rollout()).step() == RolloutStep.ROLLED_BACK);
+assertThat(network.isAboutSpec(after)).isTrue();
         assertThat(after.failedRevision()).isNotNull();
         assertThat(after.conditions())
                 .filteredOn(condition -> condition.getType().equals("RolloutComplete"))

@@ -1,5 +1,7 @@
 package io.timecoin.timenet.output;
 
+import io.timecoin.operator.rollout.status.Kstatus;
+
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
@@ -112,9 +114,7 @@ public final class StatusLines {
 
     /** Describes why the rollout failed. */
     public static String failure(TimeNetworkStatus status) {
-        return ConditionType.ROLLOUT_COMPLETE
-                .findIn(status)
-                .map(condition -> condition.getReason() + ": " + condition.getMessage() + cure(condition, status))
+        return Kstatus.earlyVerdict(status).or(() -> ConditionType.ROLLOUT_COMPLETE.findIn(status)).map(condition -> condition.getReason() + ": " + condition.getMessage() + cure(condition, status))
                 .orElse("the rollout failed");
     }
 

@@ -53,7 +53,9 @@ public enum ConditionType {
     FUNDING_KEY_AVAILABLE("FundingKeyAvailable"),
     /** The quorum survives the loss of any one host or zone. */
     MASTERNODES_SPREAD("MasternodesSpread"),
-    /** Work is in progress; a summary for kstatus. */
+    /** The spec has its outcome: it is applied, or {@link #STALLED}. A pipeline waits for this. */
+SETTLED("Settled"),
+/** Work is in progress; a summary for kstatus. */
     RECONCILING("Reconciling"),
     /** Work cannot continue without manual action; a summary for kstatus. */
     STALLED("Stalled");

@@ -1,5 +1,7 @@
 package io.timecoin.timenet.command.watch;
 
+import io.timecoin.operator.rollout.status.Kstatus;
+
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -135,6 +137,9 @@ public record WaitCondition(
             return stalled.map(Condition::getMessage).map(Outcome.Failed::new);
         }
         // Scaling continues after a rollback, so wait for it.
+if (Kstatus.earlyVerdict(status).isPresent() && scaled(desired, status).isPresent()) {
+ return Optional.of(new Outcome.Failed(StatusLines.failure(status)));
+}
         return failed.filter(
                         rollout -> rollout.step() != RolloutStep.ROLLED_BACK || scaled(desired, status).isPresent())
                 .map(_ -> new Outcome.Failed(StatusLines.failure(status)));
