@@ -23,8 +23,7 @@ import java.util.Optional;
 
 /** Finds the faults of a revision that the gates of one wave cannot see, and that no waiting resolves. */
 final class RevisionFaults {
-    /** Longer than the restart of any healthy wave (rollout-reference.md, Failures). */
-    private static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
+    
 
     private RevisionFaults() {}
 
@@ -53,7 +52,7 @@ return lostQuorum(context).filter(_ -> !StableFaults.explainLostQuorum(context))
         boolean isLost =
                 !context.network().lacksExternalVoters()
                         && context.keeps(Safeguard.WAVES)
-                        && context.input().chain().hasLackedQuorumFor(QUORUM_LOST_LIMIT, context.now());
+                        && context.input().chain().hasLackedQuorumFor(Outages.QUORUM_LOST_LIMIT, context.now());
         return isLost ? Optional.of(QuorumBudget.obstacle(context.network())) : Optional.empty();
     }
 

@@ -121,7 +121,7 @@ final class RolloutStart {
                     .then(next -> Preflight.skip(next, "the chain has halted"))
                     .then(RolloutStart::beginWaves);
         }
-        return context.input().chain().liveness() == ChainLiveness.DOUBTFUL
+        return context.input().isInBriefOutage()
                 ? PartialDecision.of(context).waitFor(QuorumBudget.obstacle(context.network()))
                 : Preflight.evaluate(context).then(RolloutStart::beginWaves);
     }

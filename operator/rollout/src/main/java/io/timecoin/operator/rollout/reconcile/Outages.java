@@ -18,7 +18,10 @@ public final class Outages {
     /** Several times what a live quorum needs for the rounds of all leaders that it lacks (consensus.md, Blocks). */
     public static final Duration NO_BLOCK_LIMIT = Duration.ofMinutes(2);
 
-    /** A healthy node has its first connection within seconds of its start. */
+    /** Longer than the restart of any healthy wave, and than the reboot of most hosts. */
+public static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
+
+/** A healthy node has its first connection within seconds of its start. */
     private static final Duration START_TIME = Duration.ofMinutes(1);
 
     private Outages() {}

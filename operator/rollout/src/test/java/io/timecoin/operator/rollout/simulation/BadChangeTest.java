@@ -262,7 +262,7 @@ class BadChangeTest {
         rollout.scenario.operator.runPreflights(
                 _ -> Optional.of(new PreflightResult.Pulling(Optional.of("denied"), false)));
 
-        rollout.upgrade(Behaviour.GOOD).run(Duration.ofMinutes(3)).whileAway(List.of("gold-1", "gold-2"), () -> {});
+        rollout.upgrade(Behaviour.GOOD).run(Duration.ofMinutes(3)).whileAway(List.of("gold-1", "gold-2"), Duration.ofSeconds(70), () -> {});
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(rollout.mostChanged()).isZero();
@@ -321,7 +321,7 @@ class BadChangeTest {
     static ObservedRollout afterShortHalt(String onFailure, Behaviour kind) {
         ObservedRollout rollout =
                 new ObservedRollout(Networks.withRollout(voters(4, "2s"), tree -> tree.put("onFailure", onFailure)));
-        return rollout.whileAway(List.of("gold-1", "gold-2"), () -> rollout.upgrade(kind));
+        return rollout.whileAway(List.of("gold-1", "gold-2"), Duration.ofSeconds(70), () -> rollout.upgrade(kind));
     }
 
     @ParameterizedTest

@@ -1,5 +1,8 @@
 package io.timecoin.operator.rollout.simulation;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -16,12 +19,13 @@ import org.junit.jupiter.api.Test;
 class ChangeAfterHaltTest {
     private static final String CORRECTED = "time-node:1.2.0";
     private static final List<String> AWAY = List.of("gold-0", "silver-0");
-    private static final TimeNetworkSpec FOUR = ObservedRollout.withDefaults(ScalingTest.admitting("Free"), "2s");
+    private static final Duration HALT = Duration.ofSeconds(70);
+private static final TimeNetworkSpec FOUR = ObservedRollout.withDefaults(ScalingTest.admitting("Free"), "2s");
 
     @Test
     void aCorrectionTakesTheUnprovenVotersBeforeOneThatIsRolledBackAlready() {
         ObservedRollout rollout = new ObservedRollout(FOUR);
-        rollout.whileAway(AWAY, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
+        rollout.whileAway(AWAY, HALT, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
         rollout.until(() -> rollout.changed().size() == 3 && rollout.network.live() == 4);
 
         rollout.scenario.upgrade(CORRECTED, Behaviour.GOOD);
@@ -32,8 +36,7 @@ class ChangeAfterHaltTest {
     @Test
     void aCorrectionTakesTheVoterThatSignsNothingFirst() {
         ObservedRollout rollout = new ObservedRollout(pausingOnFailure());
-        rollout.whileAway(
-                AWAY,
+        rollout.whileAway(AWAY, HALT,
                 () -> {
                     rollout.upgrade(Behaviour.GOOD);
                     rollout.network.define(Revision.of(rollout.scenario.spec()), "gold", Behaviour.NEVER_SIGNS);
@@ -51,7 +54,7 @@ class ChangeAfterHaltTest {
     void aCorrectionThatRenamesAPoolProvesTheVotersBeforeTheReplacementJoins() {
         ObservedRollout rollout = new ObservedRollout(pausingOnFailure());
         rollout.network.admitMasternodes();
-        rollout.whileAway(AWAY, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
+        rollout.whileAway(AWAY, HALT, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.PAUSED);
 
         rollout.scenario.edit(tree -> tree.put("image", CORRECTED).withObject("/masternodes/0").put("name", "main"));
@@ -66,7 +69,7 @@ class ChangeAfterHaltTest {
         ObservedRollout rollout = new ObservedRollout(FOUR);
         rollout.network.syncSlowly("gold-0", Duration.ofMinutes(1));
 
-        rollout.whileAway(AWAY, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
+        rollout.whileAway(AWAY, HALT, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(rollout.network.live()).isEqualTo(4);
@@ -90,7 +93,17 @@ class ChangeAfterHaltTest {
         assertThat(rollout.scenario.eventMessages(EventReason.MASTERNODE_LOST)).isEmpty();
     }
 
-    private static TimeNetworkSpec pausingOnFailure() {
+    @ParameterizedTest
+@ValueSource(strings = {"2s", "10m"})
+void aShortOutageWaivesNoCanary(String interval) {
+ ObservedRollout rollout = new ObservedRollout(Networks.withRollout(ObservedRollout.voters(4, interval), tree -> tree.put("canary", 1).put("promotion", "Manual")));
+
+ rollout.whileAway(List.of("gold-2", "gold-3"), Duration.ofSeconds(45), () -> rollout.upgrade(Behaviour.GOOD));
+
+ assertThat(rollout.run(Duration.ofMinutes(5)).changed()).hasSize(1);
+}
+
+private static TimeNetworkSpec pausingOnFailure() {
         return Networks.withRollout(FOUR, rollout -> rollout.put("onFailure", "Pause"));
     }
 }
