@@ -90,8 +90,10 @@ public record RolloutStatus(
         @JsonPropertyDescription(
                         "Internal; do not rely on it. The rebuilds for which the deadline waits, or has waited; one for each masternode.")
                 List<RebuildStatus> rebuilds,
-@JsonPropertyDescription("Internal; do not rely on it. True if a voter had failed on the stable revision when the rollout began.") @Nullable Boolean stableHadFailed) {
-public RolloutStatus {
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. True if a voter had failed on the stable revision when the rollout began.")
+                @Nullable Boolean stableHadFailed) {
+    public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
         requireNonNull(image, "status.rollout.image");
         requireNonNull(step, "status.rollout.step");
@@ -147,7 +149,8 @@ public RolloutStatus {
                 .servesRestarts(servesRestarts)
                 .proof(proof)
                 .timers(timers)
-                .rebuilds(rebuilds).stableHadFailed(stableHadFailed);
+                .rebuilds(rebuilds)
+                .stableHadFailed(stableHadFailed);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -190,7 +193,7 @@ public RolloutStatus {
         private @Nullable ProofStatus proof;
         private @Nullable RolloutTimers timers;
         private List<RebuildStatus> rebuilds = List.of();
-private @Nullable Boolean stableHadFailed;
+        private @Nullable Boolean stableHadFailed;
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -199,9 +202,12 @@ private @Nullable Boolean stableHadFailed;
             this.startedAt = startedAt;
         }
 
-        public Builder stableHadFailed(@Nullable Boolean stableHadFailed) { this.stableHadFailed = stableHadFailed; return this; }
+        public Builder stableHadFailed(@Nullable Boolean stableHadFailed) {
+            this.stableHadFailed = stableHadFailed;
+            return this;
+        }
 
-public Builder from(@Nullable String from) {
+        public Builder from(@Nullable String from) {
             this.from = from;
             return this;
         }
@@ -414,7 +420,9 @@ public Builder from(@Nullable String from) {
                     restartRequest,
                     servesRestarts,
                     proof,
-                    timers, rebuilds, stableHadFailed);
+                    timers,
+                    rebuilds,
+                    stableHadFailed);
         }
     }
 }

@@ -279,8 +279,10 @@ class RolloutIT {
         assertThat(waited.exitCode()).as(waited.output()).isEqualTo(1);
         assertThat(waited.output()).contains(message);
         // The verdict may come before the final gate of the rollback has passed.
-TimeNetworkStatus after = network.await("rolled back", status -> requireNonNull(status.rollout()).step() == RolloutStep.ROLLED_BACK);
-assertThat(network.isAboutSpec(after)).isTrue();
+        TimeNetworkStatus after =
+                network.await(
+                        "rolled back", status -> requireNonNull(status.rollout()).step() == RolloutStep.ROLLED_BACK);
+        assertThat(network.isAboutSpec(after)).isTrue();
         assertThat(after.failedRevision()).isNotNull();
         assertThat(after.conditions())
                 .filteredOn(condition -> condition.getType().equals("RolloutComplete"))

@@ -34,7 +34,8 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
     /** Those of a rollout in progress, before each evaluation of its phase. They may end or fail it. */
     static PartialDecision during(ReconcileContext context) {
         return LostMasternodes.update(context)
-                .then(StableFaults::cure).then(Proofs::update)
+                .then(StableFaults::cure)
+                .then(Proofs::update)
                 .then(Rebuilds::update)
                 .then(HaltedUpgrade::evaluate)
                 .then(RevisionFaults::find);

@@ -1,8 +1,5 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.reconcile.Safeguard;
-
-import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.gates.GateContext;
@@ -11,6 +8,7 @@ import io.timecoin.operator.rollout.gates.Sampling;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;

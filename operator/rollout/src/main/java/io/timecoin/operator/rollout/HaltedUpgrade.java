@@ -1,8 +1,5 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.reconcile.Safeguard;
-
-import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.gates.Gates;
@@ -14,6 +11,7 @@ import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -35,7 +33,8 @@ final class HaltedUpgrade {
     static PartialDecision evaluate(ReconcileContext context) {
         if (context.stable().isEmpty()
                 || context.isRollback()
-                || context.current().strategy() == null || context.keeps(Safeguard.WAVES)
+                || context.current().strategy() == null
+                || context.keeps(Safeguard.WAVES)
                 || !runsEverywhere(context)) {
             return PartialDecision.of(context);
         }

@@ -1,19 +1,17 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.reconcile.Safeguard;
-import io.timecoin.operator.rollout.reconcile.NodeState;
-
-import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.NodeState;
 import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutStanding;
+import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.stream.Stream;

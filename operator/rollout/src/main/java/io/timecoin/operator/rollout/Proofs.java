@@ -1,7 +1,5 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.reconcile.Safeguard;
-
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.operator.rollout.gates.GateContext;
@@ -16,6 +14,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutStanding;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.reconcile.Safeguard;
-
-import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
@@ -16,6 +13,7 @@ import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
@@ -23,7 +21,6 @@ import java.util.Optional;
 
 /** Finds the faults of a revision that the gates of one wave cannot see, and that no waiting resolves. */
 final class RevisionFaults {
-    
 
     private RevisionFaults() {}
 
@@ -39,9 +36,15 @@ final class RevisionFaults {
         if (context.isRollback() || context.phase() instanceof RolloutPhase.BeforeWaves) {
             return step;
         }
-        Optional<PartialDecision> hurried = stoppedBlocks(context).flatMap(_ -> StableFaults.afterStoppedBlocks(context));
-if (hurried.isPresent()) { return hurried.get(); }
-return lostQuorum(context).filter(_ -> !StableFaults.explainLostQuorum(context)).or(() -> stoppedBlocks(context)).or(() -> mixedBuilds(context).map(Obstacle::of))
+        Optional<PartialDecision> hurried =
+                stoppedBlocks(context).flatMap(_ -> StableFaults.afterStoppedBlocks(context));
+        if (hurried.isPresent()) {
+            return hurried.get();
+        }
+        return lostQuorum(context)
+                .filter(_ -> !StableFaults.explainLostQuorum(context))
+                .or(() -> stoppedBlocks(context))
+                .or(() -> mixedBuilds(context).map(Obstacle::of))
                 .or(() -> failedReplacement(context))
                 .map(fault -> step.to(new Move.Fail(fault)))
                 .orElse(step);

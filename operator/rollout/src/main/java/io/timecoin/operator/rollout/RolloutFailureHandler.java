@@ -1,13 +1,11 @@
 package io.timecoin.operator.rollout;
 
-import java.util.Optional;
-import io.timecoin.operator.rollout.reconcile.KnownRules;
-
 import io.timecoin.crds.v1alpha1.spec.FailureAction;
 import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.Outages;
@@ -18,6 +16,7 @@ import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Handles a failed rollout (rollout-reference.md, Failures).
@@ -83,13 +82,16 @@ final class RolloutFailureHandler {
                 canReturn
                         && !moved.isEmpty()
                         && moved.stream().allMatch(one -> Outages.isSilent(context.network(), one));
-        Optional<String> refusal = context.stable().filter(_ -> canReturn && !moved.isEmpty())
-  .flatMap(stable -> KnownRules.refusal(context.input().previous(), stable.image()));
-if (refusal.isPresent()) {
- return PartialDecision.of(context, RolloutState::endFailed)
-   .emit(EventReason.ROLLBACK_FAILED, "there is no way back: " + refusal.get()).to(new Move.Wait());
-}
-if ((onlyUnknown && !isSilenced) || ((staysInPlace || leavesAlone) && canReturn)) {
+        Optional<String> refusal =
+                context.stable()
+                        .filter(_ -> canReturn && !moved.isEmpty())
+                        .flatMap(stable -> KnownRules.refusal(context.input().previous(), stable.image()));
+        if (refusal.isPresent()) {
+            return PartialDecision.of(context, RolloutState::endFailed)
+                    .emit(EventReason.ROLLBACK_FAILED, "there is no way back: " + refusal.get())
+                    .to(new Move.Wait());
+        }
+        if ((onlyUnknown && !isSilenced) || ((staysInPlace || leavesAlone) && canReturn)) {
             return PartialDecision.of(context, RolloutState::endFailedInPlace)
                     .emit(
                             EventReason.ROLLOUT_PAUSED,

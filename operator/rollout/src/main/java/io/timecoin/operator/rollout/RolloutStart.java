@@ -5,7 +5,6 @@ import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.PreflightStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.node.settings.Setting;
-import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.OldReleases;
@@ -94,8 +93,9 @@ final class RolloutStart {
     private static PartialDecision begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {
         List<String> excused = context.network().names(one -> context.network().isDown(one) && mayBeExcused.test(one));
         List<String> restarting = LostMasternodes.restarting(context);
-        PartialDecision begun = PartialDecision.of(context, state -> state.begin(excused, restarting))
- .thenChange(state -> StableFaults.exist(context) ? state.noteStableFailure() : state);
+        PartialDecision begun =
+                PartialDecision.of(context, state -> state.begin(excused, restarting))
+                        .thenChange(state -> StableFaults.exist(context) ? state.noteStableFailure() : state);
         return KnownRules.refusal(context.input().previous(), context.input().desired().image())
                 .or(() -> skippedRelease(context))
                 .map(refusal -> begun.to(new Move.Fail(refusal)))

@@ -1,19 +1,17 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.operator.rollout.network.Health;
-
-import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.NodeState;
-import io.timecoin.operator.rollout.reconcile.Safeguard;
-import java.util.Optional;
-import io.timecoin.operator.rollout.network.NodeLiveness;
-import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.reconcile.NodeState;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import java.util.List;
-import io.timecoin.operator.rollout.network.ContainerState;
-import io.timecoin.operator.rollout.network.Network;
+import java.util.Optional;
 
 /**
  * Keeps the faults of the stable revision from failing the change that replaces it (rollout-reference.md, The way
@@ -25,8 +23,10 @@ final class StableFaults {
 
     /** Whether a voter crashes, has halted or signs nothing on the stable revision. */
     static boolean exist(ReconcileContext context) {
-        return context.network().has(one -> hasFailed(context, one)
-                || (LostMasternodes.isOnStable(context, one) && context.proven().isSilent(one)));
+        return context.network()
+                .has(one ->
+                        hasFailed(context, one)
+                                || (LostMasternodes.isOnStable(context, one) && context.proven().isSilent(one)));
     }
 
     /** Whether they do not count against the rollout in progress. */
@@ -38,26 +38,33 @@ final class StableFaults {
 
     /** Gives the change at once to the voters that fail on the stable revision. */
     static PartialDecision cure(ReconcileContext context) {
-        if (!(context.phase() instanceof RolloutPhase.InWaves) || !context.keeps(Safeguard.WAVES) || !areExcused(context)) {
+        if (!(context.phase() instanceof RolloutPhase.InWaves)
+                || !context.keeps(Safeguard.WAVES)
+                || !areExcused(context)) {
             return PartialDecision.of(context);
         }
         List<Masternode> outdated = Scopes.current(context).outdated(context.network());
-        List<String> failed = outdated.stream()
-                .filter(one -> hasFailed(context, one) && !context.standing(one).isInWave())
-                .map(Masternode::name)
-                .toList();
+        List<String> failed =
+                outdated.stream()
+                        .filter(one -> hasFailed(context, one) && !context.standing(one).isInWave())
+                        .map(Masternode::name)
+                        .toList();
         return PartialDecision.of(context, state -> state.cure(failed));
     }
 
     /** Whether the quorum may return with the voters that the change is about to cure. */
     static boolean explainLostQuorum(ReconcileContext context) {
-        return areExcused(context) && context.network().has(one -> context.network().isVoter(one) && isBeingCured(context, one));
+        return areExcused(context)
+                && context.network().has(one -> context.network().isVoter(one) && isBeingCured(context, one));
     }
 
     private static boolean isBeingCured(ReconcileContext context, Masternode voter) {
-        if (!voter.isAssigned(context.target().id())) { return isDownOnStable(context, voter); }
-boolean isStarting = context.network().liveness(voter) == NodeLiveness.RESTARTING || context.state(voter) == NodeState.AWAY;
-return isStarting && context.standing(voter).wasDownOnStable() && context.standing(voter).isInWave();
+        if (!voter.isAssigned(context.target().id())) {
+            return isDownOnStable(context, voter);
+        }
+        boolean isStarting =
+                context.network().liveness(voter) == NodeLiveness.RESTARTING || context.state(voter) == NodeState.AWAY;
+        return isStarting && context.standing(voter).wasDownOnStable() && context.standing(voter).isInWave();
     }
 
     /**
@@ -67,10 +74,16 @@ return isStarting && context.standing(voter).wasDownOnStable() && context.standi
     static Optional<PartialDecision> afterStoppedBlocks(ReconcileContext context) {
         Network network = context.network();
         List<Masternode> outdated = Scopes.current(context).outdated(network);
-        int onStable = network.count(one -> network.isVoter(one) && network.isLive(one) && outdated.contains(one) && LostMasternodes.isOnStable(context, one));
-int provenOnChange = network.count(one -> context.isOffStable(one) && context.proven().contains(one));
-// They are to blame only if blocks would come, whatever the unproven voters with the change do.
-boolean areToBlame = onStable > network.quorum().faultTolerance() && onStable + provenOnChange >= network.quorum().votes();
+        int onStable =
+                network.count(one ->
+                        network.isVoter(one)
+                                && network.isLive(one)
+                                && outdated.contains(one)
+                                && LostMasternodes.isOnStable(context, one));
+        int provenOnChange = network.count(one -> context.isOffStable(one) && context.proven().contains(one));
+        // They are to blame only if blocks would come, whatever the unproven voters with the change do.
+        boolean areToBlame =
+                onStable > network.quorum().faultTolerance() && onStable + provenOnChange >= network.quorum().votes();
         if (!areExcused(context) || !(context.phase() instanceof RolloutPhase.InWaves) || !areToBlame) {
             return Optional.empty();
         }
@@ -78,15 +91,16 @@ boolean areToBlame = onStable > network.quorum().faultTolerance() && onStable + 
     }
 
     private static boolean hasFailed(ReconcileContext context, Masternode voter) {
- return isDownOnStable(context, voter) && context.state(voter) == NodeState.BROKEN;
-}
+        return isDownOnStable(context, voter) && context.state(voter) == NodeState.BROKEN;
+    }
 
-/** A voter that rebuilds its data, that no host takes, or whose host is gone says nothing about the revision. */
-private static boolean isDownOnStable(ReconcileContext context, Masternode voter) {
+    /** A voter that rebuilds its data, that no host takes, or whose host is gone says nothing about the revision. */
+    private static boolean isDownOnStable(ReconcileContext context, Masternode voter) {
         Network network = context.network();
         return network.isVoter(voter)
                 && LostMasternodes.isOnStable(context, voter)
                 && network.isDown(voter)
-                && !voter.isGone() && !(voter.health() instanceof Health.Starting);
+                && !voter.isGone()
+                && !(voter.health() instanceof Health.Starting);
     }
 }

@@ -1,7 +1,5 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.operator.rollout.reconcile.Safeguard;
-
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.operator.rollout.network.LostVoter;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -13,6 +11,7 @@ import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ProvenVoters;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Safeguard;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
@@ -81,7 +80,9 @@ final class WaveWaits {
             return ProgressDeadline.suspendForAbstainers(context, healing);
         }
         Obstacle shortage = new Obstacle(QuorumBudget.describeShortage(network), QuorumBudget.votersNotLive(network));
-        if (network.live() > network.quorum().votes() && context.proven().hasDoubts() && context.keeps(Safeguard.TRIALS)) {
+        if (network.live() > network.quorum().votes()
+                && context.proven().hasDoubts()
+                && context.keeps(Safeguard.TRIALS)) {
             return forProof(context);
         }
         List<String> newcomers = UnprovenVoters.of(context).doubtfulNewcomers();

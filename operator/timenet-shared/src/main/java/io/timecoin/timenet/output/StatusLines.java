@@ -1,7 +1,5 @@
 package io.timecoin.timenet.output;
 
-import io.timecoin.operator.rollout.status.Kstatus;
-
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
@@ -17,6 +15,7 @@ import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.status.Kstatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,7 +113,9 @@ public final class StatusLines {
 
     /** Describes why the rollout failed. */
     public static String failure(TimeNetworkStatus status) {
-        return Kstatus.earlyVerdict(status).or(() -> ConditionType.ROLLOUT_COMPLETE.findIn(status)).map(condition -> condition.getReason() + ": " + condition.getMessage() + cure(condition, status))
+        return Kstatus.earlyVerdict(status)
+                .or(() -> ConditionType.ROLLOUT_COMPLETE.findIn(status))
+                .map(condition -> condition.getReason() + ": " + condition.getMessage() + cure(condition, status))
                 .orElse("the rollout failed");
     }
 

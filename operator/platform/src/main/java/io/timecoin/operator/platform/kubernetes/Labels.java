@@ -1,7 +1,5 @@
 package io.timecoin.operator.platform.kubernetes;
 
-import io.timecoin.operator.rollout.reconcile.RemedyText;
-
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.Tier;

@@ -1,7 +1,5 @@
 package io.timecoin.operator.rollout.forecast;
 
-import io.timecoin.operator.rollout.reconcile.Safeguard;
-
 import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.crds.v1alpha1.spec.BlockGateTiming;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
@@ -17,6 +15,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.reconcile.EarlyBlocks;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Safeguard;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

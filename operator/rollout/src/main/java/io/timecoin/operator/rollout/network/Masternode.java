@@ -173,7 +173,9 @@ public record Masternode(
     /** Whether it has crashed so often that waiting is unlikely to help. */
     public boolean isInCrashLoop() {
         return container instanceof ContainerState.Waiting waiting
-                && waiting.isCrashLoop() && instance.filter(last -> last.restarts() >= CRASH_LOOP_RESTARTS).isPresent(); }
+                && waiting.isCrashLoop()
+                && instance.filter(last -> last.restarts() >= CRASH_LOOP_RESTARTS).isPresent();
+    }
 
     /** Whether its Pod, process or host has gone away, as opposed to a node that crashes, hangs or misbehaves. */
     public boolean isGone() {

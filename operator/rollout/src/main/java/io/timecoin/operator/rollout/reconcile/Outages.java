@@ -19,44 +19,47 @@ public final class Outages {
     public static final Duration NO_BLOCK_LIMIT = Duration.ofMinutes(2);
 
     /** Longer than the restart of any healthy wave, and than the reboot of most hosts. */
-public static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
+    public static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
 
-/** A healthy node has its first connection within seconds of its start. */
+    /** A healthy node has its first connection within seconds of its start. */
     private static final Duration START_TIME = Duration.ofMinutes(1);
 
     private Outages() {}
 
     static NodeState stateOf(ReconcileContext context, Masternode masternode) {
- if (isBroken(context, masternode)) { return NodeState.BROKEN; }
- return switch (context.network().liveness(masternode)) {
-  case LIVE, ABSTAINING -> NodeState.WORKING;
-  case UNKNOWN -> NodeState.UNOBSERVED;
-  case RESTARTING, HIBERNATED -> NodeState.UNSETTLED;
-  case IMPAIRED, DOWN -> returnsByItself(masternode) ? NodeState.AWAY : NodeState.UNSETTLED;
- };
-}
+        if (isBroken(context, masternode)) {
+            return NodeState.BROKEN;
+        }
+        return switch (context.network().liveness(masternode)) {
+            case LIVE, ABSTAINING -> NodeState.WORKING;
+            case UNKNOWN -> NodeState.UNOBSERVED;
+            case RESTARTING, HIBERNATED -> NodeState.UNSETTLED;
+            case IMPAIRED, DOWN -> returnsByItself(masternode) ? NodeState.AWAY : NodeState.UNSETTLED;
+        };
+    }
 
-/** One that {@code timenet stop} keeps down does not, and its wave starts it. */
-private static boolean returnsByItself(Masternode masternode) {
- return switch (masternode.container()) {
-  case ContainerState.Running() -> hasJustLostHost(masternode) || masternode.instance().filter(running -> running.restarts() == 0).isPresent();
-  case ContainerState.Waiting waiting -> !waiting.hasCrashed();
-  case ContainerState.Stopped stopped -> !stopped.isByOwner();
-  case ContainerState.Refused _ -> false;
- };
-}
+    /** One that {@code timenet stop} keeps down does not, and its wave starts it. */
+    private static boolean returnsByItself(Masternode masternode) {
+        return switch (masternode.container()) {
+            case ContainerState.Running() ->
+                    hasJustLostHost(masternode)
+                            || masternode.instance().filter(running -> running.restarts() == 0).isPresent();
+            case ContainerState.Waiting waiting -> !waiting.hasCrashed();
+            case ContainerState.Stopped stopped -> !stopped.isByOwner();
+            case ContainerState.Refused _ -> false;
+        };
+    }
 
-/** Whether it is {@link NodeState#AWAY}, and has the stable revision. */
-public static boolean isAwayOnStable(ReconcileContext context, Masternode masternode) {
- return context.state(masternode) == NodeState.AWAY && context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
-}
+    /** Whether it is {@link NodeState#AWAY}, and has the stable revision. */
+    public static boolean isAwayOnStable(ReconcileContext context, Masternode masternode) {
+        return context.state(masternode) == NodeState.AWAY
+                && context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
+    }
 
-/** Kubernetes needs most of a minute to notice a dead host, and calls its Pods ready until then. */
+    /** Kubernetes needs most of a minute to notice a dead host, and calls its Pods ready until then. */
     private static boolean hasJustLostHost(Masternode masternode) {
         return masternode.ready() && masternode.health() instanceof Health.Unreachable;
     }
-
-    
 
     /**
      * Whether its node has run for {@code progressDeadline}, which is the time that any node gets to sync, and is still

@@ -1,7 +1,7 @@
 package io.timecoin.operator.rollout.reconcile;
 
-import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 
 /** How a reconcile treats the rollout in progress. This has the exemptions of rollout-reference.md. */
 public enum Policy {
@@ -21,7 +21,8 @@ public enum Policy {
      */
     static Policy of(RolloutStatus rollout, RolloutStrategy strategy) {
         boolean isAtOnce = strategy == RolloutStrategy.ALL_AT_ONCE;
-        if (RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack && RolloutPhase.restartPreflight(rollout).isEmpty()) {
+        if (RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack
+                && RolloutPhase.restartPreflight(rollout).isEmpty()) {
             return isAtOnce ? UNDOING_AT_ONCE : UNDOING;
         }
         return isAtOnce ? UNPROTECTED : GATED;

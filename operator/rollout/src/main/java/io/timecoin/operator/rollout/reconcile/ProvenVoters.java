@@ -93,9 +93,11 @@ public final class ProvenVoters {
     }
 
     /** Whether this is a live voter that has stopped signing. */
-public boolean isSilent(Masternode masternode) { return own.get(masternode.name()) == Doubt.SILENT; }
+    public boolean isSilent(Masternode masternode) {
+        return own.get(masternode.name()) == Doubt.SILENT;
+    }
 
-/** Whether the proven voters are a quorum once this masternode has left. */
+    /** Whether the proven voters are a quorum once this masternode has left. */
     public boolean canSpare(Masternode leaver) {
         return !network.isVoter(leaver)
                 || count() - (contains(leaver) ? 1 : 0)
@@ -177,7 +179,9 @@ public boolean isSilent(Masternode masternode) { return own.get(masternode.name(
      * for no proof, and one that a restart on the stable revision cannot reach is judged by its conduct alone.
      */
     boolean isOnTrial(Masternode masternode) {
-        if (!context.standing(masternode).isOnTrial() || context.active().isEmpty() || !context.keeps(Safeguard.TRIALS)) {
+        if (!context.standing(masternode).isOnTrial()
+                || context.active().isEmpty()
+                || !context.keeps(Safeguard.TRIALS)) {
             return false;
         }
         String target = context.target().id();

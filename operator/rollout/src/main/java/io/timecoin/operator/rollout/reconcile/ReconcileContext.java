@@ -1,6 +1,5 @@
 package io.timecoin.operator.rollout.reconcile;
 
-import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -192,22 +191,29 @@ public final class ReconcileContext {
 
     /** Returns the limits on the wave size. */
     public WaveLimits limits() {
-        return keeps(Safeguard.WAVE_LIMITS) ? WaveLimits.of(input.spec().rollout(), strategy()) : WaveLimits.ofRollback(strategy()); }
+        return keeps(Safeguard.WAVE_LIMITS)
+                ? WaveLimits.of(input.spec().rollout(), strategy())
+                : WaveLimits.ofRollback(strategy());
+    }
 
-private RolloutStrategy strategy() {
- return active().map(RolloutStatus::strategy).orElse(input.spec().rollout().strategy());
-}
+    private RolloutStrategy strategy() {
+        return active().map(RolloutStatus::strategy).orElse(input.spec().rollout().strategy());
+    }
 
-/** Returns the policy of the rollout in progress. Without one, everything is protected. */
-public Policy policy() {
- return active().map(rollout -> Policy.of(rollout, strategy())).orElse(Policy.GATED);
-}
+    /** Returns the policy of the rollout in progress. Without one, everything is protected. */
+    public Policy policy() {
+        return active().map(rollout -> Policy.of(rollout, strategy())).orElse(Policy.GATED);
+    }
 
-/** Whether the {@link #policy} keeps a safeguard. */
-public boolean keeps(Safeguard safeguard) { return policy().keeps(safeguard); }
+    /** Whether the {@link #policy} keeps a safeguard. */
+    public boolean keeps(Safeguard safeguard) {
+        return policy().keeps(safeguard);
+    }
 
-/** Classifies a masternode. */
-public NodeState state(Masternode masternode) { return Outages.stateOf(this, masternode); }
+    /** Classifies a masternode. */
+    public NodeState state(Masternode masternode) {
+        return Outages.stateOf(this, masternode);
+    }
 
     /** Returns the phase of the rollout in progress, which must exist. */
     public RolloutPhase phase() {
@@ -223,8 +229,6 @@ public NodeState state(Masternode masternode) { return Outages.stateOf(this, mas
     public boolean isRestartOnStable() {
         return active().flatMap(RolloutPhase::restartPreflight).isPresent();
     }
-
-    
 
     /** Whether a masternode is to restart for a request that came after those that the last rollout covers. */
     public boolean hasNewRestartRequest() {

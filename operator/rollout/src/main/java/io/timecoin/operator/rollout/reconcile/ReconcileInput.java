@@ -190,11 +190,11 @@ public record ReconcileInput(
     }
 
     /** Whether the quorum is lost, and may still return as it does after a reboot. No change is hurried for that. */
-public boolean isInBriefOutage() {
- return chain.lacksQuorum() && !chain.hasLackedQuorumFor(Outages.QUORUM_LOST_LIMIT, now);
-}
+    public boolean isInBriefOutage() {
+        return chain.lacksQuorum() && !chain.hasLackedQuorumFor(Outages.QUORUM_LOST_LIMIT, now);
+    }
 
-/** Slots missed since the status was stored. */
+    /** Slots missed since the status was stored. */
     public long newlyMissedSlots() {
         ChainStatus known = previous.chain();
         return known == null ? 0 : Math.max(0, chain.status().missedSlots() - known.missedSlots());

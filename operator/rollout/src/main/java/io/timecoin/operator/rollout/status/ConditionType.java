@@ -54,8 +54,8 @@ public enum ConditionType {
     /** The quorum survives the loss of any one host or zone. */
     MASTERNODES_SPREAD("MasternodesSpread"),
     /** The spec has its outcome: it is applied, or {@link #STALLED}. A pipeline waits for this. */
-SETTLED("Settled"),
-/** Work is in progress; a summary for kstatus. */
+    SETTLED("Settled"),
+    /** Work is in progress; a summary for kstatus. */
     RECONCILING("Reconciling"),
     /** Work cannot continue without manual action; a summary for kstatus. */
     STALLED("Stalled");

@@ -262,7 +262,9 @@ class BadChangeTest {
         rollout.scenario.operator.runPreflights(
                 _ -> Optional.of(new PreflightResult.Pulling(Optional.of("denied"), false)));
 
-        rollout.upgrade(Behaviour.GOOD).run(Duration.ofMinutes(3)).whileAway(List.of("gold-1", "gold-2"), Duration.ofSeconds(70), () -> {});
+        rollout.upgrade(Behaviour.GOOD)
+                .run(Duration.ofMinutes(3))
+                .whileAway(List.of("gold-1", "gold-2"), Duration.ofSeconds(70), () -> {});
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(rollout.mostChanged()).isZero();

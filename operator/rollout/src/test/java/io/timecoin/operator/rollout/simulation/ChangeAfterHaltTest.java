@@ -1,8 +1,5 @@
 package io.timecoin.operator.rollout.simulation;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -14,13 +11,15 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A halt lets a change reach every voter at once, so that all of them are unproven for whatever follows. */
 class ChangeAfterHaltTest {
     private static final String CORRECTED = "time-node:1.2.0";
     private static final List<String> AWAY = List.of("gold-0", "silver-0");
     private static final Duration HALT = Duration.ofSeconds(70);
-private static final TimeNetworkSpec FOUR = ObservedRollout.withDefaults(ScalingTest.admitting("Free"), "2s");
+    private static final TimeNetworkSpec FOUR = ObservedRollout.withDefaults(ScalingTest.admitting("Free"), "2s");
 
     @Test
     void aCorrectionTakesTheUnprovenVotersBeforeOneThatIsRolledBackAlready() {
@@ -36,7 +35,9 @@ private static final TimeNetworkSpec FOUR = ObservedRollout.withDefaults(Scaling
     @Test
     void aCorrectionTakesTheVoterThatSignsNothingFirst() {
         ObservedRollout rollout = new ObservedRollout(pausingOnFailure());
-        rollout.whileAway(AWAY, HALT,
+        rollout.whileAway(
+                AWAY,
+                HALT,
                 () -> {
                     rollout.upgrade(Behaviour.GOOD);
                     rollout.network.define(Revision.of(rollout.scenario.spec()), "gold", Behaviour.NEVER_SIGNS);
@@ -94,16 +95,20 @@ private static final TimeNetworkSpec FOUR = ObservedRollout.withDefaults(Scaling
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"2s", "10m"})
-void aShortOutageWaivesNoCanary(String interval) {
- ObservedRollout rollout = new ObservedRollout(Networks.withRollout(ObservedRollout.voters(4, interval), tree -> tree.put("canary", 1).put("promotion", "Manual")));
+    @ValueSource(strings = {"2s", "10m"})
+    void aShortOutageWaivesNoCanary(String interval) {
+        ObservedRollout rollout =
+                new ObservedRollout(
+                        Networks.withRollout(
+                                ObservedRollout.voters(4, interval),
+                                tree -> tree.put("canary", 1).put("promotion", "Manual")));
 
- rollout.whileAway(List.of("gold-2", "gold-3"), Duration.ofSeconds(45), () -> rollout.upgrade(Behaviour.GOOD));
+        rollout.whileAway(List.of("gold-2", "gold-3"), Duration.ofSeconds(45), () -> rollout.upgrade(Behaviour.GOOD));
 
- assertThat(rollout.run(Duration.ofMinutes(5)).changed()).hasSize(1);
-}
+        assertThat(rollout.run(Duration.ofMinutes(5)).changed()).hasSize(1);
+    }
 
-private static TimeNetworkSpec pausingOnFailure() {
+    private static TimeNetworkSpec pausingOnFailure() {
         return Networks.withRollout(FOUR, rollout -> rollout.put("onFailure", "Pause"));
     }
 }

@@ -46,7 +46,8 @@ class HibernationTest {
                         entry("PaymentsFinal", "False Hibernated"),
                         entry("Ready", "False Hibernated"),
                         entry("RolloutComplete", "True AsExpected"),
-                        entry("Scaled", "True AsExpected"), entry("Settled", "True AsExpected"),
+                        entry("Scaled", "True AsExpected"),
+                        entry("Settled", "True AsExpected"),
                         entry("VersionsMatch", "Unknown Hibernated"));
         assertThat(scenario.eventMessages(EventReason.HIBERNATED))
                 .containsExactly("no masternode runs; the chain is kept at height " + height);

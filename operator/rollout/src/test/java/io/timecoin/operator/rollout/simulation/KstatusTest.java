@@ -71,31 +71,32 @@ class KstatusTest {
     }
 
     @Test
-void aFailedChangeIsSettledOnceItHasLeftTheMasternodes() {
- ObservedRollout rollout = new ObservedRollout(ObservedRollout.early(ObservedRollout.voters(4, "10m"), false));
- Scenario scenario = rollout.upgrade(Behaviour.CRASHES).untilChanged(1).scenario;
- assertThat(ConditionType.SETTLED.isTrueIn(scenario.status())).isFalse();
+    void aFailedChangeIsSettledOnceItHasLeftTheMasternodes() {
+        ObservedRollout rollout = new ObservedRollout(ObservedRollout.early(ObservedRollout.voters(4, "10m"), false));
+        Scenario scenario = rollout.upgrade(Behaviour.CRASHES).untilChanged(1).scenario;
+        assertThat(ConditionType.SETTLED.isTrueIn(scenario.status())).isFalse();
 
- rollout.until(() -> ConditionType.SETTLED.isTrueIn(scenario.status()));
+        rollout.until(() -> ConditionType.SETTLED.isTrueIn(scenario.status()));
 
- assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.FINAL_GATE_OF_ROLLBACK);
- assertThat(rollout.changed()).isEmpty();
- assertThat(summary(scenario.status())).isEqualTo("Stalled RolledBack");
- assertThat(ConditionType.SETTLED.findIn(scenario.status()).orElseThrow().getObservedGeneration()).isEqualTo(1);
-}
+        assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.FINAL_GATE_OF_ROLLBACK);
+        assertThat(rollout.changed()).isEmpty();
+        assertThat(summary(scenario.status())).isEqualTo("Stalled RolledBack");
+        assertThat(ConditionType.SETTLED.findIn(scenario.status()).orElseThrow().getObservedGeneration()).isEqualTo(1);
+    }
 
-@Test
-void aGoodChangeIsSettledWhenItCompletes() {
- Scenario scenario = Scenario.running(FOUR).upgrade("time-node:2.0.0", Behaviour.GOOD);
- scenario.tick();
+    @Test
+    void aGoodChangeIsSettledWhenItCompletes() {
+        Scenario scenario = Scenario.running(FOUR).upgrade("time-node:2.0.0", Behaviour.GOOD);
+        scenario.tick();
 
- scenario.runUntil(Duration.ofMinutes(10), ConditionType.SETTLED::isTrueIn);
+        scenario.runUntil(Duration.ofMinutes(10), ConditionType.SETTLED::isTrueIn);
 
- assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
- assertThat(summary(scenario.status())).isEmpty();
-}
+        assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(summary(scenario.status())).isEmpty();
+    }
 
-@Test void oneMasternodeDownIsToleratedAndAHaltedChainIsStalled() {
+    @Test
+    void oneMasternodeDownIsToleratedAndAHaltedChainIsStalled() {
         Scenario scenario = Scenario.running(FOUR);
 
         scenario.network.breakHost("gold-0", true);

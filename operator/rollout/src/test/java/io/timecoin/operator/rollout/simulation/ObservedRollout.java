@@ -53,10 +53,12 @@ final class ObservedRollout {
     }
 
     /** Makes an edit while these hosts are away for 20 seconds. */
-    ObservedRollout whileAway(List<String> hosts, Runnable edit) { return whileAway(hosts, Duration.ofSeconds(20), edit); }
+    ObservedRollout whileAway(List<String> hosts, Runnable edit) {
+        return whileAway(hosts, Duration.ofSeconds(20), edit);
+    }
 
-/** Makes an edit two seconds into an outage of these hosts. */
-ObservedRollout whileAway(List<String> hosts, Duration outage, Runnable edit) {
+    /** Makes an edit two seconds into an outage of these hosts. */
+    ObservedRollout whileAway(List<String> hosts, Duration outage, Runnable edit) {
         hosts.forEach(name -> network.breakHost(name, true));
         run(Duration.ofSeconds(2));
         edit.run();

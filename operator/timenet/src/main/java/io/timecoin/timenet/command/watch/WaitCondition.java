@@ -1,7 +1,5 @@
 package io.timecoin.timenet.command.watch;
 
-import io.timecoin.operator.rollout.status.Kstatus;
-
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -18,6 +16,7 @@ import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.status.Kstatus;
 import io.timecoin.operator.rollout.text.PauseText;
 import io.timecoin.timenet.output.StatusLines;
 import java.time.Instant;
@@ -137,9 +136,9 @@ public record WaitCondition(
             return stalled.map(Condition::getMessage).map(Outcome.Failed::new);
         }
         // Scaling continues after a rollback, so wait for it.
-if (Kstatus.earlyVerdict(status).isPresent() && scaled(desired, status).isPresent()) {
- return Optional.of(new Outcome.Failed(StatusLines.failure(status)));
-}
+        if (Kstatus.earlyVerdict(status).isPresent() && scaled(desired, status).isPresent()) {
+            return Optional.of(new Outcome.Failed(StatusLines.failure(status)));
+        }
         return failed.filter(
                         rollout -> rollout.step() != RolloutStep.ROLLED_BACK || scaled(desired, status).isPresent())
                 .map(_ -> new Outcome.Failed(StatusLines.failure(status)));

@@ -201,14 +201,24 @@ class WaitConditionTest {
     }
 
     @Test
-void aFailureIsReportedBeforeTheFinalGateOfItsRollbackHasPassed() {
- TimeNetworkStatus checking = rolledBack("AsExpected").toBuilder().phase(Phase.ROLLING_BACK).failedRevision("b")
-   .rollout(RolloutStatus.builder("b", NEW, RolloutStep.FINAL_GATE_OF_ROLLBACK, START).failure("it crashes").build()).build();
+    void aFailureIsReportedBeforeTheFinalGateOfItsRollbackHasPassed() {
+        TimeNetworkStatus checking =
+                rolledBack("AsExpected").toBuilder()
+                        .phase(Phase.ROLLING_BACK)
+                        .failedRevision("b")
+                        .rollout(
+                                RolloutStatus.builder("b", NEW, RolloutStep.FINAL_GATE_OF_ROLLBACK, START)
+                                        .failure("it crashes")
+                                        .build())
+                        .build();
 
- assertThat(WaitCondition.latestSpec().reached(grown(), checking, true)).get().asString().contains("Failed", "RolledBack: ", "it crashes");
-}
+        assertThat(WaitCondition.latestSpec().reached(grown(), checking, true))
+                .get()
+                .asString()
+                .contains("Failed", "RolledBack: ", "it crashes");
+    }
 
-private static TimeNetwork grown() {
+    private static TimeNetwork grown() {
         return TimeNetworkCodec.parse(
                 TestNetworks.YAML.replace(OLD, NEW).replace("tier: Bronze", "tier: Bronze, replicas: 2"));
     }
