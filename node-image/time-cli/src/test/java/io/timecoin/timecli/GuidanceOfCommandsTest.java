@@ -132,9 +132,10 @@ class GuidanceOfCommandsTest {
                 "watch " + OTHER,
                 "new-address --offline",
                 "forget-ids --keep 1",
-                "change-passphrase --new-passphrase-file FOLDER/passphrase"
+                "change-passphrase --new-passphrase-file FOLDER/new-passphrase"
             })
-    void aChangeOfTheWalletNoLongerClaimsThatNothingWasChanged(String command) {
+    void aChangeOfTheWalletNoLongerClaimsThatNothingWasChanged(String command) throws IOException {
+        Files.writeString(folder.resolve("new-passphrase"), "another passphrase\n");
         assertThat(shell.offline(("wallet " + command.replace("FOLDER", folder.toString())).split(" ", -1))).isZero();
 
         assertThat(shell.interruptNotice()).startsWith("the change may have been saved; ");

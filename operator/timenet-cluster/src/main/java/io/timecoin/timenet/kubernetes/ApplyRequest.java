@@ -16,8 +16,8 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
-import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.NetworkManifest;
 import java.net.HttpURLConnection;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +50,7 @@ final class ApplyRequest {
      *
      * @param wanted has the image and the admission that take the place of the manifest's
      */
-    ApplyRequest(NetworkObjects objects, Manifest manifest, TimeNetworkSpec wanted) {
+    ApplyRequest(NetworkObjects objects, NetworkManifest manifest, TimeNetworkSpec wanted) {
         this.objects = objects;
         known = OperatorInstaller.isCrdInstalled(objects.client()) ? objects.stored() : Optional.empty();
         ObjectNode spec = manifest.spec().put("image", wanted.image());

@@ -16,9 +16,9 @@ import io.timecoin.operator.rollout.forecast.ChangePlan;
 import io.timecoin.operator.rollout.forecast.Forecast;
 import io.timecoin.operator.rollout.forecast.StoredObservation;
 import io.timecoin.timenet.platform.ImageOverride;
-import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.NetworkManifest;
 import io.timecoin.timenet.platform.PauseNotice;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
@@ -110,7 +110,7 @@ public final class KubernetesPlatform implements Platform {
     }
 
     @Override
-    public NetworkClient createOrUpdate(Manifest manifest) {
+    public NetworkClient createOrUpdate(NetworkManifest manifest) {
         start();
         String name = manifest.name();
         String image = wanted(resource(name), manifest, _ -> {}).getSpec().image();
@@ -131,7 +131,7 @@ public final class KubernetesPlatform implements Platform {
     }
 
     /** Returns what to apply. The image gets the {@code --registry} prefix, unless its name already has a slash. */
-    private TimeNetwork wanted(Optional<TimeNetwork> known, Manifest manifest, Consumer<String> notices) {
+    private TimeNetwork wanted(Optional<TimeNetwork> known, NetworkManifest manifest, Consumer<String> notices) {
         TimeNetwork network =
                 known.map(old -> change(old, manifest.network(), manifest.source(), notices))
                         .orElse(manifest.network());
@@ -143,7 +143,7 @@ public final class KubernetesPlatform implements Platform {
     }
 
     @Override
-    public ProposedChange propose(Manifest manifest) {
+    public ProposedChange propose(NetworkManifest manifest) {
         Optional<TimeNetwork> known = resource(manifest.name());
         TimeNetwork wanted = result(manifest, wanted(known, manifest, context.terminal()::printErr));
         ChangePlan plan =
@@ -161,7 +161,7 @@ public final class KubernetesPlatform implements Platform {
     }
 
     /** Returns the network that the cluster would store; if it cannot be asked, what the bundled CRD predicts. */
-    private TimeNetwork result(Manifest manifest, TimeNetwork predicted) {
+    private TimeNetwork result(NetworkManifest manifest, TimeNetwork predicted) {
         ApplyRequest request = request(manifest, predicted);
         try {
             return request.dryRun();
@@ -189,7 +189,7 @@ public final class KubernetesPlatform implements Platform {
                 .filter(_ -> lacksField && cluster.mayInstall());
     }
 
-    private ApplyRequest request(Manifest manifest, TimeNetwork wanted) {
+    private ApplyRequest request(NetworkManifest manifest, TimeNetwork wanted) {
         return new ApplyRequest(named(manifest.name()).objects(), manifest, wanted.getSpec());
     }
 
@@ -233,7 +233,7 @@ public final class KubernetesPlatform implements Platform {
 
     /** Creates a network and nothing else: its namespace, its image and an operator must be there. */
     public NetworkClient create(TimeNetwork network) {
-        request(Manifest.of(network, "the new network"), network).send();
+        request(NetworkManifest.of(network, "the new network"), network).send();
         return named(network.getMetadata().getName());
     }
 

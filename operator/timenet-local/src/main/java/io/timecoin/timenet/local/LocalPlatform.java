@@ -19,9 +19,9 @@ import io.timecoin.timenet.local.state.AdvertisedHost;
 import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.local.state.NetworkFiles;
 import io.timecoin.timenet.platform.ImageOverride;
-import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.NetworkManifest;
 import io.timecoin.timenet.platform.PauseNotice;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
@@ -55,7 +55,7 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
     }
 
     @Override
-    public NetworkClient createOrUpdate(Manifest manifest) throws IOException {
+    public NetworkClient createOrUpdate(NetworkManifest manifest) throws IOException {
         String source = manifest.source();
         NetworkFolder folder = Networks.of(context).network(manifest.name());
         TimeNetwork applied = preserveRecovery(folder, manifest.network());
@@ -109,7 +109,7 @@ public record LocalPlatform(CliContext context, Optional<Integer> portBase, Opti
     }
 
     @Override
-    public ProposedChange propose(Manifest manifest) {
+    public ProposedChange propose(NetworkManifest manifest) {
         NetworkFolder folder = Networks.of(context).network(manifest.name());
         TimeNetwork applied = preserveRecovery(folder, manifest.network());
         ManifestLoader manifests = new ManifestLoader();

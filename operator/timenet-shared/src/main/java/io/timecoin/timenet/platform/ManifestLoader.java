@@ -50,7 +50,7 @@ public final class ManifestLoader {
     }
 
     /** Like {@link #read(Path, Consumer)}, but also keeps the spec as it was written. */
-    public Manifest load(Path file, Consumer<String> notices) {
+    public NetworkManifest load(Path file, Consumer<String> notices) {
         try (InputStream in = Files.newInputStream(file)) {
             return load(in, file.toString(), notices);
         } catch (NoSuchFileException e) {
@@ -67,7 +67,7 @@ public final class ManifestLoader {
      *
      * @param source names the stream in messages
      */
-    public Manifest load(InputStream in, String source, Consumer<String> notices) {
+    public NetworkManifest load(InputStream in, String source, Consumer<String> notices) {
         ManifestObjects objects =
                 CommandException.validate(source + ": ", () -> ManifestObjects.parse(text(in, source), source));
         JsonNode tree = objects.network();
@@ -86,7 +86,7 @@ public final class ManifestLoader {
                             .formatted(interval, interval.duration().toSeconds()));
         }
         objects.noticeOfOthers().ifPresent(notices);
-        return new Manifest(network, tree.withObject("/spec"), source);
+        return new NetworkManifest(network, tree.withObject("/spec"), source);
     }
 
     /** The CRD admits one spelling only, because it compares the text to keep the field immutable. */

@@ -27,14 +27,14 @@ public interface Platform extends AutoCloseable {
      *
      * @throws CommandException if the manifest is rejected; the network is then unchanged
      */
-    NetworkClient createOrUpdate(Manifest manifest) throws IOException;
+    NetworkClient createOrUpdate(NetworkManifest manifest) throws IOException;
 
     /**
      * Returns what {@link #createOrUpdate} would do with this manifest, without changing anything.
      *
      * @throws CommandException listing every reason if the manifest would be rejected
      */
-    ProposedChange propose(Manifest manifest);
+    ProposedChange propose(NetworkManifest manifest);
 
     /**
      * Resumes an existing network with its stored spec, without waiting for it to become ready.

@@ -21,8 +21,8 @@ import io.timecoin.timenet.command.watch.ResultPrinter;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.StatusLines;
-import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.NetworkManifest;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.io.IOException;
@@ -134,7 +134,7 @@ final class Up implements Callable<Integer> {
                                     .formatted(running.name()));
             return awaitNetwork(running, WaitCondition.running(running.status()), start, limit);
         }
-        Manifest manifest = target.takeManifest(file);
+        NetworkManifest manifest = target.takeManifest(file);
         target.announce(manifest.name());
         NetworkClient running = target.platform().createOrUpdate(manifest);
         return awaitNetwork(running, WaitCondition.spec(running.desired().getSpec()), start, limit);

@@ -16,8 +16,8 @@ import io.timecoin.timenet.image.ImageManifest;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.local.LocalPlatform;
-import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.NetworkManifest;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
@@ -128,7 +128,7 @@ public final class LocalEnvironment implements CheckEnvironment {
 
     @Override
     public NetworkClient create(TimeNetwork wanted) throws IOException {
-        return platform.createOrUpdate(Manifest.of(wanted, "the network of the check"));
+        return platform.createOrUpdate(NetworkManifest.of(wanted, "the network of the check"));
     }
 
     @Override

@@ -6,8 +6,8 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
-import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.NetworkManifest;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -57,10 +57,10 @@ public final class ManifestArgument {
      *
      * @param name overrides the network name in the manifest
      */
-    public Manifest read(CliContext context, Optional<String> name) {
+    public NetworkManifest read(CliContext context, Optional<String> name) {
         Terminal terminal = context.terminal();
         Path path = path(context);
-        Manifest manifest =
+        NetworkManifest manifest =
                 path.equals(STANDARD_INPUT)
                         ? new ManifestLoader().load(terminal.in(), source(context), terminal::printErr)
                         : new ManifestLoader().load(path, terminal::printErr);

@@ -8,8 +8,8 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.NetworkSelector;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.output.NetworkHints;
-import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.NetworkManifest;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.state.Networks;
 import java.io.IOException;
@@ -89,12 +89,12 @@ public final class Target implements AutoCloseable {
      * Reads a manifest, and selects the network and the namespace that it names. Call this before any other use of the
      * platform, unless no file is given: the example names neither, and takes the selected ones.
      */
-    public Manifest takeManifest(ManifestArgument file) {
+    public NetworkManifest takeManifest(ManifestArgument file) {
         on.check();
         if (!file.isGiven()) {
             platform().requireNothingRetained(name);
         }
-        Manifest manifest = file.read(context, name.filter(_ -> !file.isGiven()));
+        NetworkManifest manifest = file.read(context, name.filter(_ -> !file.isGiven()));
         String source = manifest.source();
         name = agreedWith(source, "metadata.name", manifest.name(), "-n", name);
         Optional.ofNullable(manifest.network().getMetadata().getNamespace())

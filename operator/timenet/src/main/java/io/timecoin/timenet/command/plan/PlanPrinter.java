@@ -8,8 +8,8 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.Target;
-import io.timecoin.timenet.platform.Manifest;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.NetworkManifest;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -43,7 +43,7 @@ public record PlanPrinter(CliContext context, Format format) {
     public static ProposedChange propose(CliContext context, Target target, ManifestArgument file) {
         Optional<NetworkClient> known = file.isGiven() ? Optional.empty() : target.platform().find(target.name());
         if (known.isEmpty()) {
-            Manifest manifest = target.takeManifest(file);
+            NetworkManifest manifest = target.takeManifest(file);
             target.platform().find(target.name()).ifPresent(network -> network.noteIfStale(context.terminal()));
             return target.platform().propose(manifest);
         }

@@ -12,15 +12,15 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
  * @param spec what it says: only the fields that were written
  * @param source names its origin in messages
  */
-public record Manifest(TimeNetwork network, ObjectNode spec, String source) {
-    public Manifest {
+public record NetworkManifest(TimeNetwork network, ObjectNode spec, String source) {
+    public NetworkManifest {
         spec = spec.deepCopy();
         removeEmptyFields(spec);
     }
 
     /** Returns the manifest of a network that a program has composed. */
-    public static Manifest of(TimeNetwork network, String source) {
-        return new Manifest(network, TimeNetworkCodec.toTree(network).withObject("/spec"), source);
+    public static NetworkManifest of(TimeNetwork network, String source) {
+        return new NetworkManifest(network, TimeNetworkCodec.toTree(network).withObject("/spec"), source);
     }
 
     /** Returns a copy. */
@@ -38,6 +38,6 @@ public record Manifest(TimeNetwork network, ObjectNode spec, String source) {
         if (node instanceof ObjectNode object) {
             object.removeIf(value -> value.isNull() || value.isMissingNode());
         }
-        node.forEach(Manifest::removeEmptyFields);
+        node.forEach(NetworkManifest::removeEmptyFields);
     }
 }
