@@ -34,7 +34,7 @@ final class BootstrapScenarios {
         foreign.run(Duration.ofSeconds(60));
         simulation.require(wary.height() == 199, wary + " follows a chain that it does not trust");
         simulation.require(!wary.status().synced(), wary + " is ready");
-        simulation.require(wary.disk().record().isEmpty(), wary + " signs");
+        simulation.require(!wary.hasVoted(), wary + " signs");
     }
 
     private static SyncSettings trusting(VirtualNode node, long height, long heightOfHash) {

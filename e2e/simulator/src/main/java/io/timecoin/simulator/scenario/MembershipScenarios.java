@@ -58,15 +58,11 @@ public final class MembershipScenarios {
                 SYNC_TIMEOUT,
                 () -> node.height() >= network.due() && node.status().synced(),
                 node + " follows the chain");
-        simulation.require(!hasVoted(node), node + " signs although it is not a masternode");
+        simulation.require(!node.hasVoted(), node + " signs although it is not a masternode");
         registrar.join(node);
         network.await(CHANGE_TIMEOUT, () -> registrar.isMember(node), node + " is a masternode");
-        network.await(CHANGE_TIMEOUT, () -> hasVoted(node), node + " votes");
+        network.await(CHANGE_TIMEOUT, node::hasVoted, node + " votes");
         return node;
-    }
-
-    private static boolean hasVoted(VirtualNode node) {
-        return node.disk().record().filter(record -> record.height() > 0).isPresent();
     }
 
     /** Deregisters a masternode and stops its process. */

@@ -90,6 +90,6 @@ final class NewChainScenarios {
         }
 
         network.awaitSchedule(SYNC_TIMEOUT, "all are on schedule");
-        network.await(SYNC_TIMEOUT, () -> network.node(3).disk().record().isPresent(), "the last voter signs");
+        network.await(SYNC_TIMEOUT, network.node(3)::hasVoted, "the last voter signs");
     }
 }

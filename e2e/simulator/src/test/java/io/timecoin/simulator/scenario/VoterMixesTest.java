@@ -129,7 +129,7 @@ class VoterMixesTest {
         run.network.run(Duration.ofSeconds(30));
         assertThat(run.advice()).as("while a platform may still be telling them").doesNotContain("rewind");
         run.awaitAdvice();
-        assertThat(run.advice()).contains("the annotation time-coin.io/disks-current", "rewind the chain");
+        assertThat(run.advice()).contains("kubectl annotate", "time-coin.io/disks-current", "rewind the chain");
 
         if (!vouches) {
             run.rewind();
