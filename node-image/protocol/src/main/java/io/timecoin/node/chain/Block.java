@@ -17,4 +17,9 @@ public record Block(BlockHeader header, List<Transaction> transactions, List<Mas
     public long height() {
         return header.height();
     }
+
+    /** Whether this is an extra block, which lies between two slots and pays nobody ({@link Schedule}). */
+    public boolean isExtra() {
+        return height() > 0 && masternodeRewards.isEmpty();
+    }
 }

@@ -398,7 +398,7 @@ public record NodeStatus(
     /**
      * This node's view of the chain.
      *
-     * @param headTime the slot time of the head
+     * @param headTime the slot of the newest scheduled block; extra blocks may have followed it
      * @param missedSlots slots h whose block committed after slot h + 1 had opened; counted for the chain, not this
      *     node
      * @param recent the latest blocks, newest first, at most {@value #RECENT}
@@ -476,6 +476,7 @@ public record NodeStatus(
      * @param active whether it counts as an active masternode
      * @param lastSignedHeight the highest height at which this node saw its precommit, or after which it became a
      *     member; 0 for none
+     * @param lastLedHeight the highest height that this node saw decided on its proposal; 0 for none
      * @param lastHeartbeat when the member was last seen to sign anything
      * @param lastApproval when the member was last seen to approve payments
      * @param lastProbe when the member was last seen to approve the probe
@@ -485,13 +486,14 @@ public record NodeStatus(
             String name,
             boolean active,
             long lastSignedHeight,
+            long lastLedHeight,
             Optional<Instant> lastHeartbeat,
             Optional<Instant> lastApproval,
             Optional<Instant> lastProbe) {
         /** Returns the activity of a member of which only the height of its last signature is known. */
         public static MemberActivity signedAt(String nodeId, String name, long lastSignedHeight) {
             return new MemberActivity(
-                    nodeId, name, false, lastSignedHeight, Optional.empty(), Optional.empty(), Optional.empty());
+                    nodeId, name, false, lastSignedHeight, 0, Optional.empty(), Optional.empty(), Optional.empty());
         }
     }
 

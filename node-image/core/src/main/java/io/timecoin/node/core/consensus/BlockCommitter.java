@@ -80,10 +80,12 @@ record BlockCommitter(
      * @param byCertificate whether a peer's certificate decided it, so that only this node may be late
      */
     Optional<String> commit(CertifiedBlock block, boolean byCertificate) {
+        PublicKey leader = chain.next().leader(block.certificate().round());
         Optional<String> refusal = chain.commit(block, known);
         if (refusal.isEmpty()) {
             CommitCertificate certificate = block.certificate();
             activity.signedHeight(certificate);
+            activity.led(leader, block.height());
             boolean missed = !byCertificate && missedSlots.decided(sinceSlot(block.height() + 1).isPositive());
             step.add(
                     new NodeReport.BlockCommitted(

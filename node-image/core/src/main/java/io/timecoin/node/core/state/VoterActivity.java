@@ -29,6 +29,7 @@ public final class VoterActivity {
 
     private final SortedMap<PublicKey, Vote> newestVotes = new TreeMap<>();
     private final SortedMap<PublicKey, Long> signedHeights = new TreeMap<>();
+    private final SortedMap<PublicKey, Long> ledHeights = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> votes = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> signsOfLife = new TreeMap<>();
     private final SortedMap<PublicKey, Instant> heartbeats = new TreeMap<>();
@@ -102,6 +103,11 @@ public final class VoterActivity {
         certificate.signatures().forEach(signed -> signedHeight(signed.voter(), certificate.height()));
     }
 
+    /** Records that a height was decided in a round that this voter led. */
+    public void led(PublicKey leader, long height) {
+        ledHeights.put(leader, height);
+    }
+
     /** Returns the highest height that the voter was seen to sign, or 0. */
     public long lastSignedHeight(PublicKey member) {
         return signedHeights.getOrDefault(member, 0L);
@@ -143,6 +149,7 @@ public final class VoterActivity {
                 member.name(),
                 active,
                 lastSignedHeight(key),
+                ledHeights.getOrDefault(key, 0L),
                 last(signsOfLife, key),
                 last(approvals, key),
                 last(probes, key));

@@ -212,6 +212,7 @@ record FakeObserver(
                 other.ownName(),
                 heartbeat.filter(last -> !last.plus(ACTIVE_FOR).isBefore(now)).isPresent(),
                 seen(self, other),
+                0,
                 heartbeat,
                 Optional.empty(),
                 Optional.empty());
