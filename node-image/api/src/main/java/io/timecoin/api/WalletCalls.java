@@ -200,6 +200,9 @@ public final class WalletCalls {
      * A confirmed transaction that involves the requested addresses. Fields that need a pruned block are empty.
      *
      * @param block the hash of its block; empty if the node does not report it
+     * @param time the time of its block
+     * @param paidAt only in an extra block, whose time may be an interval too early: when it was signed, as far as that
+     *     lies between the block's time and the next slot
      * @param spent the sum of the inputs from those addresses
      * @param recipients empty unless one of those addresses is a sender
      */
@@ -208,6 +211,7 @@ public final class WalletCalls {
             Hash txid,
             Optional<Hash> block,
             Optional<Instant> time,
+            Optional<Instant> paidAt,
             Optional<Long> fee,
             Optional<Long> spent,
             List<Received> received,
@@ -219,12 +223,18 @@ public final class WalletCalls {
             recipients = List.copyOf(recipients);
         }
 
+        /** Returns the time by which to book it. Between two slots, these times need not follow the chain's order. */
+        public Optional<Instant> date() {
+            return paidAt.or(() -> time);
+        }
+
         static Transfer of(JsonNode json) {
             return new Transfer(
                     Cursor.parse(json.path("cursor").asText()),
                     Results.hash(json.path("txid")),
                     field(json, "blockhash").map(Results::hash),
                     field(json, "time").map(WalletCalls::time),
+                    field(json, "paid_at").map(WalletCalls::time),
                     field(json, "fee").map(Results::units),
                     field(json, "spent").map(Results::units),
                     json.path("received").valueStream().map(Received::of).toList(),

@@ -953,7 +953,11 @@ components:
       required: [block_reward, confirmations, hash, height, masternode_rewards, merkleroot, nTx, previousblockhash, time,
         tx, version]
       properties:
-        block_reward: {type: integer, description: Units of 10^-8 TIME.}
+        block_reward: {type: integer, description: 'What the block pays, fees included, in units of 10^-8 TIME.'}
+        extra: {const: true, description: 'Only in an extra block, which lies between two slots and pays nothing.'}
+        carried_fees:
+          type: integer
+          description: Only in an extra block; the fees since the last scheduled block, which the next one pays.
         confirmations: {type: integer, minimum: 1}
         hash: {$ref: '#/components/schemas/Hash'}
         height: {$ref: '#/components/schemas/Height'}
@@ -1085,6 +1089,11 @@ components:
         height: {$ref: '#/components/schemas/Height'}
         blockhash: {$ref: '#/components/schemas/Hash'}
         time: {$ref: '#/components/schemas/Seconds'}
+        paid_at:
+          type: integer
+          description: >-
+            Only in an extra block, whose time may be up to an interval before the payment; when the payment was signed,
+            but not before that time, and before the next slot. In seconds since 1970.
         fee: {$ref: '#/components/schemas/Amount'}
         spent: {type: number, minimum: 0, description: The sum of the inputs of the addresses asked for.}
         received:

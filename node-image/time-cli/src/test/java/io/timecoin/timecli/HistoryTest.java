@@ -106,17 +106,22 @@ class HistoryTest {
     }
 
     @Test
-    void aPaymentOfAnEarlyBlockStaysInThePeriodInWhichItWasSigned() {
-        String ahead = "\"time\":" + Instant.now().plusSeconds(3_600).getEpochSecond();
-        shell.node().answerWith("listtransfers", query -> transfers(query).replace("\"time\":80", ahead));
+    void aPaymentOfAnExtraBlockIsInThePeriodInWhichItWasMade() {
+        shell.node()
+                .answerWith(
+                        "listtransfers",
+                        query ->
+                                transfers(query)
+                                        .replace("\"time\":80", "\"time\":80,\"paid_at\":90")
+                                        .replace("\"time\":70", "\"time\":70,\"paid_at\":91"));
 
-        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "csv", "--to", Instant.now().toString())).isZero();
-        assertThat(shell.out()).contains(out.txid().toHex(), in.txid().toHex());
-        assertThat(shell.err()).contains("1 payment of early blocks");
+        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "csv", "--from", "1970-01-01T00:01:31Z")).isZero();
+        assertThat(shell.out())
+                .contains("1970-01-01T00:01:31Z,confirmed", in.txid().toHex())
+                .doesNotContain(out.txid().toHex());
 
-        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "csv", "--to", "1970-01-01T00:01:15Z")).isZero();
-        assertThat(shell.out()).contains(in.txid().toHex()).doesNotContain(out.txid().toHex());
-        assertThat(shell.err()).doesNotContain("early blocks");
+        assertThat(shell.run("wallet", "history", "--gap=20", "-o", "csv", "--to", "1970-01-01T00:01:30Z")).isZero();
+        assertThat(shell.out()).contains(out.txid().toHex()).doesNotContain(in.txid().toHex());
     }
 
     @Test

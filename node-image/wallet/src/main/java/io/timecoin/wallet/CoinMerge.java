@@ -215,7 +215,9 @@ public final class CoinMerge {
                 .toList();
     }
 
-    /** A few steps crowd the next block. Waiting for it saves the fee by size, and leaves room for other payers. */
+    /**
+     * Some dozen steps use up the space for low fees. Waiting saves the fee by size, and leaves room for other payers.
+     */
     private void awaitSpace(Duration longest) throws WalletException, NodeException, InterruptedException, IOException {
         Instant deadline = pace.now().plus(staysCrowded ? Duration.ZERO : longest);
         boolean isCrowded = node.needsFeeBySize();
@@ -230,9 +232,7 @@ public final class CoinMerge {
     private void pollForSpace(Instant deadline) throws NodeException, InterruptedException {
         do {
             progress.accept(
-                    "waiting for the next block, because this one is crowded; "
-                            + tally.removed()
-                            + " fewer coins so far");
+                    "waiting for space, because blocks are crowded; " + tally.removed() + " fewer coins so far");
             pace.sleep(POLL_INTERVAL);
         } while (node.needsFeeBySize() && pace.now().isBefore(deadline));
     }

@@ -120,7 +120,7 @@ class CoinMergeTest {
 
         assertThat(account.mergeCost(Optional.empty()).fee()).isEqualTo(Fees.MINIMUM);
         assertThat(account.merge(Optional.empty(), PATIENCE, this::send).fee()).isEqualTo(Fees.MINIMUM);
-        assertThat(progress).anyMatch(line -> line.startsWith("waiting for the next block"));
+        assertThat(progress).anyMatch(line -> line.startsWith("waiting for space"));
     }
 
     @Test

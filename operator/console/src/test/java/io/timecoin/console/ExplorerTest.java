@@ -147,6 +147,16 @@ class ExplorerTest {
     }
 
     @Test
+    void anExtraBlockShowsItsKindAndTheFeesThatItCarries() throws IOException {
+        network.results.put(
+                "getblock[45]", block(45, 2).replace("1250000000", "0, \"extra\": true, \"carried_fees\": 300000"));
+        network.results.put("getblockproof[45]", proof());
+
+        assertThat(get("/blocks").path("blocks").findValuesAsText("extra")).startsWith("true", "false");
+        assertThat(get("/blocks/45").at("/block/carriedFees").asText()).isEqualTo("0.003");
+    }
+
+    @Test
     void aLongBlockIsShownInPages() throws IOException {
         network.results.put("getblock[7]", block(7, 120));
         network.results.put("getblockproof[7]", proof());

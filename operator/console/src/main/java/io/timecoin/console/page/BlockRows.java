@@ -18,8 +18,9 @@ final class BlockRows {
      *
      * @param time in seconds since the epoch
      * @param previous the hash of the block before it
+     * @param isExtra whether it lies between two slots
      */
-    record Row(long height, String hash, long time, int transactions, String previous) {}
+    record Row(long height, String hash, long time, int transactions, String previous, boolean isExtra) {}
 
     private final BoundedCache<String, Row> known = new BoundedCache<>();
 
@@ -42,7 +43,8 @@ final class BlockRows {
                         block.path("hash").asText(),
                         block.path("time").asLong(),
                         block.path("tx").size(),
-                        block.path("previousblockhash").asText());
+                        block.path("previousblockhash").asText(),
+                        block.path("extra").asBoolean());
         known.put(row.hash(), row);
         return row;
     }

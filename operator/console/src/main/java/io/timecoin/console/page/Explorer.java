@@ -63,6 +63,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
                     .put("height", block.height())
                     .put("hash", block.hash())
                     .put("time", block.time())
+                    .put("extra", block.isExtra())
                     .put("transactions", block.transactions());
         }
         long oldest = below - list.size();
@@ -85,6 +86,9 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, Tran
         long height = block.path("height").asLong();
         JsonNode all = block.remove("tx");
         block.put("reward", Amounts.text(block.path("block_reward").asLong()));
+        if (block.has("carried_fees")) {
+            block.put("carriedFees", Amounts.text(block.path("carried_fees").asLong()));
+        }
         ObjectNode json = JSON.objectNode();
         json.set("block", block);
         List<CommitSignature> signatures = node.call(Calls.blockProof(height)).signatures();

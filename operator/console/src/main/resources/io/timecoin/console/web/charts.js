@@ -14,7 +14,7 @@ const growth = (page, values) => values.map((value, i) =>
   i === 0 || value < values[i - 1] ? null : (value - values[i - 1]) * 60 / (page.at[i] - page.at[i - 1]));
 
 const CHARTS = [
-  {id: "interval", title: "Block interval, seconds", values: page =>
+  {id: "interval", title: "Time between blocks, seconds", values: page =>
     growth(page, page.height).map(blocks => blocks ? 60 / blocks : null)},
   {id: "missed", title: "Missed slots per minute", values: page => growth(page, page.missedSlots)},
   {id: "final", title: "Final payments per minute", values: page => growth(page, page.madeFinal)},

@@ -34,9 +34,9 @@ export const blocks = {
     <h1>Blocks</h1>
     ${missingHistory(page)}
     <div class="wide"><table>
-      <thead><tr><th scope="col">Height</th><th scope="col">Time</th><th scope="col">Hash</th><th scope="col" class="number">Transactions</th></tr></thead>
+      <thead><tr><th scope="col">Height</th><th scope="col">Time</th><th scope="col" class="minor">Kind</th><th scope="col">Hash</th><th scope="col" class="number">Transactions</th></tr></thead>
       <tbody>${repeat(page.blocks, block => block.hash, block => html`<tr><th scope="row">${blockLink(block.height)}</th><td>${time(block.time * 1000)}</td>
-        <td>${hashLink("blocks", block.hash)}</td><td class="number">${block.transactions}</td></tr>`)}</tbody>
+        <td class="minor">${block.extra ? "extra" : "scheduled"}</td><td>${hashLink("blocks", block.hash)}</td><td class="number">${block.transactions}</td></tr>`)}</tbody>
     </table></div>
     ${pages(page.newer, page.older, ["← Newer", "Older →"])}`,
 };
@@ -48,8 +48,9 @@ export const block = {
     <h1>Block ${block.height}</h1>
     <dl class="facts long">
       ${fact("Hash", html`<span class="hash" id="hash">${block.hash}</span>`)}
-      ${fact("Time", moment(block.time * 1000))}
-      ${fact("Reward", coins(block.reward), count(block.masternode_rewards, "masternode"))}
+      ${fact("Time", moment(block.time * 1000), block.extra ? "an extra block is dated 5 s after the previous one, and may have been decided later" : undefined)}
+      ${block.extra ? fact("Carried fees", coins(block.carriedFees), "the next scheduled block pays them")
+        : fact("Reward", coins(block.reward), count(block.masternode_rewards, "masternode"))}
       ${fact("Previous", block.height > 0 ? blockLink(block.height - 1) : "none")}
       ${fact("Next", block.confirmations > 1 ? blockLink(block.height + 1) : "none yet")}
     </dl>
@@ -78,7 +79,7 @@ export const transaction = {
       ${fact("Size", `${transaction.size} bytes`)}
     </dl>
     <div class="columns">
-      <section><h2>From</h2>${transaction.vin.length === 0 ? html`<p>Block reward</p>` : html`
+      <section><h2>From</h2>${transaction.vin.length === 0 ? html`<p>Coinbase of its block</p>` : html`
         <ul id="senders">${transaction.senders.map(sender => html`<li>${addressLink(sender)}</li>`)}</ul>
         <ul class="quiet">${transaction.vin.map(input => html`<li>${hashLink("transactions", input.txid)}, output ${input.vout}</li>`)}</ul>`}</section>
       <section><h2>To</h2><ul>${transaction.vout.map(output => html`

@@ -39,9 +39,10 @@ final class LedgerJson {
     }
 
     private static ObjectNode block(Block block, long head, JsonNode transactions) {
+        BigInteger amount = unsigned(block.header().blockReward());
         ObjectNode json =
                 Json.object()
-                        .put("block_reward", unsigned(block.header().blockReward()))
+                        .put("block_reward", block.isExtra() ? BigInteger.ZERO : amount)
                         .put("confirmations", Math.max(1, head - block.height() + 1))
                         .put("hash", block.hash().toHex())
                         .put("height", block.height())
@@ -50,6 +51,10 @@ final class LedgerJson {
                         .put("nTx", block.transactions().size())
                         .put("previousblockhash", block.header().previousHash().toHex())
                         .put("time", block.header().timestamp());
+        if (block.isExtra()) {
+            // Its header has the fees in the place of the reward, and a sum of rewards must not count them twice.
+            json.put("extra", true).put("carried_fees", amount);
+        }
         json.set("tx", transactions);
         return json.put("version", Integer.toUnsignedLong(block.header().version()));
     }

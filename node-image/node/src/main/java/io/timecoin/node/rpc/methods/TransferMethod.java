@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
@@ -19,6 +21,7 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -126,11 +129,22 @@ record TransferMethod(NodeQuery node) {
                                 .put("height", location.height())
                                 .put("blockhash", confirmed.block().hash().toHex())
                                 .put("time", confirmed.block().header().timestamp());
+                if (confirmed.block().isExtra()) {
+                    json.put(
+                            "paid_at", paidAt(Schedule.of(node.genesis()), confirmed.block(), confirmed.transaction()));
+                }
                 describe(confirmed.transaction(), confirmed.spent(), addresses, json);
                 items += json.valueStream().mapToInt(JsonNode::size).sum();
             }
         }
         return covered;
+    }
+
+    /** The payer chooses a transaction's timestamp, so it counts only within the time in which the block was made. */
+    static long paidAt(Schedule schedule, Block extra, Transaction payment) {
+        long earliest = extra.header().timestamp();
+        long nextSlot = schedule.slotAfter(Instant.ofEpochSecond(earliest)).getEpochSecond();
+        return Math.clamp(payment.timestamp(), earliest, nextSlot - 1);
     }
 
     private void describe(Transaction transaction, Map<OutPoint, Utxo> undo, Set<String> addresses, ObjectNode json) {

@@ -2,7 +2,6 @@ package io.timecoin.timecli.wallet.history;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Plural;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
@@ -70,21 +69,13 @@ public final class History extends WalletSubcommand {
             Wallet content = online.wallet();
             Set<Address> own = watched ? Set.copyOf(content.book().watched()) : content.keys().keySet();
             List<PendingSpend> signed = watched ? List.of() : content.pending();
-            HistoryReader movements =
-                    new HistoryReader(
-                            online, own, online.balances(own, signed).unspendable(), context.clock().instant());
+            HistoryReader movements = new HistoryReader(online, own, online.balances(own, signed).unspendable());
             HistoryPrinter printer = new HistoryPrinter(context.terminal(), form, content.book());
             boolean isCut = movements.read(signed, period, rows, printer::print);
             printer.finish();
             if (isCut && limit.isEmpty()) {
                 context.terminal()
                         .printErr("these are the newest " + rows + " rows; --limit shows more, and -o csv all");
-            }
-            if (movements.datedAhead() > 0) {
-                context.terminal()
-                        .printErr(
-                                "warning: listed although dated after --to: %s of early blocks, signed in this period. A later period lists them too"
-                                        .formatted(Plural.of(movements.datedAhead(), "payment")));
             }
             if (movements.missingBelow() > 0) {
                 context.terminal()

@@ -11,6 +11,7 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.OutputOwner;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
@@ -44,13 +45,12 @@ final class HistoryReader {
     private final Map<Hash, Optional<KnownTransaction>> asked = new HashMap<>();
     private final Map<Hash, String> notes = new HashMap<>();
     private final Set<Hash> frozen = new LinkedHashSet<>();
-    private final Instant now;
+    private final Schedule schedule;
     private long missingBelow;
-    private int datedAhead;
 
     /** Creates a reader for one query; {@code holdings} are the coins of these addresses that are not spendable. */
-    HistoryReader(OnlineWallet online, Set<Address> own, Holdings holdings, Instant now) {
-        this.now = now;
+    HistoryReader(OnlineWallet online, Set<Address> own, Holdings holdings) {
+        this.schedule = Schedule.of(online.genesis());
         this.node = online.client();
         this.network = online.wallet().network();
         this.own = own;
@@ -132,8 +132,7 @@ final class HistoryReader {
      *
      * @param shown transactions that have a row already
      */
-    private boolean add(WalletCalls.TransferPage page, Set<Hash> shown, Rows rows)
-            throws RpcException, InterruptedException {
+    private boolean add(WalletCalls.TransferPage page, Set<Hash> shown, Rows rows) {
         for (WalletCalls.Transfer transfer : page.transfers()) {
             if (rows.isCut) {
                 return false;
@@ -141,17 +140,11 @@ final class HistoryReader {
             if (transfer.cursor().height() < page.completeFrom()) {
                 missingBelow = page.completeFrom();
             }
-            if (rows.period.startsAfter(transfer.time())) {
+            if (rows.period.startsAfter(latestDateUpTo(transfer))) {
                 return false;
             }
-            if (shown.contains(transfer.txid())) {
-                continue;
-            }
-            if (rows.period.contains(transfer.time())) {
-                rows.add(toRow(transfer));
-            } else if (isEarlyAndSignedIn(rows.period, transfer)) {
-                rows.add(toRow(transfer));
-                datedAhead += rows.isCut ? 0 : 1;
+            if (!shown.contains(transfer.txid())) {
+                rows.addIfInPeriod(toRow(transfer));
             }
         }
         if (!page.more() && !rows.isCut) {
@@ -160,18 +153,9 @@ final class HistoryReader {
         return page.more() && !rows.isCut;
     }
 
-    /** Until its block's time has come, a payment stays in the period in which it was listed before it had a block. */
-    private boolean isEarlyAndSignedIn(TimeRange period, WalletCalls.Transfer transfer)
-            throws RpcException, InterruptedException {
-        return transfer.time().filter(now::isBefore).isPresent()
-                && period.contains(
-                        node.find(Calls.transaction(transfer.txid()))
-                                .map(known -> Instant.ofEpochSecond(known.transaction().timestamp())));
-    }
-
-    /** The number of rows that are dated after the period, because their block came early. */
-    int datedAhead() {
-        return datedAhead;
+    /** In extra blocks, an earlier payment of the same interval may have a later date. */
+    private Optional<Instant> latestDateUpTo(WalletCalls.Transfer transfer) {
+        return transfer.paidAt().map(schedule::slotAfter).or(transfer::time);
     }
 
     /** The height below which the node lacks blocks that the rows should have covered; 0 if none are missing. */
@@ -227,7 +211,7 @@ final class HistoryReader {
         List<Address> others = transfer.recipients().isEmpty() ? transfer.senders() : transfer.recipients();
         return new HistoryRow(
                 transfer.txid(),
-                transfer.time(),
+                transfer.date(),
                 "confirmed",
                 transfer.spent().map(spent -> HistoryRow.Change.of(received, spent, fee)),
                 others.stream().filter(address -> !own.contains(address)).toList(),

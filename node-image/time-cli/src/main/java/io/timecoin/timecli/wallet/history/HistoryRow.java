@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /**
  * Describes a transaction's effect on the wallet, as one row of the history.
  *
- * @param time the block's time, or the signing time until then; empty if the node has pruned the block
+ * @param time the time of a scheduled block, and otherwise the signing time; empty if the node has pruned the block
  * @param state as {@code gettransaction} reports it
  * @param change empty if the node has pruned the data needed to compute it
  * @param counterparties the recipients or the senders

@@ -9,7 +9,6 @@ import io.timecoin.cli.Plural;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
-import io.timecoin.node.chain.EarlySlots;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.TxOutput;
@@ -44,8 +43,8 @@ import picocli.CommandLine.Option;
                 "Merges the spendable coins of each address into one coin, 500 coins at a time. It is safe to interrupt, and"
                         + " running it again continues the merge. --max-fee limits the sum of all fees.")
 public final class Merge extends WalletSubcommand {
-    /** Blocks that a step may have to wait for: the merge fills the mempool faster than blocks empty it. */
-    private static final int BLOCKS_TO_WAIT = 2;
+    /** A step may have to wait this many block intervals, each of which has limited space for its low fee rate. */
+    private static final int INTERVALS_TO_WAIT = 2;
 
     /** Ample for a transaction that the network accepts; finality takes milliseconds. */
     private static final Duration LAST_STEP_WAIT = Duration.ofSeconds(2);
@@ -91,8 +90,7 @@ public final class Merge extends WalletSubcommand {
                 return ExitCode.OK.number();
             }
             Duration interval = Duration.ofSeconds(online.genesis().blockIntervalSeconds());
-            Duration timeout =
-                    spending.timeoutWith(interval.multipliedBy(BLOCKS_TO_WAIT).plus(EarlySlots.lead(interval)));
+            Duration timeout = spending.timeoutWith(interval.multipliedBy(INTERVALS_TO_WAIT));
             CoinMerge.Tally done = merge(online, account, target, timeout);
             if (done.transactions() == 0 && stop.isEmpty()) {
                 earlier.forEach(this::note);

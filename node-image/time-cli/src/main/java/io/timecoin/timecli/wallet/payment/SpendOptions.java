@@ -23,7 +23,7 @@ public final class SpendOptions {
             description =
                     "Longest wait for a quorum before signing, and for each transaction to become final. Default: "
                             + DEFAULT_TIMEOUT_SECONDS
-                            + ", and for wallet merge two block intervals more, or four if they last a minute or longer. If given, it also limits the wait for a wallet that is in use.")
+                            + ", and for wallet merge two block intervals more. If given, it also limits the wait for a wallet that is in use.")
     private Optional<Integer> timeoutSeconds = Optional.empty();
 
     @Option(names = "--max-fee", paramLabel = "TIME", description = "Abort if the fee would be higher.")

@@ -69,6 +69,7 @@ public record TransferReader(RpcClient node, Collection<Address> addresses) {
                 one.txid(),
                 one.block(),
                 one.time(),
+                one.paidAt(),
                 one.fee(),
                 one.spent().flatMap(part -> other.spent().map(rest -> part + rest)),
                 Stream.concat(one.received().stream(), other.received().stream()).toList(),
