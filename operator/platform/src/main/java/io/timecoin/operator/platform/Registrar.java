@@ -13,6 +13,7 @@ import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TransactionVerdict.Invalid;
@@ -59,7 +60,7 @@ public final class Registrar {
 
     /**
      * One membership change takes effect per block, and the queue is short. A change without effect after this many
-     * blocks was undone by another holder of the masternode's key.
+     * scheduled blocks was undone by another holder of the masternode's key.
      */
     static final long MAX_PENDING_BLOCKS = 20;
 
@@ -248,17 +249,22 @@ public final class Registrar {
         if (last.isEmpty()) {
             return false;
         }
-        Optional<Long> confirmations =
-                node.find(Calls.transaction(last.get().txid())).map(KnownTransaction::confirmations);
-        if (confirmations.isPresent()) {
-            long blocks = confirmations.get();
-            return blocks == 0 || (isJoin(last.get()) == joins && blocks < MAX_PENDING_BLOCKS);
+        Optional<KnownTransaction> known = node.find(Calls.transaction(last.get().txid()));
+        if (known.isPresent()) {
+            return known.get().confirmations() == 0 || (isJoin(last.get()) == joins && isRecent(known.get()));
         }
         if (isConflicted(last.get())) {
             return false;
         }
         node.call(Calls.send(last.get()));
         return true;
+    }
+
+    /** Extra blocks alone do not age a change: a voter's departure may wait for a quorum, whatever their number. */
+    private boolean isRecent(KnownTransaction confirmed) {
+        Schedule schedule = Schedule.of(genesis);
+        long slots = schedule.slotNumber(clock.instant()) - schedule.slotNumber(confirmed.time()) + 1;
+        return Math.min(confirmed.confirmations(), slots) < MAX_PENDING_BLOCKS;
     }
 
     /** Whether a conflicting spend keeps a transaction from ever confirming. Its inputs must have been in blocks. */

@@ -148,6 +148,17 @@ class ColdCollateralTest implements RegistrationStore {
     }
 
     @Test
+    void extraBlocksDoNotEndTheWaitForARegistration() throws Exception {
+        spend(join(), wallet);
+        awaitBlocker();
+
+        chain.dateBlocks(NOW);
+
+        assertThat(register()).isEmpty();
+        assertThat(chain.received()).as("the registration and the spend").hasSize(2);
+    }
+
+    @Test
     void aNodeWithoutHistoryIsNoReasonToPayAgain() throws Exception {
         spend(join(), wallet);
         chain.prune();

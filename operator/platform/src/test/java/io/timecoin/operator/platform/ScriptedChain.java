@@ -32,6 +32,7 @@ import io.timecoin.stub.JsonRpcStub;
 import io.timecoin.stub.JsonRpcStub.Refusal;
 import io.timecoin.stub.StubServer;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -54,6 +55,7 @@ public final class ScriptedChain implements AutoCloseable {
     private final List<Hash> received = new ArrayList<>();
     private Membership membership;
     private long height;
+    private Instant blockTime = Instant.EPOCH;
     private boolean busy;
     private boolean rejecting;
     private boolean summarizes = true;
@@ -104,6 +106,11 @@ public final class ScriptedChain implements AutoCloseable {
         pending.clear();
         Block block = new Block(new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0), all, List.of());
         membership = membership.after(block, genesis.type(), genesis.admission());
+    }
+
+    /** Gives all blocks this time, instead of one that is long past. */
+    synchronized void dateBlocks(Instant time) {
+        blockTime = time;
     }
 
     /** Drops the pending transactions, as a restarted node would. */
@@ -270,7 +277,9 @@ public final class ScriptedChain implements AutoCloseable {
             return json.put("state", "pending").put("confirmations", 0);
         }
         if (heights.containsKey(txid)) {
-            return json.put("state", "confirmed").put("confirmations", height - heights.getOrDefault(txid, 0L) + 1);
+            return json.put("state", "confirmed")
+                    .put("blocktime", blockTime.getEpochSecond())
+                    .put("confirmations", height - heights.getOrDefault(txid, 0L) + 1);
         }
         throw Refusal.of("NOT_FOUND", "No information available about transaction");
     }
