@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -85,11 +86,38 @@ public final class Ledger {
         }
         payments.put(txid, new Sent(txid, List.copyOf(coins)));
         while (spends.size() > maxCoins && Collections.disjoint(spends.firstEntry().getValue(), unconfirmed)) {
-            Map.Entry<OutPoint, List<Hash>> oldest = spends.pollFirstEntry();
-            winners.remove(oldest.getKey());
-            slots.remove(oldest.getKey());
-            oldest.getValue().forEach(payments::remove);
+            forget(spends.firstEntry().getKey());
         }
+    }
+
+    /**
+     * Forgets the oldest coins that blocks have spent, as far as it remembers more coins than this.
+     *
+     * @param isAwaited whether the caller still waits for news of a payment, whose coins then stay
+     * @return the fates of the payments that it has forgotten
+     */
+    public synchronized Map<Hash, Fate> forgetSpentBeyond(int kept, Predicate<Hash> isAwaited) {
+        List<OutPoint> done =
+                spends.entrySet().stream()
+                        .limit(Math.max(0, spends.size() - kept))
+                        .filter(coin -> isSpentInBlock(coin.getKey()) && coin.getValue().stream().noneMatch(isAwaited))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        Map<Hash, Fate> fates = new HashMap<>();
+        done.forEach(coin -> spends.getOrDefault(coin, List.of()).forEach(txid -> fates.put(txid, fate(txid))));
+        done.forEach(this::forget);
+        return fates;
+    }
+
+    private void forget(OutPoint coin) {
+        winners.remove(coin);
+        slots.remove(coin);
+        Optional.ofNullable(spends.remove(coin)).ifPresent(txids -> txids.forEach(payments::remove));
+    }
+
+    /** Whether a payment was sent, and is not forgotten. */
+    public synchronized boolean remembers(Hash txid) {
+        return payments.containsKey(txid);
     }
 
     /** Records that a node reported a payment as final. */

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Enters the blocks of a load test in the ledger, and reports the result. It runs after the last payment, because
- * serving blocks would slow the nodes that are measured.
+ * Enters the blocks of a load test in the ledger, and reports the result. A short run does so only after its last
+ * payment, because serving blocks slows the nodes that are measured. One thread at a time may use it.
  */
 final class LoadAudit {
     private static final double NANOS_PER_SECOND = (double) TimeUnit.SECONDS.toNanos(1);

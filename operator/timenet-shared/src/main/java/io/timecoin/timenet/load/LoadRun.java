@@ -8,18 +8,23 @@ import io.timecoin.cli.Plural;
 import io.timecoin.cli.Terminal;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Schedule;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.WalletException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -49,6 +54,11 @@ public final class LoadRun implements AutoCloseable {
     /** The longest wait for a spendable coin after a payment is due; the payment is then skipped. */
     private static final long COIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A longer run reads the blocks while it pays, and forgets the older payments in them. These take about 25 MB. */
+    private static final int REMEMBERED_COINS = 50_000;
+
+    private static final Duration AUDIT_PAUSE = Schedule.EXTRA_BLOCK_GAP;
+
     private final LoadPlan plan;
     private final List<Supplier<NodeAccess>> nodes;
     private final Funds funds;
@@ -70,7 +80,7 @@ public final class LoadRun implements AutoCloseable {
         this.nodes = List.copyOf(funds.access());
         this.funds = funds;
         this.terminal = terminal;
-        // The ledger must forget no coin of the run: blocks are read only after the last payment.
+        // The ledger must forget no coin by itself, because each payment has yet to be counted.
         this.ledger = new Ledger(plan.spends());
         this.spends = new SentSpends(ledger, nodes.stream().map(node -> node.get().toString()).toList());
         for (int i = 0; i < nodes.size(); i++) {
@@ -89,7 +99,7 @@ public final class LoadRun implements AutoCloseable {
             }
             terminal.printErr("paying " + plan.rate() + " times per second for " + plan.seconds() + " s");
             long start = System.nanoTime();
-            submitAll(start);
+            submitWhileAuditing(start, audit);
             SentSpends.Totals totals = awaitAll(audit);
             return audit.conclude(totals, counts, start, links.stream().mapToInt(NodeLink::lostConnections).sum());
         }
@@ -105,14 +115,43 @@ public final class LoadRun implements AutoCloseable {
         chainId = treasury.genesis().hash();
         network = treasury.genesis().type();
         blockInterval = Duration.ofSeconds(treasury.genesis().blockIntervalSeconds());
-        int coins = plan.coins(blockInterval);
-        int keys = plan.owners(blockInterval);
+        boolean hasExtraBlocks =
+                BusyRetry.call(BusyRetry.TIMEOUT, () -> first.callIfSupported(Calls.rules()))
+                        .filter(rules -> Schedule.hasExtraBlocks(rules.inForce(), blockInterval))
+                        .isPresent();
+        Duration blockGap = hasExtraBlocks ? Schedule.EXTRA_BLOCK_GAP : blockInterval;
+        int coins = plan.coins(blockGap);
+        int keys = plan.owners(blockGap);
         terminal.printErr("creating %s for %s".formatted(Plural.of(coins, "coin"), Plural.of(keys, "owner")));
         // The funding lock is held only until the test has its own coins.
         try (Funds.Hold _ = funds.lock()) {
             ready.addAll(new CoinSupply(treasury, COIN).create(coins, keys));
         }
         owners = ready.stream().map(LoadCoin::owner).distinct().toList();
+    }
+
+    private void submitWhileAuditing(long start, LoadAudit audit) throws InterruptedException {
+        CountDownLatch paid = new CountDownLatch(1);
+        try (ExecutorService background = Executors.newSingleThreadExecutor()) {
+            Future<?> auditing =
+                    background.submit(() -> {
+                        while (!paid.await(AUDIT_PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
+                            if (counts.submittedCount() > REMEMBERED_COINS) {
+                                audit.readNewBlocks();
+                                spends.retireBeyond(REMEMBERED_COINS);
+                            }
+                        }
+                        return true;
+                    });
+            try {
+                submitAll(start);
+            } finally {
+                paid.countDown();
+            }
+            auditing.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("cannot follow the blocks", e.getCause());
+        }
     }
 
     private void submitAll(long start) throws InterruptedException {
@@ -236,7 +275,7 @@ public final class LoadRun implements AutoCloseable {
         }
         long now = System.nanoTime();
         int turn = 0;
-        for (SentSpend sent : spends.overdue(now - RESEND_NANOS, now)) {
+        for (SentSpend sent : spends.overdue(now - RESEND_NANOS, now - FROZEN_NANOS, now)) {
             if (spends.isFinalElsewhere(sent.txid())) {
                 onFinalized(sent.txid(), sent.node());
             } else {
@@ -254,17 +293,13 @@ public final class LoadRun implements AutoCloseable {
     /** Waits up to the grace period for every payment to be final and in a block. */
     private SentSpends.Totals awaitAll(LoadAudit audit) throws InterruptedException {
         long start = System.nanoTime();
-        Instant paid = Instant.now();
-        Duration patience = plan.patience(blockInterval, Duration.ZERO);
+        Duration patience = plan.patience(blockInterval);
         SentSpends.Totals totals;
         boolean isWaiting;
         do {
             Thread.sleep(TimeUnit.NANOSECONDS.toMillis(POLL_NANOS));
             resendOverdue();
             isWaiting = !audit.readNewBlocks() || !missing().isEmpty();
-            if (ledger.headSlot().isAfter(Instant.now())) {
-                patience = plan.patience(blockInterval, Duration.between(paid, ledger.headSlot()));
-            }
             // Counted last, so that a payment that has just become final is awaited in a block.
             totals = spends.totals();
         } while ((isWaiting || totals.lost() > 0) && System.nanoTime() - start < patience.toNanos());

@@ -2,6 +2,7 @@ package io.timecoin.timenet.load;
 
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timenet.ledger.Ledger;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +25,9 @@ final class SentSpends {
 
     /** The start of each pending payment's resend timer, which may be in the future. */
     private final Map<Hash, Long> timerStarts = new HashMap<>();
+
+    /** How many accepted payments the ledger has forgotten, by their fate. */
+    private final Map<Ledger.Fate, Integer> retired = new EnumMap<>(Ledger.Fate.class);
 
     /**
      * The outcomes of the accepted payments: each is confirmed, outdone, frozen or lost.
@@ -54,7 +58,19 @@ final class SentSpends {
 
     /** Records that a node accepted a payment. */
     synchronized void accept(Hash txid) {
-        accepted.add(txid);
+        if (ledger.remembers(txid)) {
+            accepted.add(txid);
+        }
+    }
+
+    /** Keeps only the counts of the oldest payments that blocks have decided, beyond this many coins. */
+    synchronized void retireBeyond(int coins) {
+        ledger.forgetSpentBeyond(coins, pending::containsKey)
+                .forEach((txid, fate) -> {
+                    if (accepted.remove(txid)) {
+                        retired.merge(fate, 1, Integer::sum);
+                    }
+                });
     }
 
     /** Records a finality notification. Returns empty if the payment is not pending or awaits another node's. */
@@ -87,12 +103,18 @@ final class SentSpends {
         }
     }
 
-    /** Returns the pending payments whose timers started before the given time, and marks them as resent. */
-    synchronized List<SentSpend> overdue(long beforeNanos, long nowNanos) {
+    /**
+     * Returns the pending payments whose timers started before the given time, and marks them as resent.
+     *
+     * @param frozenBefore double spends sent before this time rest until a half is final. Their number only grows, and
+     *     resending them would crowd out the load
+     */
+    synchronized List<SentSpend> overdue(long beforeNanos, long frozenBefore, long nowNanos) {
         timerStarts.keySet().retainAll(pending.keySet());
         List<SentSpend> overdue =
                 pending.values().stream()
                         .filter(sent -> timerStarts.getOrDefault(sent.txid(), sent.triedNanos()) - beforeNanos < 0)
+                        .filter(sent -> !isFrozen(sent, frozenBefore) || ledger.fate(sent.txid()) != Ledger.Fate.OPEN)
                         .map(sent -> sent.resentAt(nowNanos))
                         .toList();
         overdue.forEach(sent -> pending.put(sent.txid(), sent));
@@ -105,17 +127,20 @@ final class SentSpends {
      * @param frozenBefore double spends sent before this time count as frozen
      */
     synchronized List<SentSpend> missing(long frozenBefore) {
-        return pending.values().stream()
-                .filter(sent -> sent.conflict().isEmpty() || sent.sentNanos() - frozenBefore > 0)
-                .toList();
+        return pending.values().stream().filter(sent -> !isFrozen(sent, frozenBefore)).toList();
+    }
+
+    private static boolean isFrozen(SentSpend pending, long frozenBefore) {
+        return pending.conflict().isPresent() && pending.sentNanos() - frozenBefore <= 0;
     }
 
     synchronized Totals totals() {
         // A final payment is owed a block even if the node that received it refused it.
         accepted.addAll(ledger.unconfirmed());
         int unconfirmed = 0;
-        int confirmed = 0;
-        int outdone = 0;
+        int confirmed = retired.getOrDefault(Ledger.Fate.CONFIRMED, 0);
+        int outdone = retired.getOrDefault(Ledger.Fate.OUTDONE, 0);
+        int all = accepted.size() + confirmed + outdone;
         int frozen = 0;
         for (Hash txid : accepted) {
             SentSpend waiting = pending.get(txid);
@@ -127,7 +152,7 @@ final class SentSpends {
                 case OUTDONE -> outdone++;
             }
         }
-        int lost = accepted.size() - confirmed - outdone - frozen;
-        return new Totals(accepted.size(), unconfirmed + confirmed, confirmed, outdone, frozen, lost);
+        int lost = all - confirmed - outdone - frozen;
+        return new Totals(all, unconfirmed + confirmed, confirmed, outdone, frozen, lost);
     }
 }

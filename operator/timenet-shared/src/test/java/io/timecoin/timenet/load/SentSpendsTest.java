@@ -42,9 +42,9 @@ class SentSpendsTest {
         SentSpend sent = sent(1, 0, Optional.empty());
         spends.start(sent);
 
-        assertThat(spends.overdue(0, 50)).isEmpty();
-        assertThat(spends.overdue(20, 50)).hasSize(1);
-        assertThat(spends.overdue(20, 60)).isEmpty();
+        assertThat(spends.overdue(0, 0, 50)).isEmpty();
+        assertThat(spends.overdue(20, 0, 50)).hasSize(1);
+        assertThat(spends.overdue(20, 0, 60)).isEmpty();
         assertThat(spends.markFinal(sent.txid(), 1)).isPresent();
     }
 
@@ -75,6 +75,36 @@ class SentSpendsTest {
         ledger.reportedBlock("gold-0", block(1, all.get(0).txid(), all.get(4).txid()));
 
         assertThat(spends.totals()).isEqualTo(new SentSpends.Totals(6, 2, 2, 1, 2, 1));
+    }
+
+    @Test
+    void aLongRunForgetsWhatBlocksHaveDecidedAndStillCountsIt() {
+        List<SentSpend> all = List.of(spend(0, 0), spend(1, 0), spend(2, 2), spend(3, 3), spend(4, 4), spend(5, 5));
+        start(all.get(0), all.get(1));
+        all.subList(2, 6).forEach(spends::start);
+        all.forEach(sent -> spends.accept(sent.txid()));
+        List.of(0, 2, 5).forEach(number -> spends.markFinal(all.get(number).txid(), 0));
+        ledger.reportedBlock("gold-0", block(1, all.get(0).txid(), all.get(3).txid(), all.get(5).txid()));
+        SentSpends.Totals before = spends.totals();
+
+        spends.retireBeyond(1);
+        spends.accept(all.get(0).txid());
+
+        assertThat(all.stream().map(sent -> ledger.remembers(sent.txid())))
+                .as("those in no block, the one without a notice, and the newest stay")
+                .containsExactly(false, false, true, true, true, true);
+        assertThat(spends.totals()).isEqualTo(before);
+    }
+
+    @Test
+    void frozenConflictsRestUntilOneIsFinal() {
+        SentSpend one = spend(1, 0);
+        start(one, spend(2, 0));
+
+        assertThat(spends.overdue(20, 9, 20)).hasSize(2);
+        assertThat(spends.overdue(30, 10, 30)).isEmpty();
+        ledger.reportedBlock("gold-0", block(1, one.txid()));
+        assertThat(spends.overdue(30, 10, 30)).map(SentSpend::txid).contains(one.txid());
     }
 
     @Test
