@@ -51,30 +51,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: chain, job: stuck}
             exp_annotations: *standstill
-  - name: the gap after two early blocks raises no alert, and a late block is reported three slots after theirs
-    interval: 1m
-    input_series:
-      - {series: 'time_node_block_interval_seconds{namespace="chain", job="early", pod="gold-0"}', values: 600x70}
-      - {series: 'time_node_start_timestamp_seconds{namespace="chain", job="early", pod="gold-0"}', values: 0x70}
-      - {series: 'time_node_last_block_timestamp_seconds{namespace="chain", job="early", pod="gold-0"}', values: 1x70}
-      - {series: 'time_node_last_slot_timestamp_seconds{namespace="chain", job="early", pod="gold-0"}', values: 1200x70}
-      - {series: 'time_node_chain_ahead_seconds{namespace="chain", job="early", pod="gold-0"}', values: 1200-60x20 0x49}
-    alert_rule_test:
-      - {eval_time: 5m, alertname: TimeChainAheadOfClock}
-      - {eval_time: 31m, alertname: TimeNoBlocks}
-      - {eval_time: 49m, alertname: TimeNoBlocks}
-      - eval_time: 51m
-        alertname: TimeNoBlocks
-        exp_alerts:
-          - exp_labels: {severity: critical, namespace: chain, job: early}
-            exp_annotations: *standstill
-  - name: a chain that is further ahead than early blocks can take it is reported
+  - name: a chain that is far ahead of the clock is reported, and then its lack of blocks
     interval: 1m
     input_series:
       - {series: 'time_node_block_interval_seconds{namespace="chain", job="far", pod="gold-0"}', values: 600x40}
       - {series: 'time_node_start_timestamp_seconds{namespace="chain", job="far", pod="gold-0"}', values: 0x40}
       - {series: 'time_node_last_block_timestamp_seconds{namespace="chain", job="far", pod="gold-0"}', values: 1x40}
-      - {series: 'time_node_last_slot_timestamp_seconds{namespace="chain", job="far", pod="gold-0"}', values: 7200x40}
       - {series: 'time_node_chain_ahead_seconds{namespace="chain", job="far", pod="gold-0"}', values: 7200-60x40}
     alert_rule_test:
       - eval_time: 5m

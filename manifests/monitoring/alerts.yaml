@@ -22,8 +22,7 @@ spec:
         - alert: TimeNoBlocks
           # Counts from the newest block. If all nodes started after it, as after hibernation, it counts from the first
           # start, and if no node has seen a block, from the last. The limit is at least two minutes, to allow for
-          # restarts, and 30 minutes for nodes that do not report their block interval. A block that a rollout has had
-          # decided early, by two intervals at most, counts from its slot.
+          # restarts, and 30 minutes for nodes that do not report their block interval.
           expr: >-
             time() - (min by (namespace, job) (time_node_start_timestamp_seconds)
             > max by (namespace, job) (time_node_last_block_timestamp_seconds > 0)
@@ -31,8 +30,6 @@ spec:
             or max by (namespace, job) (time_node_start_timestamp_seconds))
             > (clamp_min(3 * max by (namespace, job) (time_node_block_interval_seconds), 120)
             or 1800 + 0 * max by (namespace, job) (time_node_last_block_timestamp_seconds))
-            unless (time() - max by (namespace, job) (time_node_last_slot_timestamp_seconds > 0) + 10)
-            / max by (namespace, job) (time_node_block_interval_seconds >= 60) >= -2 < 3
           labels: {severity: critical}
           annotations:
             summary: The chain has produced no block for three slots
@@ -130,11 +127,7 @@ spec:
             action: Check the NTP client on its host and on its peers' hosts.
             runbook: docs/production.md#clock-synchronisation-ntp
         - alert: TimeChainAheadOfClock
-          # With an interval of a minute or more, a rollout may run the chain two slots ahead.
-          expr: >-
-            min by (namespace, job) (time_node_chain_ahead_seconds) > 10
-            unless min by (namespace, job) (time_node_chain_ahead_seconds)
-            <= 2 * max by (namespace, job) (time_node_block_interval_seconds >= 60) + 10
+          expr: min by (namespace, job) (time_node_chain_ahead_seconds) > 10
           for: 2m
           labels: {severity: warning}
           annotations:

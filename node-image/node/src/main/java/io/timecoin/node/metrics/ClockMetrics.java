@@ -16,7 +16,7 @@ final class ClockMetrics {
     ClockMetrics(MetricFactory metrics, InstantSource clock) {
         metrics.functionGauge(
                 "last.slot.timestamp",
-                "Unix time of the newest block's slot, which an early block precedes; 0 without a block",
+                "Unix time of the slot of the newest scheduled block; 0 without a block",
                 "seconds",
                 () -> headTime.map(Instant::getEpochSecond).orElse(0L));
         metrics.functionGauge(

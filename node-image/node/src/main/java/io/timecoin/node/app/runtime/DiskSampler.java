@@ -55,7 +55,7 @@ final class DiskSampler {
         if (total > 0) {
             trend.add(Duration.ofNanos(System.nanoTime()), total - free);
         }
-        return DiskSpace.of(total, free, size(directory), trend.bytesPerSecond());
+        return DiskSpace.of(total, free, size(directory), trend.bytesPerSecond(free));
     }
 
     /** A file that the store deletes during the scan counts as 0. */

@@ -20,8 +20,12 @@ final class DiskTrend {
     /** An hour of samples; a shorter time shows mostly the start of the store. */
     private static final int MIN_SAMPLES = 7;
 
+    /** A surge that would fill the disk within this time is not averaged with the day before it. */
+    private static final Duration SURGE_NOTICE = Duration.ofDays(1);
+
     private final List<Sample> samples = new ArrayList<>();
     private OptionalDouble bytesPerSecond = OptionalDouble.empty();
+    private double ofLastHour;
 
     private record Sample(Duration at, long usedBytes) {
         double slopeTo(Sample later) {
@@ -43,16 +47,22 @@ final class DiskTrend {
             samples.removeFirst();
         }
         if (samples.size() >= MIN_SAMPLES) {
-            bytesPerSecond = OptionalDouble.of(Math.max(0, typicalSlope()));
+            bytesPerSecond = OptionalDouble.of(Math.max(0, typicalSlope(samples)));
+            ofLastHour = typicalSlope(samples.subList(samples.size() - MIN_SAMPLES, samples.size()));
         }
     }
 
-    /** Returns the rate, which is 0 for a file system that empties; empty while there are too few samples. */
-    OptionalDouble bytesPerSecond() {
-        return bytesPerSecond;
+    /**
+     * Returns the rate of the last day, or of the last hour if that is higher and leaves less than a day. It is 0 for a
+     * file system that empties, and empty while there are too few samples.
+     */
+    OptionalDouble bytesPerSecond(long freeBytes) {
+        return bytesPerSecond.isPresent() && ofLastHour * SURGE_NOTICE.toSeconds() > freeBytes
+                ? OptionalDouble.of(Math.max(ofLastHour, bytesPerSecond.getAsDouble()))
+                : bytesPerSecond;
     }
 
-    private double typicalSlope() {
+    private static double typicalSlope(List<Sample> samples) {
         double[] slopes =
                 IntStream.range(0, samples.size())
                         .boxed()
