@@ -102,6 +102,11 @@ final class Leadership {
         return new LeaseRenewals(identity, this::renewed);
     }
 
+    /** Whether this process leads. The API server then answers it, or it would exit within seconds. */
+    boolean isLeading() {
+        return renewals.get() > 0 && !isShuttingDown;
+    }
+
     /**
      * Announces an orderly shutdown, in which the elector stops. The Lease is not released, so a standby waits until it
      * expires. The timer keeps running, in case the shutdown hangs.

@@ -25,10 +25,12 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.List;
 import java.util.Set;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 
 /** Produces the operator's CDI beans. */
@@ -92,14 +94,19 @@ final class OperatorBeans {
 
     @Produces
     @Singleton
-    WatchedNamespaces namespaces(KubernetesClient client, OperatorMetrics metrics) {
+    WatchedNamespaces namespaces(KubernetesClient client) {
         return new WatchedNamespaces(
                 client,
                 ConfigProvider.getConfig()
                         .getOptionalValues(NAMESPACES, String.class)
                         .map(Set::copyOf)
-                        .orElse(Constants.DEFAULT_NAMESPACES_SET),
-                metrics);
+                        .orElse(Constants.DEFAULT_NAMESPACES_SET));
+    }
+
+    @Produces
+    @Singleton
+    DueReconciles due() {
+        return new DueReconciles(System::nanoTime);
     }
 
     /** The operator with its one controller, not started yet. */
@@ -110,7 +117,8 @@ final class OperatorBeans {
             OperatorContext context,
             MeterRegistry registry,
             WatchedNamespaces namespaces,
-            Leadership leadership) {
+            Leadership leadership,
+            DueReconciles due) {
         Operator operator =
                 new Operator(settings ->
                         settings.withKubernetesClient(client)
@@ -118,8 +126,23 @@ final class OperatorBeans {
                                 .withMetrics(new ReconcileMetrics(registry, context.metrics()))
                                 .withLeaderElectionConfiguration(leadership.election(client.getNamespace())));
         operator.register(
-                new TimeNetworkReconciler(context), controller -> controller.settingNamespaces(namespaces.watched()));
+                new TimeNetworkReconciler(context, due),
+                controller -> controller.settingNamespaces(namespaces.watched()));
         return operator;
+    }
+
+    /** Has the kubelet restart a leader that has stopped reconciling a network. */
+    @Produces
+    @Singleton
+    @Liveness
+    HealthCheck reconciles(Leadership leadership, DueReconciles due) {
+        return () -> {
+            List<String> overdue = leadership.isLeading() ? due.overdue() : List.of();
+            return HealthCheckResponse.named("reconciles")
+                    .withData("overdueNetworks", String.join(",", overdue))
+                    .status(overdue.isEmpty())
+                    .build();
+        };
     }
 
     /** Reports ready while all informers are healthy. A standby replica is ready too. */

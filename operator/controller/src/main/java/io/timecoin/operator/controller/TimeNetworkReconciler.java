@@ -45,30 +45,39 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
     private static final Logger LOG = LoggerFactory.getLogger(TimeNetworkReconciler.class);
 
     private final OperatorContext operator;
+    private final DueReconciles due;
 
-    TimeNetworkReconciler(OperatorContext operator) {
+    TimeNetworkReconciler(OperatorContext operator, DueReconciles due) {
         this.operator = operator;
+        this.due = due;
     }
 
     @Override
     public UpdateControl<StoredNetwork> reconcile(StoredNetwork stored, Context<StoredNetwork> context) {
+        // A failed reconcile is due again at once, apart from its backoff, and so is one that never returns.
+        due.expect(stored, Duration.ZERO);
+        Duration delay = run(stored, context);
+        due.expect(stored, delay);
+        return UpdateControl.<StoredNetwork>noUpdate().rescheduleAfter(delay);
+    }
+
+    /** Returns the delay until the next reconcile. */
+    private Duration run(StoredNetwork stored, Context<StoredNetwork> context) {
         NetworkReading reading = stored.read();
         StatusPublisher publisher = StatusPublisher.of(reading.network(), context, operator);
         try {
-            Duration delay =
-                    reading.hasSpec()
-                            ? new Reconciliation(reading, context, operator, publisher).run()
-                            : reportWithoutSpec(reading, publisher);
-            return UpdateControl.<StoredNetwork>noUpdate().rescheduleAfter(delay);
+            return reading.hasSpec()
+                    ? new Reconciliation(reading, context, operator, publisher).run()
+                    : reportWithoutSpec(reading, publisher);
         } catch (RuntimeException e) {
             ObjectMeta network = stored.getMetadata();
             if (!new Informers(context, network.getNamespace()).areRunning()) {
                 LOG.info(
-                        "the reconcile of {}/{} is abandoned, because the operator is stopping or has stopped watching that namespace: {}",
+                        "the reconcile of {}/{} is abandoned, because the operator is stopping: {}",
                         network.getNamespace(),
                         network.getName(),
                         e.toString());
-                return UpdateControl.<StoredNetwork>noUpdate().rescheduleAfter(RequeueDelays.INCIDENT);
+                return RequeueDelays.INCIDENT;
             }
             try {
                 publisher.reportFailure(e);
@@ -109,6 +118,7 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
 
     @Override
     public List<EventSource<?, StoredNetwork>> prepareEventSources(EventSourceContext<StoredNetwork> context) {
+        due.follow(() -> context.getPrimaryCache().list());
         List<EventSource<?, StoredNetwork>> sources = new ArrayList<>();
         for (Class<? extends HasMetadata> kind : ClusterView.KINDS) {
             sources.add(new InformerEventSource<>(watching(kind), context));

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
 import io.quarkus.runtime.Quarkus;
-import io.timecoin.operator.controller.metrics.OperatorMetrics;
 import io.timecoin.operator.controller.observe.OptionalReads;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.time.Duration;
@@ -25,6 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks which of the configured namespaces the operator may watch. A deleted namespace takes its RoleBinding with it,
  * and one informer that is refused would stop the operator for all the others.
+ *
+ * <p>The operator restarts when they change. The SDK can change them in place, but it then misses the end of a running
+ * reconcile, and never reconciles that network again.
  */
 final class WatchedNamespaces implements AutoCloseable {
     /** Shorter than the readiness probe's patience with an unhealthy informer. */
@@ -34,22 +36,23 @@ final class WatchedNamespaces implements AutoCloseable {
 
     private final KubernetesClient client;
     private final Set<String> configured;
-    private final OperatorMetrics metrics;
     private final ScheduledExecutorService checks =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("namespaces").factory());
-    private volatile Set<String> watched;
+    private final Set<String> watched;
 
     /**
      * Checks the permissions. If no namespace is accessible, it keeps them all, so that the start fails with the API
      * server's error.
      */
-    WatchedNamespaces(KubernetesClient client, Set<String> configured, OperatorMetrics metrics) {
+    WatchedNamespaces(KubernetesClient client, Set<String> configured) {
         this.client = client;
         this.configured = configured;
-        this.metrics = metrics;
-        this.watched = configured;
-        if (configured.size() > 1) {
-            update(accessible(configured));
+        Set<String> accessible = configured.size() > 1 ? accessible(configured) : configured;
+        this.watched = accessible.isEmpty() ? configured : accessible;
+        for (String namespace : missing()) {
+            LOG.warn(
+                    "namespace {} is not watched, because it or its RoleBinding does not exist: create both, or remove it from watchNamespaces",
+                    namespace);
         }
     }
 
@@ -62,7 +65,7 @@ final class WatchedNamespaces implements AutoCloseable {
         return configured.stream().filter(namespace -> !watched.contains(namespace)).sorted().toList();
     }
 
-    /** From now on, makes a started operator drop the namespaces that go, and watch those that return. */
+    /** From now on, ends the process of a started operator when a namespace goes or returns. */
     void follow(Operator operator) {
         if (configured.size() > 1) {
             var _ =
@@ -84,33 +87,18 @@ final class WatchedNamespaces implements AutoCloseable {
             LOG.warn("the watched namespaces cannot be checked: {}", e.getMessage());
             return;
         }
-        if (update(next)) {
-            try {
-                operator.getRegisteredControllers().forEach(controller -> controller.changeNamespaces(watched));
-                missing().forEach(metrics::removeNamespace);
-            } catch (RuntimeException e) {
-                // The SDK stops reconciling for the change, and does not resume if it fails.
-                LOG.error("the watched namespaces cannot be changed, so the operator restarts", e);
-                Quarkus.asyncExit(1);
-            }
-        }
-    }
-
-    private boolean update(Set<String> next) {
         if (next.isEmpty() || next.equals(watched)) {
-            return false;
+            return;
         }
         for (String namespace : configured) {
             if (next.contains(namespace) && !watched.contains(namespace)) {
-                LOG.info("namespace {} is back, and is watched again", namespace);
+                LOG.info("namespace {} is back, so the operator restarts to watch it", namespace);
             } else if (!next.contains(namespace) && watched.contains(namespace)) {
-                LOG.warn(
-                        "namespace {} is not watched, because it or its RoleBinding does not exist: create both, or remove it from watchNamespaces",
-                        namespace);
+                LOG.warn("namespace {} or its RoleBinding is gone, so the operator restarts without it", namespace);
             }
         }
-        watched = Set.copyOf(next);
-        return true;
+        checks.shutdown();
+        Quarkus.asyncExit();
     }
 
     private Set<String> accessible(Collection<String> namespaces) {

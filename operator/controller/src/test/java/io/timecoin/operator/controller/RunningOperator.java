@@ -17,7 +17,6 @@ import io.timecoin.operator.platform.NodeClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 /** The operator as it runs in its image, but for one namespace and without Quarkus. */
 public final class RunningOperator implements AutoCloseable {
@@ -51,7 +50,8 @@ public final class RunningOperator implements AutoCloseable {
                                 metrics,
                                 new Caches(),
                                 clock,
-                                () -> Optional.of("time-operator:1.0.0"))),
+                                () -> Optional.of("time-operator:1.0.0")),
+                        new DueReconciles(System::nanoTime)),
                 settings -> settings.settingNamespace(namespace));
         operator.start();
     }
@@ -69,11 +69,6 @@ public final class RunningOperator implements AutoCloseable {
     /** Does what a stop does first, and leaves the reconciles running. */
     public void stopInformers() {
         ClusterView.KINDS.forEach(kind -> controller().getEventSourceManager().getEventSourceFor(kind).stop());
-    }
-
-    /** Watches this namespace instead. */
-    public void watch(String namespace) {
-        controller().changeNamespaces(Set.of(namespace));
     }
 
     private Controller<?> controller() {

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -87,18 +86,6 @@ public final class OperatorMetrics {
     /** Removes all series of a deleted network. */
     public synchronized void remove(String namespace, String name) {
         remove(tags(namespace, name));
-    }
-
-    /**
-     * Removes the series of all networks in a namespace that is not watched, and whose deletions therefore go
-     * unnoticed.
-     */
-    public synchronized void removeNamespace(String namespace) {
-        Tag wanted = Tag.of("namespace", namespace);
-        shown.keySet().stream()
-                .filter(network -> network.stream().anyMatch(wanted::equals))
-                .toList()
-                .forEach(this::remove);
     }
 
     private void remove(Tags tags) {

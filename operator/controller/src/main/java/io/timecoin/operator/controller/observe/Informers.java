@@ -9,9 +9,9 @@ import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.util.Set;
 
 /**
- * Tells whether the informers behind a {@link ClusterView} still run. When the operator stops, or stops watching a
- * namespace, the SDK empties them while reconciles are running. At a stop it then interrupts those, which makes their
- * requests fail. What such a reconcile sees says nothing about the network.
+ * Tells whether the informers behind a {@link ClusterView} still run. When the operator stops, the SDK empties them
+ * while reconciles are running. It then interrupts those, which makes their requests fail. What such a reconcile sees
+ * says nothing about the network.
  *
  * @param namespace that of the reconciled network
  */

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.spec.NetworkPolicySpec;
 import io.timecoin.crds.v1alpha1.spec.ServiceSpec;
 import io.timecoin.crds.v1alpha1.spec.ServiceType;
 import io.timecoin.crds.v1alpha1.spec.Tier;
@@ -96,11 +97,16 @@ public final class Services {
         Service service = exposed(network, name, wanted, port(Ports.P2P, ports(network).p2p()));
         service.getSpec().setPublishNotReadyAddresses(true);
         if (wanted.type() == ServiceType.LOAD_BALANCER
-                || (wanted.type() == ServiceType.NODE_PORT && wanted.perMasternode())) {
-            // Peers are banned by IP, so behind SNAT, banning one peer would ban all.
+                || (wanted.type() == ServiceType.NODE_PORT && (wanted.perMasternode() || admitsByAddress(network)))) {
+            // Behind SNAT, a ban of one peer would ban all, and a NetworkPolicy would see the addresses of hosts.
             service.getSpec().setExternalTrafficPolicy(PRESERVE_SOURCE_IP);
         }
         return service;
+    }
+
+    private static boolean admitsByAddress(TimeNetwork network) {
+        NetworkPolicySpec policy = network.getSpec().networkPolicy();
+        return policy.enabled() && policy.p2pFrom().stream().anyMatch(source -> source.getIpBlock() != null);
     }
 
     private static Service exposed(TimeNetwork network, String name, ServiceSpec wanted, ServicePort port) {

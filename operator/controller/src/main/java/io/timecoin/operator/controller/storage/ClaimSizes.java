@@ -26,6 +26,14 @@ final class ClaimSizes {
                 .orElseGet(() -> requested(claim));
     }
 
+    /** Returns the size to which Kubernetes is expanding the volume; a lowered request does not always change it. */
+    static Quantity allocated(PersistentVolumeClaim claim) {
+        return Optional.ofNullable(claim.getStatus())
+                .map(status -> status.getAllocatedResources())
+                .map(allocated -> allocated.get(STORAGE))
+                .orElseGet(() -> requested(claim));
+    }
+
     /** The schema allows sizes beyond a long, which count as the largest one. */
     static long bytes(Quantity size) {
         return size.getNumericalAmount().min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue();

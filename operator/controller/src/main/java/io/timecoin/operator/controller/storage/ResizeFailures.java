@@ -13,8 +13,11 @@ import java.util.stream.Stream;
 
 /** Finds out why an expansion that the API server has accepted does not finish. */
 record ResizeFailures(ObjectEvents events) {
+    /** The condition of a claim whose expansion the provider has refused for good. */
+    private static final String REFUSED = "ControllerResizeError";
+
     /** Conditions of a claim whose expansion the provider or the host has failed. */
-    private static final Set<String> ERRORS = Set.of("ControllerResizeError", "NodeResizeError");
+    private static final Set<String> ERRORS = Set.of(REFUSED, "NodeResizeError");
 
     /** An expansion usually ends within this time, also after an error that passes. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -29,6 +32,14 @@ record ResizeFailures(ObjectEvents events) {
                 .or(() -> retriedError(claim, now))
                 .map(message -> message.strip().replaceAll("\\s+", " "))
                 .map(line -> line.length() > MAX_ERROR ? line.substring(0, MAX_ERROR) + "…" : line);
+    }
+
+    /**
+     * Whether Kubernetes would try a lower request. After any other error, the provider may have expanded the volume
+     * already, so the resizer keeps trying the size that it began with.
+     */
+    static boolean wouldTryLowerSize(PersistentVolumeClaim claim) {
+        return condition(claim, Set.of(REFUSED)).isPresent();
     }
 
     /** The resizer sets no condition for an error that it expects to pass, which some drivers return for a quota. */

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.storage;
 
+import static io.timecoin.operator.controller.storage.ClaimSizes.allocated;
 import static io.timecoin.operator.controller.storage.ClaimSizes.bytes;
 import static io.timecoin.operator.controller.storage.ClaimSizes.capacity;
 import static io.timecoin.operator.controller.storage.ClaimSizes.isSmaller;
@@ -45,6 +46,7 @@ public final class VolumeExpansion {
     private final StorageClasses classes;
     private final List<String> refused = new ArrayList<>();
     private final List<String> failed = new ArrayList<>();
+    private final List<String> retried = new ArrayList<>();
     private final List<String> growing = new ArrayList<>();
     private final List<String> larger = new ArrayList<>();
     private final List<String> withheld = new ArrayList<>();
@@ -81,7 +83,7 @@ public final class VolumeExpansion {
     }
 
     private ConditionResult condition(int volumes) {
-        if (!refused.isEmpty() || !failed.isEmpty()) {
+        if (!refused.isEmpty() || !failed.isEmpty() || !retried.isEmpty()) {
             return ConditionResult.no(ConditionType.VOLUMES_MATCH, ConditionReason.VOLUME_GROWTH_REFUSED, refusals());
         }
         if (growing.isEmpty() && !larger.isEmpty()) {
@@ -106,6 +108,11 @@ public final class VolumeExpansion {
             parts.add(
                     MessageText.abbreviate(failed)
                             + "; Kubernetes retries the expansion, so remove the cause at the storage provider, or lower storage.size or storage.maxSize to a size above the volume's; if the driver expands only unused volumes, list the masternode in spec.hibernate");
+        }
+        if (!retried.isEmpty()) {
+            parts.add(
+                    MessageText.abbreviate(retried)
+                            + "; Kubernetes retries the size that it began with, whatever the spec asks for now, so remove the cause at the storage provider or on the host, or add a pool and shrink this one; if the driver expands only unused volumes, list the masternode in spec.hibernate");
         }
         if (!refused.isEmpty()) {
             parts.add(
@@ -159,20 +166,25 @@ public final class VolumeExpansion {
      */
     private void correct(PersistentVolumeClaim claim, Quantity limit, String error) {
         Quantity requested = requested(claim);
+        boolean helps = ResizeFailures.wouldTryLowerSize(claim);
+        List<String> errors = helps ? failed : retried;
         if (!isSmaller(limit, requested)) {
-            failed.add(describe(claim, requested) + ": " + error);
+            errors.add(describe(claim, requested) + ": " + error);
         } else if (!isSmaller(capacity(claim), limit)) {
-            failed.add(
+            errors.add(
                     "%s has %s, and still asks for %s, which Kubernetes can lower but not withdraw: %s"
                             .formatted(nameOf(claim), capacity(claim), requested, error));
         } else {
-            patchRequest(claim, limit, Map.of())
-                    .ifPresentOrElse(
-                            why ->
-                                    failed.add(
-                                            "%s still asks for %s instead of %s, because lowering that needs Kubernetes 1.32 and was refused (%s): %s"
-                                                    .formatted(nameOf(claim), requested, limit, why, error)),
-                            () -> growing.add(describe(claim, limit)));
+            Optional<String> refusal = patchRequest(claim, limit, Map.of());
+            if (refusal.isPresent()) {
+                errors.add(
+                        "%s still asks for %s instead of %s, because lowering that needs Kubernetes 1.32 and was refused (%s): %s"
+                                .formatted(nameOf(claim), requested, limit, refusal.get(), error));
+            } else if (helps) {
+                growing.add(describe(claim, limit));
+            } else {
+                retried.add(describe(claim, limit) + ": " + error);
+            }
         }
     }
 
@@ -205,7 +217,8 @@ public final class VolumeExpansion {
     }
 
     private static String describe(PersistentVolumeClaim claim, Quantity wanted) {
-        return "%s has %s, wants %s".formatted(nameOf(claim), capacity(claim), wanted);
+        String tried = isSmaller(wanted, allocated(claim)) ? ", but %s is still tried".formatted(allocated(claim)) : "";
+        return "%s has %s, wants %s%s".formatted(nameOf(claim), capacity(claim), wanted, tried);
     }
 
     /** Requests the size, and returns the reason if that is refused. */

@@ -58,6 +58,7 @@ class ApplicationIT {
                                         "time_operator_masternodes{namespace=\"default\",network=\"testnet\",state=\"desired\"} 4.0"));
         await("logged", () -> operator.output().contains("\"message\":\"created ConfigMap testnet-genesis\""));
         assertThat(operator.output()).doesNotContain("PRIVATE KEY");
+        assertThat(operator.get("/health/live")).containsPattern("overdueNetworks\": ?\"\"").doesNotContain("DOWN");
         assertThat(operator.get("/metrics"))
                 .contains(
                         "time_operator_api_requests_total{method=\"post\",resource=\"configmaps\",status=\"201\"}",
@@ -70,7 +71,7 @@ class ApplicationIT {
     /** The standby has the chart's permissions for two namespaces, one of which does not exist. */
     @Test
     @Order(2)
-    void standbyReplicaTakesOverWithoutOneOfItsNamespacesAndExitsWhenItLosesTheLease() {
+    void aReplicaRestartsWhenANamespaceReturnsTakesOverAndExitsWhenItLosesTheLease() {
         await("ready", () -> operator.status("/health/ready") == 200);
         await("leader", () -> holder().isPresent());
         Optional<String> leader = holder();
@@ -83,20 +84,25 @@ class ApplicationIT {
                 "--user=confined");
         admit("kept");
 
-        try (OperatorProcess second =
-                new OperatorProcess(
-                        server,
-                        List.of(
-                                "-Dkubernetes.impersonate.username=confined",
-                                "-Dquarkus.kubernetes-client.namespace=time-system",
-                                "-Dquarkus.operator-sdk.controllers.timenetwork.namespaces=kept,deleted"))) {
+        List<String> confined =
+                List.of(
+                        "-Dkubernetes.impersonate.username=confined",
+                        "-Dquarkus.kubernetes-client.namespace=time-system",
+                        "-Dquarkus.operator-sdk.controllers.timenetwork.namespaces=kept,deleted");
+
+        try (OperatorProcess second = new OperatorProcess(server, confined)) {
             await(second, "ready", () -> second.status("/health/ready") == 200);
             assertThat(second.get("/health/ready")).containsPattern("missingNamespaces\": ?\"deleted\"");
             assertThat(second.output()).contains("namespace deleted is not watched");
             operator.end();
-            await(second, "the leader", () -> holder().isPresent() && !holder().equals(leader));
 
             admit("deleted");
+            await(second, "ended", () -> second.exitCode().isPresent());
+            assertThat(second.exitCode()).contains(0);
+            assertThat(second.output()).contains("namespace deleted is back");
+        }
+        try (OperatorProcess second = new OperatorProcess(server, confined)) {
+            await(second, "the leader", () -> holder().isPresent() && !holder().equals(leader));
             server.kubectl("apply", "--namespace=deleted", "-f", "../../manifests/networks/testnet.yaml");
             await(second, "serving it", () -> second.output().contains("created ConfigMap testnet-genesis"));
 

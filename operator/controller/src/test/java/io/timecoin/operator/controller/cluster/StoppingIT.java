@@ -55,16 +55,6 @@ class StoppingIT {
     }
 
     @Test
-    void aReconcileWritesNothingOnceItsNamespaceIsNotWatched(ApiServer.Running server) {
-        try (RunningOperator operator = start(server)) {
-            // Other tests leave networks in their namespaces, which this operator would then reconcile.
-            duringAPoll(operator, running -> running.watch(cluster.namespace() + "-empty"));
-
-            assertThat(requests.writes()).isEmpty();
-        }
-    }
-
-    @Test
     void aNetworkThatIsDeletedDuringAReconcileLeavesNoSeries(ApiServer.Running server) {
         // Its removal shows that the operator has handled the deletion.
         registry.counter("earlier", "namespace", cluster.namespace(), "network", "testnet");

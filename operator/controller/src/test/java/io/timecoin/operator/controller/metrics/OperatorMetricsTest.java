@@ -16,12 +16,11 @@ class OperatorMetricsTest {
     private final OperatorMetrics metrics = new OperatorMetrics(registry);
 
     @Test
-    void aNamespaceThatIsNotWatchedLosesItsSeriesUntilItIsBack() {
+    void aDeletedNetworkLosesItsSeriesUntilItIsBack() {
         export("dropped", "first");
-        export("dropped", "second");
         export("kept", "first");
 
-        metrics.removeNamespace("dropped");
+        metrics.remove("dropped", "first");
         assertThat(registry.getMeters())
                 .isNotEmpty()
                 .allMatch(meter -> "kept".equals(meter.getId().getTag("namespace")));

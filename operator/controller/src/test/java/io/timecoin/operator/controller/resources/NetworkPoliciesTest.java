@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
+import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,28 @@ class NetworkPoliciesTest {
                     assertThat(spec.getLoadBalancerSourceRanges()).containsExactly("203.0.113.0/24", "2001:db8::/32");
                     assertThat(spec.getExternalTrafficPolicy()).isEqualTo("Local");
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    type: NodePort                      | p2pFrom: [{podSelector: {}}, {ipBlock: {cidr: 203.0.113.0/24}}] | Local
+                    type: NodePort, perMasternode: true | p2pFrom: [{ipBlock: {cidr: 203.0.113.0/24}}]                    | Local
+                    type: LoadBalancer                  | p2pFrom: [{ipBlock: {cidr: 203.0.113.0/24}}]                    | Local
+                    type: NodePort                      | p2pFrom: [{podSelector: {}}]                                    |
+                    type: NodePort                      | enabled: false, p2pFrom: [{ipBlock: {cidr: 203.0.113.0/24}}]    |
+                    """)
+    void aPolicyThatAdmitsPeersByAddressSeesTheirAddresses(String service, String policy, String trafficPolicy) {
+        TimeNetwork network =
+                network(ChainNetwork.TESTNET, "p2p: {service: {%s}}\n  networkPolicy: {%s}".formatted(service, policy));
+        MasternodeIdentity masternode =
+                new MasternodeIdentity("gold-0", "gold", Tier.GOLD, MasternodeKey.generate().publicKey());
+
+        assertThat(Services.externalPeers(network, List.of(masternode)))
+                .extracting(exposed -> exposed.getSpec().getExternalTrafficPolicy())
+                .containsExactly(trafficPolicy);
     }
 
     @Test

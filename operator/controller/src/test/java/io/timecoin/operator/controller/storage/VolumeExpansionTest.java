@@ -31,6 +31,8 @@ class VolumeExpansionTest {
 
     @AutoClose private final StubApi api = new StubApi();
 
+    private String allocated = "";
+
     VolumeExpansionTest() throws IOException {}
 
     @ParameterizedTest
@@ -88,6 +90,35 @@ class VolumeExpansionTest {
                 .isEqualTo(Stream.ofNullable(lowered).toList());
         assertThat(result.reason())
                 .isEqualTo(lowered == null ? ConditionReason.VOLUME_GROWTH_REFUSED : ConditionReason.VOLUMES_GROWING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Resizing,              5000Gi, false",
+        "Resizing,              100Gi,  false",
+        "NodeResizeError,       100Gi,  false",
+        "ControllerResizeError, 100Gi,  true"
+    })
+    void aLowerSizeIsAdvisedOnlyIfKubernetesWouldTryItAndTheSizeThatItTriesIsNamed(
+            String type, String requested, boolean isAdvised) {
+        api.add(
+                Event.class,
+                "metadata: {name: resize}\nreason: VolumeResizeFailed\nmessage: quota\nlastTimestamp: '%s'"
+                        .formatted(NOW));
+        allocated = "storage: 5000Gi";
+
+        ConditionResult result =
+                expand(
+                        "size: 100Gi",
+                        "note",
+                        requested,
+                        "50Gi",
+                        "{type: %s, status: 'True', message: quota, lastTransitionTime: '%s'}"
+                                .formatted(type, NOW.minusSeconds(600)));
+
+        assertThat(result.reason()).isEqualTo(ConditionReason.VOLUME_GROWTH_REFUSED);
+        assertThat(result.message()).contains("has 50Gi, wants 100Gi, but 5000Gi is still tried: quota");
+        assertThat(result.message().contains("lower storage.size")).isEqualTo(isAdvised);
     }
 
     @Test
@@ -165,9 +196,9 @@ class VolumeExpansionTest {
                           labels: {time-coin.io/pool: gold}
                           annotations: {%s: '%s'}
                         spec: {resources: {requests: {storage: %s}}}
-                        status: {phase: Bound, capacity: {storage: %s}, conditions: [%s]}
+                        status: {phase: Bound, capacity: {storage: %s}, allocatedResources: {%s}, conditions: [%s]}
                         """
-                                .formatted(annotation, Instant.EPOCH, requested, capacity, conditions));
+                                .formatted(annotation, Instant.EPOCH, requested, capacity, allocated, conditions));
         ClusterView cluster = new ClusterView(network, kind -> Stream.of(claim).filter(kind::isInstance));
         return new VolumeExpansion(network, cluster, applier, new StorageClasses(applier.client()))
                 .expand(List.of(), NOW);
