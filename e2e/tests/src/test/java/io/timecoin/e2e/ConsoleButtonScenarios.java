@@ -52,7 +52,7 @@ abstract class ConsoleButtonScenarios {
         assertThat(tab.at("main")).containsText("open the address that timenet console");
         tab.page().evaluate("window.isSameDocument = true");
 
-        tab.page().navigate(proxy.keyedAddress("rollout"));
+        tab.page().navigate(proxy.keyedAddress("rollout") + "mistyped");
 
         assertThat(tab.at("#pause")).isVisible();
         assertThat(tab.page()).hasURL(proxy.address() + "rollout");
@@ -70,6 +70,11 @@ abstract class ConsoleButtonScenarios {
         assertThat(tab.at(".verdict h1")).containsText("The rollout of %s is paused".formatted(SECOND));
         assertThat(tab.at("#pending-image")).hasText(SECOND);
         tab.assertPresentable("pending");
+
+        tab.at("#resume").click();
+        assertThat(tab.at("#outcome.failed")).containsText("changes need the console key");
+        tab.page().navigate(proxy.keyedAddress("rollout"));
+        assertThat(tab.at("#outcome")).isEmpty();
 
         List<Route> delayed = new ArrayList<>();
         tab.page().route(Pattern.compile("/rollout/resume"), delayed::add);
@@ -145,7 +150,9 @@ abstract class ConsoleButtonScenarios {
 
         assertThat(tab.at("#outcome.done")).containsText("accepted the request to roll back to " + FIRST);
         assertThat(desiredImage()).isEqualTo(FIRST);
+        assertThat(tab.at("#step")).hasText("Rolling back");
         assertCompleteWith(tab, FIRST);
+        assertThat(tab.at("#roll-back")).isDisabled();
     }
 
     private static void assertCompleteWith(ConsoleTab tab, String image) {

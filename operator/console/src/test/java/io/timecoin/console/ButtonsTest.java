@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A button does what the page offered, or nothing. The network runs node:2, and holds a rollout of node:3. */
@@ -110,6 +111,31 @@ class ButtonsTest {
         assertThat(offered(NetworkChange.ROLL_BACK).path("text").asText()).isEqualTo("roll back to node:2");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "node:a,   node:b,   node:a,   the network was rolled back from node:b already",
+        "node:b,   node:a,   node:a,   roll back to node:a",
+        "node:1.0, node:1.1, node:1.0, the network was rolled back from node:1.1 already",
+        // A first visit to an older version, and a second attempt whose first upgrade the history has forgotten.
+        "node:1.0, node:1.1, node:1.1, roll back to node:1.1",
+        "node:1.10, node:1.9, node:1.10, roll back to node:1.9"
+    })
+    void aCompletedRollbackIsNotUndoneByASecondPress(String current, String previous, String first, String text)
+            throws IOException {
+        network.image = current;
+        network.status =
+                status(
+                        RolloutStatus.builder(network.revision(current), current, RolloutStep.COMPLETE, Instant.EPOCH),
+                        current,
+                        previous,
+                        first);
+
+        JsonNode offer = page().at("/offers/roll-back");
+
+        assertThat(offer.path("text").asText()).startsWith(text);
+        assertThat(offer.path("possible").asBoolean()).isEqualTo(text.startsWith("roll back"));
+    }
+
     @Test
     void thePageShowsAChangeAtOnce() throws IOException {
         String offer = offered(NetworkChange.PAUSE).path("id").asText();
@@ -135,6 +161,7 @@ class ButtonsTest {
 
         assertThat(reply.status()).isEqualTo(409);
         assertThat(reply.json().path("error").asText()).contains(reason);
+        assertThat(reply.json().path("offer")).isEqualTo(page().path("offers").path(change.text()));
         assertThat(network.changes).isEmpty();
     }
 

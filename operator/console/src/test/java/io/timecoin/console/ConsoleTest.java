@@ -211,6 +211,30 @@ class ConsoleTest {
         console = Console.start(network, 0, KEY, Clock.systemUTC());
     }
 
+    @Test
+    void aMasternodeWithoutPeersApprovesNoPayments() throws IOException {
+        assertThat(RawHttp.request(console, "GET /", LOCAL).json().path("approving").asInt()).isEqualTo(3);
+
+        network.takeApart("gold-00", "gold-01");
+        network.takeApart("gold-00", "gold-02");
+        restartConsole();
+
+        assertThat(RawHttp.request(console, "GET /", LOCAL).json().path("approving").asInt()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/blocks", "/blocks/abc", "/transactions/abc", "/masternodes/gold-00", "/search?q=7"})
+    void theExplorerSaysThatEveryMasternodeIsStopped(String page) throws IOException {
+        for (String masternode : network.nodes().keySet()) {
+            network.stop(masternode);
+            network.stopped.add(masternode);
+        }
+        restartConsole();
+
+        assertThat(RawHttp.request(console, "GET " + page, LOCAL).json().path("error").asText())
+                .startsWith("every masternode is stopped");
+    }
+
     private JsonNode pairs() throws IOException {
         restartConsole();
         return RawHttp.request(console, "GET /connections", LOCAL).json().path("pairs");

@@ -2,11 +2,13 @@ package io.timecoin.console.network;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.platform.health.ImageOrder;
 import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.util.Objects;
@@ -89,6 +91,10 @@ public record Offer(boolean isPossible, String text, String id) {
             case RollbackDecision.Accepted rollback
                     when rollback.abort().isEmpty() && rollback.spec() == RollbackDecision.SpecEffect.ALREADY_STABLE ->
                     impossible("the rollback to %s is requested already".formatted(rollback.image()));
+            case RollbackDecision.Accepted rollback when undoesRollback(network, health, rollback) ->
+                    impossible(
+                            "the network was rolled back from %1$s already; timenet upgrade %1$s returns to that image"
+                                    .formatted(rollback.image()));
             case RollbackDecision.Accepted rollback ->
                     possible(
                             network,
@@ -97,6 +103,15 @@ public record Offer(boolean isPossible, String text, String id) {
                                     : rollback.describe(),
                             rollback.describe() + rollback.abort().map(value -> " and abort " + value).orElse(""));
         };
+    }
+
+    /** Whether the previous image is one that a completed rollback has left, so that a second press would undo it. */
+    private static boolean undoesRollback(
+            TimeNetwork network, HealthSummary health, RollbackDecision.Accepted rollback) {
+        StableRevision stable = health.status().stable();
+        return stable != null
+                && stable.image().equals(network.getSpec().image())
+                && new ImageOrder(health.status()).isEarlier(stable.image(), rollback.image());
     }
 
     private static Offer possible(TimeNetwork network, String text, String effect) {

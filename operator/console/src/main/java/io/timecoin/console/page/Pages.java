@@ -1,6 +1,7 @@
 package io.timecoin.console.page;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.console.chart.SampleHistory;
 import io.timecoin.console.http.ConsoleHandler;
 import io.timecoin.console.http.HttpReply;
@@ -54,7 +55,11 @@ public final class Pages implements ConsoleHandler {
             snapshots.invalidate();
             return new HttpReply.Json(202, JsonNodeFactory.instance.objectNode());
         } catch (RefusedException e) {
-            return HttpReply.error(409, e.getMessage());
+            snapshots.invalidate();
+            ObjectNode refusal = JsonNodeFactory.instance.objectNode().put("error", String.valueOf(e.getMessage()));
+            // The page shows the refusal for as long as the button's offer is this one.
+            refusal.set("offer", RolloutPage.offer(change.get(), network.resource()));
+            return new HttpReply.Json(409, refusal);
         } catch (IOException | UncheckedIOException e) {
             return HttpReply.error(500, "the change could not be stored: " + e.getMessage());
         }

@@ -85,12 +85,17 @@ final class RolloutPage {
     /** Adds what each button would do, or why it is disabled. */
     private static void addOffers(ObjectNode json, TimeNetwork network) {
         for (NetworkChange change : NetworkChange.values()) {
-            Offer offer = Offer.of(change, network);
-            json.putObject(change.text())
-                    .put("possible", offer.isPossible())
-                    .put("text", offer.text())
-                    .put("id", offer.id());
+            json.set(change.text(), offer(change, network));
         }
+    }
+
+    static ObjectNode offer(NetworkChange change, TimeNetwork network) {
+        Offer offer = Offer.of(change, network);
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("possible", offer.isPossible())
+                .put("text", offer.text())
+                .put("id", offer.id());
     }
 
     private static ObjectNode masternode(NetworkSnapshot.Node node, NetworkSnapshot snapshot, RolloutStatus rollout) {

@@ -6,7 +6,10 @@ import {isFromConsole} from "./polling.js";
 /** On a cluster, the console itself waits 20 seconds for the operator. */
 const TIMEOUT_MILLIS = 45000;
 
-/** A success or a refusal is shown this long. Later it would read as a comment on whatever has happened since. */
+/**
+ * A success is shown this long, and so is a refusal whose cause the page cannot see, such as a full disk. Later it would
+ * read as a comment on whatever has happened since.
+ */
 const RESULT_MILLIS = 30000;
 
 const BUTTONS = {
@@ -16,20 +19,22 @@ const BUTTONS = {
   "roll-back": {label: "Roll back", asks: true, result: offer => `The operator accepted the request to ${offer.text}`},
 };
 
-const REFUSED = "Nothing was changed";
+const UNAUTHORIZED = 401;
 
 /** The last request: its change, its offer, and a state of sending, stored, done or failed. */
 let request = null;
 
-/** Sends a change, and returns why it failed; empty if it did not. */
+/** Sends a change. Returns nothing, or the text of its failure, with the refusal if the console has sent one. */
 async function send(change, offer, key) {
   try {
     const response = await fetch(href(`/rollout/${change}?offer=${offer.id}`),
       {method: "POST", headers: {"X-Console-Key": key}, signal: AbortSignal.timeout(TIMEOUT_MILLIS)});
-    if (!isFromConsole(response)) return `A proxy in front of the console answered with HTTP ${response.status}. Check its log, and this page.`;
-    return response.ok ? "" : `${REFUSED}: ${(await response.json()).error}.`;
+    if (!isFromConsole(response)) return {text: `A proxy in front of the console answered with HTTP ${response.status}. Check its log, and this page.`};
+    if (response.ok) return null;
+    const answer = await response.json();
+    return {text: `Nothing was changed: ${answer.error}.`, refusal: {status: response.status, key, offer: answer.offer ?? offer}};
   } catch {
-    return "The console did not answer, but the request may have reached it. Check this page before you ask again.";
+    return {text: "The console did not answer, but the request may have reached it. Check this page before you ask again."};
   }
 }
 
@@ -43,21 +48,34 @@ async function press(change, offer, {key, redraw, refresh}) {
   refresh();
 }
 
-/** A request has taken effect once its offer is gone, and the operator has seen the spec. */
-function settle(page) {
+const isSame = (one, other) => one.id === other.id && one.text === other.text;
+const hasExpired = ({at}) => Date.now() - at > RESULT_MILLIS;
+
+/** A refusal goes with its cause: the wrong key, or the state of the network that has overtaken the offer. */
+function isLifted({change, offer: pressed, failure: {refusal}}, page, key) {
+  if (refusal.status === UNAUTHORIZED) return key !== refusal.key;
+  const now = page.offers[change];
+  if (isSame(refusal.offer, pressed)) return !isSame(now, pressed) || hasExpired(request);
+  // A poll that began before the refusal still brings the offer that was pressed.
+  return !isSame(now, refusal.offer) && !isSame(now, pressed);
+}
+
+/**
+ * A request has taken effect once its offer is gone, and the operator has seen the spec. One whose outcome is unknown
+ * stays on the page.
+ */
+function settle(page, key) {
   if (request?.state === "stored" && page.statusIsCurrent && page.offers[request.change].id !== request.offer.id) {
     request = {...request, state: "done", at: Date.now()};
   }
-  // A request whose outcome is unknown stays on the page.
-  const isOver = request?.state === "done" || request?.failure?.startsWith(REFUSED);
-  if (isOver && Date.now() - request.at > RESULT_MILLIS) request = null;
+  if (request?.state === "done" ? hasExpired(request) : request?.failure?.refusal && isLifted(request, page, key)) request = null;
 }
 
 const OUTCOMES = {
   sending: ({offer}) => `Asking to ${offer.text} …`,
   stored: ({offer}) => `Waiting for the operator to ${offer.text} …`,
   done: ({change, offer, at}) => `${BUTTONS[change].result(offer)} at ${clockTime(at)}.`,
-  failed: ({failure}) => prose(failure),
+  failed: ({failure}) => prose(failure.text),
 };
 
 /**
@@ -77,7 +95,7 @@ export function controls(page, tab) {
   if (!tab.key) {
     return html`<p class="quiet">To pause, resume, promote or roll back a rollout here, open the address that <code>timenet console${page.commandOptions}</code> prints.</p>`;
   }
-  settle(page);
+  settle(page, tab.key);
   return html`
     <p class="buttons">
       ${button(page.spec.rollout?.paused ? "resume" : "pause", page, tab)}

@@ -5,8 +5,6 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
-import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Preflight;
@@ -87,16 +85,9 @@ public record RolloutProgress(TimeNetworkStatus status, RolloutStatus rollout, S
 
     /** Whether it rolls out an image that ran before the current one first did, as a rollback after an upgrade does. */
     public boolean returnsToEarlierImage() {
-        List<String> oldestFirst =
-                status.history().reversed().stream()
-                        .filter(past -> past.outcome() == RolloutOutcome.COMPLETE)
-                        .map(RolloutRecord::image)
-                        .toList();
-        int target = oldestFirst.indexOf(rollout.image());
         return !isRollback()
-                && target >= 0
                 && status.stable() != null
-                && target < oldestFirst.indexOf(status.stable().image());
+                && new ImageOrder(status).isEarlier(rollout.image(), status.stable().image());
     }
 
     /** Describes the wave and what it waits for; empty if {@code RolloutComplete} reports a problem instead. */
